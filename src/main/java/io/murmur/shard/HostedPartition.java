@@ -14,7 +14,7 @@ import io.murmur.storage.partition.StoredRows;
 import java.util.Set;
 
 /// A replica of a shard, and how it reaches the shard.
-final class HostedPartition implements PartitionStep, Ticking {
+final class HostedPartition implements PartitionStep {
 
     final int number;
     final RecentRows rows;
@@ -62,13 +62,11 @@ final class HostedPartition implements PartitionStep, Ticking {
         replica.endBatch(this);
     }
 
-    @Override
-    public boolean needsTicks() {
+    boolean needsTicks() {
         return replica.needsTicks(this);
     }
 
-    @Override
-    public void tick() {
+    void tick() {
         shard.touch(this);
         replica.tick(this);
     }

@@ -37,16 +37,24 @@ import java.util.function.Consumer;
 ///
 /// What arrives before the thread has nothing else to do is one turn. Its end writes one record with everything
 /// that the partitions have to remember, sends one frame to each peer, and then syncs. What follows from the sync
-/// leaves at once.
+/// begins the next turn.
 public final class Shard implements AutoCloseable {
 
     private static final int TICK_MILLIS = 10;
+
+    /// Replicas look at the time with every so many ticks. They wait for longer than that, and there may be many.
+    private static final int REPLICA_TICKS = 4;
+
     private static final int EXPIRE_MILLIS = 1_000;
     private static final int ROOM_MILLIS = 5;
 
     /// A turn ends when its record has this part of what a record may have. The rest is left for what one command
     /// adds.
     private static final int TURN_PART = 16;
+
+    /// After so much of the log the changed rows are settled. Rows that stay in memory for longer outlive collections
+    /// of young objects, and fill the heap.
+    private static final long SETTLE_BYTES = 1 << 20;
 
     /// A message for a partition.
     ///
@@ -71,9 +79,18 @@ public final class Shard implements AutoCloseable {
     private Now now;
     private boolean isTurnOpen;
 
+    /// Whether the sockets were read once more since there is something to sync.
+    private boolean hasReadAgain;
+
     private final Set<Ticking> ticking = new LinkedHashSet<>();
+
+    /// Replicas that have done something since they last looked at the time.
+    private final Set<HostedPartition> active = new LinkedHashSet<>();
+
     private boolean isTickDue;
+    private long ticks;
     private final Settler settler;
+    private long bytesSinceSettling;
     private boolean isClosed;
 
     /// Opens the partitions in `folder`, with everything that was synced there.
@@ -287,26 +304,40 @@ public final class Shard implements AutoCloseable {
         }
         handleArrived();
         outgoing.sendAll(supplies.links());
-        if (record.size() > 0) {
-            isTurnOpen = true;
+        if (record.size() == 0) {
+            goOn();
+            return;
+        }
+        isTurnOpen = true;
+        if (hasReadAgain) {
             // Behind the answers that are ready: clients need not wait for a sync that does not concern them.
             supplies.loop().execute(() -> guard(this::sync));
         } else {
-            goOn();
+            // What has arrived while this turn was worked on shares its sync.
+            hasReadAgain = true;
+            endTurnAfterReading();
         }
     }
 
     private void sync() {
-        isTurnOpen = false;
+        hasReadAgain = false;
         if (!isClosed) {
             append();
+            if (bytesSinceSettling > SETTLE_BYTES) {
+                bytesSinceSettling = 0;
+                settler.settle();
+            }
             settler.settleIfMuch();
+            tickLater();
+            // What follows from the sync shares its frames with what has arrived meanwhile.
+            endTurnAfterReading();
         }
-        if (!isClosed) {
-            handleArrived();
-            outgoing.sendAll(supplies.links());
-            goOn();
-        }
+    }
+
+    /// An event loop reads its sockets before it runs a scheduled task. What they bring may wait in its queue then.
+    private void endTurnAfterReading() {
+        var _ = supplies.loop()
+                .schedule(() -> supplies.loop().execute(() -> guard(this::endTurn)), 0, TimeUnit.SECONDS);
     }
 
     private void goOn() {
@@ -333,9 +364,7 @@ public final class Shard implements AutoCloseable {
             touched.clear();
             for (HostedPartition one : some) {
                 one.endBatch();
-                if (one.needsTicks()) {
-                    ticking.add(one);
-                }
+                active.add(one);
                 if (one.hasFetched()) {
                     supplies.loop().execute(settler::settle);
                 }
@@ -354,6 +383,7 @@ public final class Shard implements AutoCloseable {
             turnBytes = 0;
             writing.forEach(HostedPartition::appended);
             settler.add(bytes.remaining());
+            bytesSinceSettling += bytes.remaining();
             log.append(bytes);
             log.sync();
         } catch (IOException failed) {
@@ -380,7 +410,7 @@ public final class Shard implements AutoCloseable {
     }
 
     private void tickLater() {
-        if (!ticking.isEmpty() && !isTickDue) {
+        if (!(ticking.isEmpty() && active.isEmpty()) && !isTickDue) {
             isTickDue = true;
             var _ = supplies.loop().schedule(() -> run(this::tick), TICK_MILLIS, TimeUnit.MILLISECONDS);
         }
@@ -388,6 +418,10 @@ public final class Shard implements AutoCloseable {
 
     private void tick() {
         isTickDue = false;
+        if (++ticks % REPLICA_TICKS == 0) {
+            active.stream().filter(HostedPartition::needsTicks).forEach(HostedPartition::tick);
+            active.clear();
+        }
         List<Ticking> some = List.copyOf(ticking);
         ticking.clear();
         for (Ticking one : some) {

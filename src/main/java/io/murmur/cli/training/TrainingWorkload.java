@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 /// The workload of the training run: typical requests of clients, operators and metrics collectors.
 final class TrainingWorkload {
 
-    private static final int ROUNDS = 500;
+    private static final int ROUNDS = 1_000;
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long READY_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -23,10 +23,10 @@ final class TrainingWorkload {
         awaitService(redisPort);
         try (Socket redis = connect(redisPort)) {
             for (int round = 0; round < ROUNDS; round++) {
-                String key = "key" + round % 50;
+                String key = (round % 2 == 0 ? "key" : "raft:") + round % 100;
                 ask(redis, "SET " + key + " some-value");
                 ask(redis, "GET " + key);
-                ask(redis, "EXISTS " + key + " other");
+                ask(redis, "EXISTS " + key + " " + key + "-other");
                 ask(redis, "DEL " + key);
             }
             ask(redis, "HELLO 3");

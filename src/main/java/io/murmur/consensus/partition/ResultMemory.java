@@ -38,7 +38,9 @@ public final class ResultMemory {
         }
         if (process.start == caller.start()) {
             process.floor = Math.max(process.floor, result.floor());
-            process.results.headMap(process.floor).clear();
+            while (!process.results.isEmpty() && process.results.firstKey() < process.floor) {
+                process.results.pollFirstEntry();
+            }
             process.results.put(result.number(), new Known(result.reply(), index));
         }
     }

@@ -113,6 +113,9 @@ final class RowSupply {
 
     /// Sends the pages that are asked for, as of the applied entry.
     void sendPages(long applied, long wallMillis, ResultMemory results, PartitionStep step) {
+        if (receivers.isEmpty()) {
+            return;
+        }
         receivers
                 .entrySet()
                 .removeIf(one -> step.now().hasReached(one.getValue().silentNanos)

@@ -283,11 +283,17 @@ public final class RaftReplica {
         return switch (role) {
             case Role.Following following -> !state.isMember() && following.leader == null;
             case Role.Campaigning _ -> true;
-            case Leading leading ->
-                leading.followers.stream()
-                        .anyMatch(follower -> step.isReachable(follower.node)
-                                && leading.isBehind(follower, entries.lastIndex(), commitIndex));
+            case Leading leading -> awaitsFollower(leading, step);
         };
+    }
+
+    private boolean awaitsFollower(Leading leading, RaftStep step) {
+        for (Leading.Follower follower : leading.followers) {
+            if (leading.isBehind(follower, entries.lastIndex(), commitIndex) && step.isReachable(follower.node)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Sends again what was not answered. A replica that has to fetch rows looks for the leader.

@@ -17,7 +17,7 @@ public final class HeapGrowth {
 
     private HeapGrowth() {}
 
-    /// Collects from now on when old objects take more than their initial space.
+    /// Collects from now on when old objects take more than half of their initial space.
     public static void limit() {
         ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals(OLD_OBJECTS_OF_SERIAL))
@@ -26,7 +26,7 @@ public final class HeapGrowth {
     }
 
     private static void limit(MemoryPoolMXBean pool) {
-        pool.setUsageThreshold(pool.getUsage().getInit());
+        pool.setUsageThreshold(usualBytes(pool.getUsage()));
         NotificationEmitter memory = (NotificationEmitter) ManagementFactory.getMemoryMXBean();
         memory.addNotificationListener(
                 (event, _) -> {
@@ -42,6 +42,11 @@ public final class HeapGrowth {
     private static void collect(MemoryPoolMXBean pool) {
         System.gc();
         MemoryUsage left = pool.getUsage();
-        pool.setUsageThreshold(Math.min(left.getMax(), Math.max(left.getInit(), 2 * left.getUsed())));
+        pool.setUsageThreshold(Math.min(left.getMax(), Math.max(usualBytes(left), 2 * left.getUsed())));
+    }
+
+    /// Pages that were never written to take no memory.
+    private static long usualBytes(MemoryUsage old) {
+        return old.getInit() / 2;
     }
 }
