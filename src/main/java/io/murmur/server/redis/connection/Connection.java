@@ -161,7 +161,10 @@ final class Connection {
 
     void noteIfSlow(PendingCommand command) {
         LatencyChain chain = command.chain();
-        if (chain != null && command.reply() != null && supplies.slowLog().isSlow(command.takenSoFarNanos())) {
+        if (chain != null
+                && command.reply() != null
+                && supplies.slowLog().isSlow(command.takenSoFarNanos())
+                && !command.isBlocking()) {
             supplies.slowLog().keep(command.request(), session, chain.whole());
         }
     }
@@ -193,6 +196,7 @@ final class Connection {
         session.noteCommand(entry.shownName(), supplies.wallClock().millis());
         PendingCommand command = newCommand(request);
         command.keep(input.takeReservation());
+        command.describe(entry.facts());
         barrier = entry.waitsForEarlier() ? command : null;
         if (session.replyMode() == ReplyMode.SKIP_NEXT) {
             session.want(ReplyMode.SKIP_THIS);
@@ -369,7 +373,9 @@ final class Connection {
     }
 
     private void settleReading() {
-        boolean wanted = !clientHasClosed && mayTakeRequests() && input.isEmpty();
+        // The end of the stream comes behind the commands that wait, so it is seen only by reading ahead.
+        boolean readsAhead = session.hasLeavingHook() && input.heldBytes() < limits.memoryBytesSoft();
+        boolean wanted = !clientHasClosed && (readsAhead || (mayTakeRequests() && input.isEmpty()));
         if (wanted != reading && phase != Phase.CLOSED) {
             reading = wanted;
             context.channel().config().setAutoRead(wanted);
@@ -378,8 +384,9 @@ final class Connection {
 
     /// Reads no more commands, and closes when all are answered.
     void drain() {
-        if (phase == Phase.OPEN) {
+        if (isAnswering()) {
             phase = Phase.DRAINING;
+            session.leave();
             advance();
         }
     }
@@ -387,6 +394,7 @@ final class Connection {
     /// The client has closed its side. Commands received before are still carried out and answered.
     void ended() {
         clientHasClosed = true;
+        session.leave();
         advance();
     }
 
@@ -402,6 +410,7 @@ final class Connection {
             order.discardWaiting();
             completions.close();
             share.giveBack();
+            session.leave();
         }
     }
 }

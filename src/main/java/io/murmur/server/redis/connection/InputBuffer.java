@@ -59,7 +59,12 @@ final class InputBuffer {
 
     /// Adds a chunk, and takes over its reference count.
     void add(ByteBuf chunk) {
-        if (chunk.isReadable()) {
+        if (chunks.size() > 1 && chunks.getLast().writableBytes() >= chunk.readableBytes()) {
+            // Many small chunks that wait would take far more memory than their bytes.
+            waitingBytes += chunk.readableBytes();
+            chunks.getLast().writeBytes(chunk);
+            chunk.release();
+        } else if (chunk.isReadable()) {
             chunks.add(chunk);
             waitingBytes += chunk.readableBytes();
         } else {

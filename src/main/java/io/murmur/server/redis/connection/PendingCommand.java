@@ -6,6 +6,7 @@ import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.trace.Span;
 import io.murmur.core.trace.Stage;
+import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -55,6 +56,7 @@ final class PendingCommand implements Call {
     /// What the user takes up, this command included; null if it has no limits.
     private @Nullable UserUsage usage;
     private @Nullable Reply reply;
+    private @Nullable CommandFacts facts;
     private LargeArguments.@Nullable Place place;
 
     PendingCommand(Connection connection, Request request, long takenNanos, long deadlineNanos) {
@@ -79,6 +81,15 @@ final class PendingCommand implements Call {
     /// Keeps the room of large arguments until the command is answered.
     void keep(LargeArguments.@Nullable Place taken) {
         place = taken;
+    }
+
+    void describe(@Nullable CommandFacts known) {
+        facts = known;
+    }
+
+    /// Whether the command may wait as long as its client likes. Such a command is not slow, however long it takes.
+    boolean isBlocking() {
+        return facts != null && facts.flags().contains("blocking");
     }
 
     void releaseReservation() {

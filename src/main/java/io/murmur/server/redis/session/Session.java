@@ -36,6 +36,8 @@ public final class Session {
     private volatile @Nullable Transaction transaction;
     private boolean isRefusedAtExec;
     private boolean isIntroduced;
+    private boolean isLeaving;
+    private @Nullable Runnable leavingHook;
     private volatile @Nullable CausalSession causal;
     private volatile int database;
     private final ConnectionWrites writes = new ConnectionWrites();
@@ -127,6 +129,32 @@ public final class Session {
     synchronized void close() {
         become(NOBODY, null);
         isClosed = true;
+    }
+
+    /// Sets what runs, once, when the client closes its side, or the connection is cut or drained. If that has
+    /// happened already, it runs at once. Called and run on the event loop of the connection.
+    ///
+    /// @param hook replaces the one that was set before; null for none
+    public void whenLeaving(@Nullable Runnable hook) {
+        leavingHook = hook;
+        if (isLeaving) {
+            leave();
+        }
+    }
+
+    /// Whether something waits for the client to leave.
+    public boolean hasLeavingHook() {
+        return leavingHook != null;
+    }
+
+    /// The client has closed its side, or the connection is cut or drained.
+    public void leave() {
+        isLeaving = true;
+        Runnable hook = leavingHook;
+        leavingHook = null;
+        if (hook != null) {
+            hook.run();
+        }
     }
 
     public long id() {
