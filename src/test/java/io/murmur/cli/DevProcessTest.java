@@ -100,7 +100,7 @@ final class DevProcessTest {
     @Test
     void refusesToStartNodeWithoutCluster() throws Exception {
         try (Program dev = start("--node", "2")) {
-            assertTrue(dev.awaitOutput().contains("has no cluster yet; start one with 'murmur dev'"));
+            assertTrue(dev.awaitOutput().contains("has no cluster yet; start one with 'bin/murmur dev'"));
             assertEquals(ExitCode.USAGE, dev.awaitExit());
         }
     }

@@ -35,8 +35,8 @@ import picocli.CommandLine.Spec;
         name = "dev",
         description = {
             "Runs a cluster of three nodes on this machine, each in a process of its own. Ctrl-C stops them.",
-            "The next start finds their data again. A node that was killed is started again by 'murmur dev --node 2' in"
-                    + " another terminal."
+            "The next start finds their data again. A node that was killed is started again by 'bin/murmur dev --node"
+                    + " 2' in another terminal."
         },
         mixinStandardHelpOptions = true)
 public final class DevCommand implements Callable<Integer> {
@@ -142,7 +142,7 @@ public final class DevCommand implements Callable<Integer> {
                 .toList();
         PortCheck.requireFree(
                 nodes,
-                "Stop what listens there (another 'murmur dev'?), or choose other ports, for example --base-port"
+                "Stop what listens there (another 'bin/murmur dev'?), or choose other ports, for example --base-port"
                         + " 8000.");
         folder.write(nodes, shared);
         for (DevNode node : nodes) {
@@ -173,7 +173,7 @@ public final class DevCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--node is " + again + ", but " + folder.root() + " has "
                             + (folder.size() == 0
-                                    ? "no cluster yet; start one with 'murmur dev'"
+                                    ? "no cluster yet; start one with 'bin/murmur dev'"
                                     : "the nodes 1 to " + folder.size()));
         }
         NodeSettings settings = check(folder.node(again, DevNode.Ports.above(basePort, again)));
@@ -261,6 +261,6 @@ public final class DevCommand implements Callable<Integer> {
 
     private IntFunction<String> again(DevDirectory folder) {
         String data = place == null ? "" : " --data " + folder.root();
-        return again -> "murmur dev --node " + again + data;
+        return again -> "bin/murmur dev --node " + again + data;
     }
 }
