@@ -13,6 +13,7 @@ import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.core.sync.message.Flaw;
 import io.murmur.server.redis.session.ServerStatistics;
+import io.murmur.storage.partition.RowScrub;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.wire.DropReason;
 import java.util.Collection;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// All metrics of a node. Each part of the node registers its metrics when it starts; until then they are missing on
 /// the page. Thread-safe.
@@ -167,15 +169,22 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /// Registers the metrics of scrub.
-    public void bindScrub(ScrubStatistics scrub) {
-        bindings.counter("murmur.scrub.rows", "Rows read to find what is not as it was written", scrub::rows);
-        bindings.bytesCounter("murmur.scrub.read", "Bytes of their objects", scrub::bytes);
+    ///
+    /// @param led the scrub of `raft` namespaces; null if there are none
+    public void bindScrub(ScrubStatistics scrub, @Nullable RowScrub led) {
+        bindings.counter(
+                "murmur.scrub.rows",
+                "Rows read to find what is not as it was written",
+                () -> scrub.rows() + (led == null ? 0 : led.rows()));
+        bindings.bytesCounter(
+                "murmur.scrub.read", "Bytes of their objects", () -> scrub.bytes() + (led == null ? 0 : led.bytes()));
         for (Flaw.Kind kind : Flaw.Kind.values()) {
             bindings.counter(
                     "murmur.scrub.flaws",
                     "Rows and segments that are not as they were written, each time one was met",
                     new Bindings.Tag("kind", kind.name().toLowerCase(Locale.ROOT)),
-                    () -> scrub.foundSoFar(kind));
+                    () -> scrub.foundSoFar(kind)
+                            + (led != null && kind == Flaw.Kind.OBJECT_UNREADABLE ? led.flaws() : 0));
         }
         bindings.gauge(
                 "murmur.restore.waiting",
@@ -190,7 +199,7 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.seconds(
                 "murmur.scrub.age",
                 "Since the partition for which that is longest ago was read whole, or since the start",
-                scrub::ageSeconds);
+                () -> Math.max(scrub.ageSeconds(), led == null ? 0 : led.ageSeconds()));
     }
 
     /// Registers the metrics of the Redis server.

@@ -34,6 +34,7 @@ import io.murmur.shard.PartitionPlan;
 import io.murmur.shard.ShardStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Identity;
+import io.murmur.storage.partition.RowScrub;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.tls.CertificateState;
 import io.murmur.wire.DropReason;
@@ -74,6 +75,11 @@ final class NodeReport implements NodeView {
             FeatureTracker features,
             RefusedSelects refusedSelects,
             @Nullable RaftPartitions raft) {
+
+        @Nullable
+        RowScrub rowScrub() {
+            return raft == null ? null : raft.scrub();
+        }
 
         NodeStatus.Databases databases() {
             long nowMillis = System.currentTimeMillis();
@@ -170,7 +176,7 @@ final class NodeReport implements NodeView {
         metrics.bindPulls(background.pulls());
         metrics.bindPurge(background.purges());
         metrics.bindHandoff(() -> keys().kept(), background.handoffs());
-        metrics.bindScrub(background.scrub());
+        metrics.bindScrub(background.scrub(), now.rowScrub());
         inCluster = now;
     }
 
@@ -202,7 +208,7 @@ final class NodeReport implements NodeView {
     }
 
     @Override
-    public CompletionStage<Audited> verify(List<Integer> partitions, boolean reads) {
+    public CompletionStage<Audited> verify(List<Integer> partitions, boolean reads, long ticket) {
         Membership now = inCluster;
         if (now == null) {
             return CompletableFuture.failedFuture(new AuditRefused("this node belongs to no cluster yet"));
@@ -211,7 +217,7 @@ final class NodeReport implements NodeView {
         return now.background()
                 .verify(partitions, reads, away())
                 .thenCombine(
-                        compareLed(now.raft(), partitions, reads),
+                        compareLed(now.raft(), partitions, reads, ticket),
                         (report, led) -> new Audited(
                                 report,
                                 led,
@@ -221,14 +227,14 @@ final class NodeReport implements NodeView {
 
     /// @param homes partitions of the map
     private static CompletionStage<List<LedPartition>> compareLed(
-            @Nullable RaftPartitions raft, List<Integer> homes, boolean reads) {
+            @Nullable RaftPartitions raft, List<Integer> homes, boolean reads, long ticket) {
         if (raft == null) {
             return CompletableFuture.completedFuture(List.of());
         }
         PartitionPlan plan = raft.plan();
         List<Integer> led =
                 homes.stream().flatMap(home -> plan.at(home).stream()).toList();
-        return raft.compare(led, reads)
+        return raft.compare(led, reads, ticket)
                 .thenApply(found -> found.stream()
                         .map(one -> new LedPartition(
                                 plan.namespaceOf(one.partition()).name(), plan.homeOf(one.partition()), one))
@@ -453,11 +459,12 @@ final class NodeReport implements NodeView {
             return null;
         }
         ScrubStatistics scrub = now.background().scrub();
+        RowScrub led = now.rowScrub();
         return new NodeStatus.Integrity(
                 now.background().exchanges().agreementAgeSeconds(),
                 now.background().pulls().behindSeconds(),
-                scrub.ageSeconds(),
-                scrub.foundSoFar());
+                Math.max(scrub.ageSeconds(), led == null ? 0 : led.ageSeconds()),
+                scrub.foundSoFar() + (led == null ? 0 : led.flaws()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import io.murmur.access.Users;
 import io.murmur.actor.Outbox;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
@@ -14,6 +15,8 @@ import io.murmur.core.operation.message.PartitionFrame;
 import io.murmur.link.LinkThread;
 import io.murmur.log.LogSettings;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandTable;
 import io.murmur.shard.Audits;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.NodeDisk;
@@ -25,8 +28,9 @@ import io.murmur.shard.ShardStatistics;
 import io.murmur.shard.ShardSupplies;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.DurableFile;
+import io.murmur.storage.partition.RowFiles;
+import io.murmur.storage.partition.RowScrub;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -49,8 +53,6 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safe.
 final class RaftPartitions implements AutoCloseable {
 
-    /// Folder in the data directory.
-    private static final String FOLDER = "partitions";
     /// File in the data directory that is there since the node has had partitions.
     private static final String MARK = "raft";
     private static final byte FORMAT = 1;
@@ -88,6 +90,7 @@ final class RaftPartitions implements AutoCloseable {
             Thread.ofPlatform().name("murmur-row-reader-", 0).daemon(true).factory());
     private final ClientCommands commands;
     private volatile @Nullable Shard shard;
+    private volatile @Nullable RowScrub scrub;
 
     /// @param isConfirmed whether another node has confirmed that this process is the only one of its node
     RaftPartitions(PartitionPlan plan, LinkThread thread, BooleanSupplier isConfirmed) {
@@ -105,11 +108,11 @@ final class RaftPartitions implements AutoCloseable {
 
     /// Reads what is on the disk, and takes part from then on.
     void open(NodeSettings settings, DataDirectory data, Surroundings around) throws IOException {
-        Path folder = data.folder().resolve(FOLDER);
+        Path folder = data.folder().resolve(RowFiles.PARTITIONS);
         DurableFile mark = data.file(MARK);
         // Partitions that were here and are gone had votes that nobody remembers.
-        boolean isMissing = mark.read() != null && !Files.exists(folder);
-        NodeDisk disk = new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && !isMissing);
+        boolean isFirstStart = mark.read() == null;
+        NodeDisk disk = new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart);
         ShardSupplies supplies = new ShardSupplies(
                 data.identity().node(),
                 plan.members(),
@@ -130,11 +133,19 @@ final class RaftPartitions implements AutoCloseable {
                             + " away: this node fetches from them what it held",
                     damaged);
         }
-        if (mark.read() == null) {
+        if (isFirstStart) {
             mark.write(new byte[] {FORMAT});
         }
+        RowScrub reading = new RowScrub(settings.scrub());
+        CommandTable table = Users.readCommands();
+        loop.execute(() -> opened.watchDisk(reading, data::room, command -> isWrite(table.find(command.at(0)))));
+        scrub = reading;
         shard = opened;
         loop.execute(() -> commands.open(opened::call));
+    }
+
+    private static boolean isWrite(@Nullable CommandFacts facts) {
+        return facts != null && facts.flags().contains("write");
     }
 
     private ShardSettings settingsOf(NodeSettings settings, DataDirectory data) {
@@ -149,7 +160,7 @@ final class RaftPartitions implements AutoCloseable {
                                 / plan.members().size(),
                         Safeguards.ALL),
                 new CallerSettings(PAUSE_MILLIS, PATIENCE_MILLIS),
-                new LogSettings(SEGMENT_BYTES, 1, 1, _ -> data.hasRoom(), files, Safeguards.ALL),
+                new LogSettings(SEGMENT_BYTES, 1, 1, data::hasRoomFor, files, Safeguards.ALL),
                 settings.redis().valueBytesMax(),
                 Math.min(settings.transfer().messageBytesMax() - BESIDE_CHANGE_BYTES, SEGMENT_BYTES / 2),
                 SETTLE_MILLIS,
@@ -194,9 +205,15 @@ final class RaftPartitions implements AutoCloseable {
         return opened == null ? null : opened.statistics();
     }
 
+    /// Null until the partitions are open.
+    @Nullable
+    RowScrub scrub() {
+        return scrub;
+    }
+
     /// See [Audits#compare].
-    CompletionStage<List<ComparedReplicas>> compare(List<Integer> partitions, boolean reads) {
-        return look((audits, done) -> audits.compare(partitions, reads, done));
+    CompletionStage<List<ComparedReplicas>> compare(List<Integer> partitions, boolean reads, long ticket) {
+        return look((audits, done) -> audits.compare(partitions, reads, ticket, done));
     }
 
     /// See [Audits#explain].

@@ -29,7 +29,7 @@ final class AuditedReplica {
     }
 
     void answer(NodeId from, AskDigests ask) {
-        Standing before = step.standing();
+        Standing before = standing();
         if (before.condition() != Condition.WHOLE) {
             step.send(from, new Digests(ask.question(), before, List.of(), null));
             return;
@@ -45,6 +45,7 @@ final class AuditedReplica {
                         }
                     } catch (UncheckedIOException damaged) {
                         read.set(new Digests(ask.question(), unreadable(before), List.of(), null));
+                        throw damaged;
                     }
                 },
                 () -> {
@@ -57,7 +58,7 @@ final class AuditedReplica {
 
     void answer(NodeId from, AskHeld ask) {
         shard.read(() -> ask.keys().forEach(rows::load), () -> {
-            Standing standing = step.standing();
+            Standing standing = standing();
             Held held;
             try {
                 held = standing.condition() == Condition.WHOLE
@@ -68,6 +69,11 @@ final class AuditedReplica {
             }
             step.send(from, held);
         });
+    }
+
+    /// [DamageRepair] at other nodes must not count on a replica that may be set aside.
+    private Standing standing() {
+        return shard.isDamaged() ? unreadable(step.standing()) : step.standing();
     }
 
     private static Standing unreadable(Standing standing) {

@@ -13,7 +13,9 @@ import io.murmur.core.machine.Outputs;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /// Asks the replicas of partitions what they hold, for operators. All its methods run on the thread of the shard.
 public final class Audits implements Ticking {
@@ -31,10 +34,17 @@ public final class Audits implements Ticking {
     /// Idle HTTP connections are closed after 30 s.
     private static final int MILLIS_MAX = 25_000;
 
+    /// How long a comparison goes on after an unfinished report, if nobody comes back with its ticket.
+    private static final int UNCLAIMED_MILLIS = 15_000;
+
     private final Shard shard;
     private final SortedMap<Integer, List<NodeId>> members;
     private final DialogueTable dialogues = new DialogueTable(DialogueTable.askerOf(System.nanoTime(), 0));
     private final List<Order<?>> orders = new ArrayList<>();
+    /// The comparisons among `orders` that have a ticket.
+    private final Map<Ticket, Order<ComparedReplicas>> tickets = new LinkedHashMap<>();
+
+    private record Ticket(long number, List<Integer> partitions, boolean reads) {}
 
     /// @param members the replicas of each partition
     Audits(Shard shard, SortedMap<Integer, List<NodeId>> members) {
@@ -58,13 +68,20 @@ public final class Audits implements Ticking {
         private final Inquiries<R> inquiries;
         private final SortedMap<Integer, Inquiry<R>> running = new TreeMap<>();
         private final List<R> reports = new ArrayList<>();
-        private final long untilNanos = shard.now().nanosAfterMillis(MILLIS_MAX);
-        private final CompletableFuture<List<R>> done;
+        private long untilNanos;
+        /// Null after a report, until somebody asks for the next one.
+        private @Nullable CompletableFuture<List<R>> done;
+        private boolean hasTicket;
 
-        private Order(Collection<Integer> partitions, Inquiries<R> inquiries, CompletableFuture<List<R>> done) {
+        private Order(Collection<Integer> partitions, Inquiries<R> inquiries) {
             this.waiting = new ArrayDeque<>(partitions);
             this.inquiries = inquiries;
-            this.done = done;
+        }
+
+        private void reportTo(CompletableFuture<List<R>> next, int millis) {
+            report();
+            done = next;
+            untilNanos = shard.now().nanosAfterMillis(millis);
         }
 
         private static Outputs<Void> to(int partition, Shard shard) {
@@ -92,19 +109,29 @@ public final class Audits implements Ticking {
                 next.begin(shard.now(), to(partition, shard));
                 collect();
             }
-            if (shard.now().hasReached(untilNanos)) {
-                running.values().forEach(inquiry -> reports.add(inquiry.report()));
-                running.clear();
-                List<R> found = List.copyOf(reports);
+            boolean isLate = shard.now().hasReached(untilNanos);
+            if (done == null) {
+                return isLate;
+            }
+            if (!isLate && !running.isEmpty()) {
+                return false;
+            }
+            report();
+            untilNanos = shard.now().nanosAfterMillis(UNCLAIMED_MILLIS);
+            return running.isEmpty() || !hasTicket;
+        }
+
+        /// Reports what is known so far, if somebody waits.
+        private void report() {
+            if (done != null) {
+                List<R> found = new ArrayList<>(reports);
+                running.values().forEach(inquiry -> found.add(inquiry.report()));
                 waiting.forEach(
-                        partition -> reports.add(inquiries.at(partition, found).report()));
-                waiting.clear();
-            }
-            if (running.isEmpty()) {
+                        partition -> found.add(inquiries.at(partition, reports).report()));
                 // Who waits makes a long document of it.
-                done.completeAsync(() -> reports);
+                done.completeAsync(() -> found);
+                done = null;
             }
-            return running.isEmpty();
         }
 
         private void collect() {
@@ -116,26 +143,51 @@ public final class Audits implements Ticking {
     /// Compares the replicas of partitions.
     ///
     /// @param reads whether to compare their rows, not only how far they are
-    public void compare(Collection<Integer> partitions, boolean reads, CompletableFuture<List<ComparedReplicas>> done) {
-        begin(new Order<>(
-                partitions,
-                (partition, earlier) -> {
-                    List<NodeId> replicas = replicasOf(partition);
-                    Set<NodeId> away = awayOf(replicas);
-                    // Nobody waits for them again and again.
-                    earlier.forEach(report -> away.addAll(report.silent()));
-                    return new ReplicaComparison(partition, replicas, reads, away, dialogues.open());
-                },
-                done));
+    /// @param ticket 0, or a random number: then a comparison that runs out of time goes on, and the same call
+    ///     again reports all that it has found since its beginning
+    public void compare(
+            List<Integer> partitions, boolean reads, long ticket, CompletableFuture<List<ComparedReplicas>> done) {
+        compare(partitions, reads, ticket, MILLIS_MAX, done);
+    }
+
+    /// @param millis after which it reports, finished or not
+    void compare(
+            List<Integer> partitions,
+            boolean reads,
+            long ticket,
+            int millis,
+            CompletableFuture<List<ComparedReplicas>> done) {
+        tickets.values().retainAll(orders);
+        Ticket name = new Ticket(ticket, List.copyOf(partitions), reads);
+        Order<ComparedReplicas> order = tickets.get(name);
+        if (order == null) {
+            order = new Order<>(partitions, (partition, earlier) -> comparison(partition, reads, earlier));
+        }
+        if (ticket != 0) {
+            order.hasTicket = true;
+            tickets.put(name, order);
+        }
+        orders.remove(order);
+        begin(order, millis, done);
+    }
+
+    private ReplicaComparison comparison(int partition, boolean reads, List<ComparedReplicas> earlier) {
+        List<NodeId> replicas = replicasOf(partition);
+        Set<NodeId> away = awayOf(replicas);
+        // Nobody waits for them again and again.
+        earlier.forEach(report -> away.addAll(report.silent()));
+        return new ReplicaComparison(partition, replicas, reads, away, dialogues.open());
     }
 
     /// Asks what a key holds at each replica of its partition.
     public void explain(int partition, Key key, CompletableFuture<List<ShownKey>> done) {
         List<NodeId> replicas = replicasOf(partition);
-        begin(new Order<>(
-                List.of(partition),
-                (_, _) -> new KeyInquiry(partition, key, replicas, awayOf(replicas), dialogues.open()),
-                done));
+        begin(
+                new Order<>(
+                        List.of(partition),
+                        (_, _) -> new KeyInquiry(partition, key, replicas, awayOf(replicas), dialogues.open())),
+                MILLIS_MAX,
+                done);
     }
 
     private List<NodeId> replicasOf(int partition) {
@@ -148,9 +200,10 @@ public final class Audits implements Ticking {
         return away;
     }
 
-    private void begin(Order<?> order) {
+    private <R> void begin(Order<R> order, int millis, CompletableFuture<List<R>> done) {
+        order.reportTo(done, millis);
         if (orders.size() >= ORDERS_MAX) {
-            order.done.completeExceptionally(new RejectedExecutionException(
+            done.completeExceptionally(new RejectedExecutionException(
                     "this node already does this for " + ORDERS_MAX + " others; try again later"));
         } else if (!order.goOn()) {
             orders.add(order);

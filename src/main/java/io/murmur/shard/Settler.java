@@ -1,6 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.log.Log;
+import io.murmur.storage.Room;
 import io.murmur.storage.partition.StoredRows;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ final class Settler {
     private final long bytesMax;
     private final Executor background;
     private boolean isSettling;
+    private boolean isUnflushed;
     /// About how much has changed that is in no rows on disk, and so in memory.
     private long bytes;
     private long flushNanos;
@@ -65,14 +67,23 @@ final class Settler {
                 partitions.stream().filter(HostedPartition::needsSettling).toList();
         // What is not in the log yet has its time with the next call, unless the log waits for this one to have room.
         boolean isEarly = !shard.isRecordEmpty() && log.hasRoom();
-        if (isSettling || some.isEmpty() || isEarly || shard.isClosed()) {
+        if (isSettling || isEarly || !shard.uses(stored) || (some.isEmpty() && !isUnflushed)) {
+            return;
+        }
+        Room room = shard.room();
+        // Where room is short, the log must use its files again instead of growing.
+        boolean isFlushDue = some.stream().anyMatch(HostedPartition::hasFetched)
+                || shard.now().hasReached(flushNanos)
+                || room != Room.ENOUGH
+                || log.shortage() != null;
+        // A flush that runs out of room would end the node.
+        if (room == Room.NONE || (some.isEmpty() && !isFlushDue)) {
             return;
         }
         isSettling = true;
         long settlingBytes = bytes;
         long last = log.last();
-        boolean hasFetched = some.stream().anyMatch(HostedPartition::hasFetched);
-        boolean isFlushDue = hasFetched || shard.now().hasReached(flushNanos);
+
         List<StoredRows.Changes> changes = new ArrayList<>();
         some.forEach(one -> changes.add(one.beginSettling()));
         background.execute(() -> {
@@ -104,10 +115,14 @@ final class Settler {
 
     private void settled(Settled done) {
         isSettling = false;
-        if (done.failure() != null) {
-            shard.fail(String.valueOf(done.failure().getMessage()));
+        if (!shard.uses(stored)) {
             return;
         }
+        if (done.failure() != null) {
+            shard.interrupted(String.valueOf(done.failure().getMessage()), done.failure());
+            return;
+        }
+        isUnflushed = !done.isFlushed();
         bytes -= done.bytes();
         done.partitions().forEach(one -> shard.touch(one).endSettling());
         if (done.isFlushed()) {

@@ -7,6 +7,7 @@ import io.murmur.consensus.partition.PartitionCaller;
 import io.murmur.consensus.partition.PartitionMessage;
 import io.murmur.consensus.partition.PartitionReplica;
 import io.murmur.consensus.partition.PartitionSettings;
+import io.murmur.consensus.partition.Served;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
@@ -16,9 +17,14 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.engine.Engine;
 import io.murmur.log.Log;
+import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.storage.Room;
+import io.murmur.storage.partition.RowFiles;
+import io.murmur.storage.partition.RowScrub;
 import io.murmur.storage.partition.StoredRows;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -30,8 +36,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Hosts partitions on one thread, on which all its methods run.
 ///
@@ -56,18 +66,28 @@ public final class Shard implements AutoCloseable {
     /// of young objects, and fill the heap.
     private static final long SETTLE_BYTES = 1 << 20;
 
+    private static final Reply DISK_FULL =
+            new Reply.Failure("DISKFULL", "too few replicas of the key have room for a write; not executed");
+
     /// A message for a partition.
     ///
     /// @param bytes about how much it may add to the log
     private record Addressed(NodeId from, int partition, Message message, long bytes) {}
 
     private final ShardSupplies supplies;
-    private final StoredRows stored;
-    private final Log log;
+    private final Path folder;
+    private final ShardSettings settings;
+    /// The number of this start, see [Caller].
+    private final long start;
+    final DiskWatch disk;
+    /// Not complete while damaged files are being replaced.
+    private CompletableFuture<StoredShard> files;
+    private StoredRows stored;
+    private Log log;
     private final TreeMap<Integer, HostedPartition> partitions = new TreeMap<>();
     private final TreeMap<Integer, CalledPartition> called = new TreeMap<>();
     private final Audits audits;
-    private final ShardStatistics statistics;
+    private volatile ShardStatistics statistics;
 
     // The turn.
     private final ArrayDeque<Addressed> arrived = new ArrayDeque<>();
@@ -89,7 +109,9 @@ public final class Shard implements AutoCloseable {
 
     private boolean isTickDue;
     private long ticks;
-    private final Settler settler;
+    private Settler settler;
+    /// Whether the replicas were dropped because of damage.
+    private boolean isStopped;
     private long bytesSinceSettling;
     private boolean isClosed;
 
@@ -100,36 +122,61 @@ public final class Shard implements AutoCloseable {
         this.supplies = supplies;
         this.audits = new Audits(this, supplies.partitions());
         this.now = currentTime();
-        NodeId self = supplies.self();
-        Set<Integer> hosted = new TreeSet<>();
+        this.folder = folder;
+        this.settings = settings;
+        this.disk = new DiskWatch(this, supplies, () -> new DamageRepair(this, supplies, folder, this::hasRoomForCopy));
+        StoredShard found = openFiles(supplies.disk());
+        this.files = CompletableFuture.completedFuture(found);
+        // A disk that was lost or put back has forgotten earlier starts, but leaders remember their commands.
+        this.start = found.rows.nextStart(now.wallMillis());
+        host(found);
         supplies.partitions().forEach((number, members) -> {
-            if (members.contains(self)) {
-                hosted.add(number);
-            }
-        });
-        StoredShard found = new StoredShard(folder, settings, hosted, supplies.disk(), listener());
-        this.stored = found.rows;
-        this.log = found.log;
-        this.settler = new Settler(
-                this, stored, log, partitions.values(), settings.unsettledBytesMax(), supplies.background());
-        long start = stored.nextStart();
-        SplittableRandom random = new SplittableRandom(start ^ self.bits() ^ System.nanoTime());
-        supplies.partitions().forEach((number, members) -> {
-            PartitionCaller caller = new PartitionCaller(new Caller(self, start), members, settings.caller());
+            PartitionCaller caller =
+                    new PartitionCaller(new Caller(supplies.self(), start), members, settings.caller());
             called.put(number, new CalledPartition(number, this, caller));
-            StoredShard.StoredPartition one = found.partitions.get(number);
-            if (one != null) {
-                partitions.put(number, hosted(number, members, one, settings, random));
-            }
         });
-        every(settings.settleMillis(), settler::settle);
+        every(DiskWatch.TICK_MILLIS, () -> disk.tick(isStopped ? null : log));
+        every(settings.settleMillis(), () -> settler.settle());
         every(EXPIRE_MILLIS, this::expire);
-        statistics = new ShardStatistics(stored, supplies.readers());
+
         every(settings.settleMillis(), () -> statistics.refresh(partitions.values()));
     }
 
+    private StoredShard openFiles(NodeDisk whose) throws IOException {
+        Set<Integer> hosted = new TreeSet<>();
+        supplies.partitions().forEach((number, members) -> {
+            if (members.contains(supplies.self())) {
+                hosted.add(number);
+            }
+        });
+        return new StoredShard(folder, settings, hosted, whose, listener());
+    }
+
+    private void host(StoredShard found) {
+        stored = found.rows;
+        log = found.log;
+        settler = new Settler(
+                this, stored, log, partitions.values(), settings.unsettledBytesMax(), supplies.background());
+        statistics = new ShardStatistics(stored, this::readAside);
+        SplittableRandom random = new SplittableRandom(start ^ supplies.self().bits() ^ System.nanoTime());
+        found.partitions.forEach(
+                (number, one) -> partitions.put(number, hosted(number, membersOf(number), one, settings, random)));
+        isStopped = false;
+    }
+
+    private List<NodeId> membersOf(int partition) {
+        return Objects.requireNonNull(supplies.partitions().get(partition));
+    }
+
+    /// Begins to scrub the rows, and to heed how much room the disk has.
+    ///
+    /// @param isWrite which commands are refused while disks are full
+    public void watchDisk(RowScrub scrub, Supplier<Room> room, Predicate<Request> isWrite) {
+        run(() -> disk.begin(scrub, room, isWrite, stored));
+    }
+
     private void expire() {
-        if (log.hasRoom()) {
+        if (disk.takesPart() && log.hasRoom()) {
             partitions.values().forEach(one -> touch(one).expire());
         }
     }
@@ -178,7 +225,9 @@ public final class Shard implements AutoCloseable {
         if (one == null) {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
-        if (log.shortage() == null && reachesMajority(partition)) {
+        if (disk.refuses(call.commands(), membersOf(partition))) {
+            supplies.clients().answered(call.id(), DISK_FULL, new Served(supplies.self(), 0));
+        } else if (reachesMajority(partition)) {
             run(() -> {
                 one.call(call, timeoutMillis);
                 ticking.add(one);
@@ -206,7 +255,7 @@ public final class Shard implements AutoCloseable {
     }
 
     private boolean reachesMajority(int partition) {
-        List<NodeId> members = Objects.requireNonNull(supplies.partitions().get(partition));
+        List<NodeId> members = membersOf(partition);
         int reached = 0;
         for (NodeId member : members) {
             reached += isReachable(member) ? 1 : 0;
@@ -216,6 +265,10 @@ public final class Shard implements AutoCloseable {
 
     /// Takes a frame that another node's shard has sent with [ShardLinks].
     public void receive(NodeId from, byte[] frame) {
+        if (frame.length == 1) {
+            run(() -> disk.states.receive(from, frame[0], now));
+            return;
+        }
         List<Addressed> messages = new ArrayList<>();
         try {
             Outgoing.read(
@@ -274,8 +327,69 @@ public final class Shard implements AutoCloseable {
         try {
             action.run();
         } catch (RuntimeException failed) {
-            fail("partitions stopped: " + failed);
+            interrupted("partitions stopped: " + failed, failed);
         }
+    }
+
+    /// Ends the node, unless the cause is damage that other nodes can repair.
+    void interrupted(String message, Exception cause) {
+        String damage = RowFiles.damageIn(cause);
+        if (damage == null) {
+            fail(message);
+        } else if (disk.found(damage).isPossible()) {
+            stopReplicas();
+        } else {
+            fail("rows of raft namespaces are corrupt, and have too few other replicas. Restore a backup: " + damage);
+        }
+    }
+
+    /// To the other nodes this is as if the process had ended.
+    private void stopReplicas() {
+        isStopped = true;
+        partitions.clear();
+        active.clear();
+        touched.clear();
+        writing.clear();
+        record.reset();
+        turnBytes = 0;
+        ticking.clear();
+        ticking.addAll(called.values());
+        ticking.add(audits);
+        disk.states.announce(DiskStates.State.DAMAGED, now);
+        tickLater();
+    }
+
+    /// Sets the files aside, and goes on with suspended replicas that fetch all rows.
+    void replaceFiles() {
+        stopReplicas();
+        files = files.thenApplyAsync(this::replaced, supplies.background());
+        var _ = files.whenComplete((blank, failed) -> runLater(() -> {
+            if (failed == null) {
+                host(blank);
+                disk.replaced(RowFiles.asideOf(folder), stored);
+            } else {
+                fail("the corrupt files in " + folder + " cannot be replaced: " + failed.getMessage());
+            }
+        }));
+    }
+
+    private StoredShard replaced(StoredShard damaged) {
+        try {
+            damaged.close();
+            RowFiles.setAside(folder);
+            StoredShard blank = openFiles(new NodeDisk(supplies.disk().incarnation(), false));
+            var _ = blank.rows.nextStart(start);
+            return blank;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private boolean hasRoomForCopy() {
+        return room() == Room.ENOUGH
+                && settings.log()
+                        .hasRoomFor()
+                        .test(stored.fileBytes() + 2 * settings.log().segmentBytes());
     }
 
     /// Takes nothing more until the node has ended: a later sync would vouch for records that were never written.
@@ -293,15 +407,15 @@ public final class Shard implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        if (!log.hasRoom()) {
+        if (!disk.takesPart()) {
+            endTurnWithoutReplicas();
+            return;
+        }
+        if (!log.hasRoom() || settler.isFull()) {
             awaitRoom();
             return;
         }
-        if (settler.isFull()) {
-            isTurnOpen = true;
-            var _ = supplies.loop().schedule(() -> guard(this::endTurn), ROOM_MILLIS, TimeUnit.MILLISECONDS);
-            return;
-        }
+
         handleArrived();
         outgoing.sendAll(supplies.links());
         if (record.size() == 0) {
@@ -377,6 +491,9 @@ public final class Shard implements AutoCloseable {
     }
 
     private void append() {
+        if (isStopped) {
+            return;
+        }
         try {
             ByteBuffer bytes = ByteBuffer.wrap(record.toByteArray());
             record.reset();
@@ -391,22 +508,22 @@ public final class Shard implements AutoCloseable {
         }
     }
 
-    /// A new file for the log is made within a moment, unless the disk is full. Then this node is silent, so that
-    /// others lead.
+    /// Rows are settled and a new file for the log is made within a moment, or [DiskWatch] finds the disk full.
     private void awaitRoom() {
-        now = currentTime();
-        log.makeRoom();
-        if (log.shortage() != null) {
-            // Only what clients of this node wait for goes on.
-            List<Addressed> messages = List.copyOf(arrived);
-            arrived.clear();
-            messages.stream()
-                    .filter(one -> one.message() instanceof PartitionMessage.ToCaller)
-                    .forEach(this::take);
-            called.values().stream().filter(CalledPartition::needsTicks).forEach(CalledPartition::tick);
-        }
         isTurnOpen = true;
         var _ = supplies.loop().schedule(() -> guard(this::endTurn), ROOM_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /// Ends a turn while the replicas pause or have stopped. Other nodes serve the clients of this one.
+    private void endTurnWithoutReplicas() {
+        for (Addressed one = arrived.poll(); one != null; one = arrived.poll()) {
+            if (one.message() instanceof PartitionMessage.ToCaller
+                    || one.message() instanceof PartitionMessage.ToAuditor) {
+                take(one);
+            }
+        }
+        outgoing.sendAll(supplies.links());
+        tickLater();
     }
 
     private void tickLater() {
@@ -418,7 +535,7 @@ public final class Shard implements AutoCloseable {
 
     private void tick() {
         isTickDue = false;
-        if (++ticks % REPLICA_TICKS == 0) {
+        if (++ticks % REPLICA_TICKS == 0 && disk.takesPart()) {
             active.stream().filter(HostedPartition::needsTicks).forEach(HostedPartition::tick);
             active.clear();
         }
@@ -437,8 +554,17 @@ public final class Shard implements AutoCloseable {
         return record.size() == 0;
     }
 
-    boolean isClosed() {
-        return isClosed;
+    /// Whether replicas still work on these rows.
+    boolean uses(StoredRows rows) {
+        return !isClosed && !isStopped && rows.equals(stored);
+    }
+
+    boolean isDamaged() {
+        return disk.repair() != null;
+    }
+
+    Room room() {
+        return disk.room();
     }
 
     Now now() {
@@ -446,7 +572,7 @@ public final class Shard implements AutoCloseable {
     }
 
     boolean isReachable(NodeId node) {
-        return supplies.links().isReachable(node);
+        return supplies.links().isReachable(node) && disk.states.of(node).takesPart();
     }
 
     ShardClients clients() {
@@ -457,11 +583,35 @@ public final class Shard implements AutoCloseable {
     ///
     /// @param then runs here afterwards, also if it failed: who looks again finds out
     void read(Runnable reading, Runnable then) {
-        supplies.readers().execute(() -> {
+        StoredRows rows = stored;
+        readAside(() -> {
             try {
                 reading.run();
             } finally {
-                runLater(then);
+                runLater(() -> {
+                    if (uses(rows)) {
+                        then.run();
+                    }
+                });
+            }
+        });
+    }
+
+    /// Reads on another thread. Damage that it comes across is noted.
+    void readAside(Runnable reading) {
+        StoredRows rows = stored;
+        supplies.readers().execute(() -> {
+            try {
+                reading.run();
+            } catch (UncheckedIOException failed) {
+                String damage = RowFiles.damageIn(failed);
+                runLater(() -> {
+                    if (damage == null) {
+                        fail(String.valueOf(failed.getMessage()));
+                    } else if (uses(rows)) {
+                        disk.found(damage);
+                    }
+                });
             }
         });
     }
@@ -494,7 +644,12 @@ public final class Shard implements AutoCloseable {
     @Override
     public void close() throws IOException {
         isClosed = true;
-        log.close();
-        stored.close();
+        try {
+            files.join().close();
+        } catch (CompletionException failed) {
+            throw new IOException("corrupt files were not replaced", failed);
+        } finally {
+            disk.endScrub();
+        }
     }
 }

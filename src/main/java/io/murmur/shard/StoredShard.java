@@ -7,9 +7,12 @@ import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.log.Log;
+import io.murmur.storage.partition.RowFiles;
 import io.murmur.storage.partition.StoredRows;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,10 +37,13 @@ final class StoredShard {
     /// @param disk whose data it is
     StoredShard(Path folder, ShardSettings settings, Set<Integer> numbers, NodeDisk disk, Log.Listener listener)
             throws IOException {
-        rows = new StoredRows(folder.resolve("rows"), settings.cacheBytes(), settings.bufferBytes());
+        rows = new StoredRows(folder.resolve(RowFiles.ROWS), settings.cacheBytes(), settings.bufferBytes());
         try {
             long owner = rows.incarnation();
             if (owner == NOBODY) {
+                if (Files.exists(folder.resolve("log"))) {
+                    throw new IOException("the rows in " + folder + " are missing, though their log is there");
+                }
                 begin(numbers, disk);
             }
             for (int number : numbers) {
@@ -49,6 +55,9 @@ final class StoredShard {
                 suspendAll();
                 rows.belongTo(disk.incarnation());
             }
+        } catch (UncheckedIOException unreadable) {
+            rows.close();
+            throw Objects.requireNonNull(unreadable.getCause());
         } catch (IOException | RuntimeException failed) {
             rows.close();
             throw failed;
@@ -91,5 +100,11 @@ final class StoredShard {
         });
         log.append(ByteBuffer.wrap(record.toByteArray()));
         log.sync();
+    }
+
+    void close() throws IOException {
+        try (rows) {
+            log.close();
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.murmur.storage.backup.DatabaseCheck;
 import io.murmur.storage.backup.Manifest;
 import io.murmur.storage.failure.Remedy;
 import io.murmur.storage.failure.StorageFailure;
+import io.murmur.storage.partition.RowFiles;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.LogAudit;
 import io.murmur.storage.rocks.StorageSettings;
@@ -221,6 +222,7 @@ public final class Backup {
                 && !name.equals("db/LOCK")
                 && !name.startsWith("db/LOG")
                 && !name.startsWith("db.new/")
+                && !name.startsWith(RowFiles.PARTITIONS + RowFiles.DAMAGED + "/")
                 && !name.endsWith(".new");
     }
 
@@ -326,6 +328,7 @@ public final class Backup {
         }
         try (Database database = Database.openReadOnly(databaseFolder, StorageSettings.DEFAULT)) {
             DatabaseCheck.Content content = DatabaseCheck.of(database, SnapshotStore::isWhole);
+            RowFiles.verify(folder);
             return content.chain() < identity.chainFloor()
                     ? new Outcome.Refused(DataDirectoryOpener.rolledBackSentence(identity, content.chain()))
                     : whole(identity, content, files);

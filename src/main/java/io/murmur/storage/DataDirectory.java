@@ -185,6 +185,16 @@ public final class DataDirectory implements AutoCloseable {
         return space.hasRoom();
     }
 
+    /// How much room the disk has now.
+    public Room room() {
+        return space.room();
+    }
+
+    /// Whether `bytes` can be written without using the last quarter of the reserve.
+    public boolean hasRoomFor(long bytes) {
+        return space.hasRoomFor(bytes);
+    }
+
     /// Makes the newest synced write one that this data directory must never lack again: a database that ends before it
     /// is refused as put back to an older state. Blocks for two syncs.
     ///

@@ -64,6 +64,12 @@ final class DiskSpace implements AutoCloseable {
         }
     }
 
+    /// Asks the file system now.
+    Room room() {
+        long usable = usableBytes();
+        return usable > reserveBytes ? Room.ENOUGH : usable > reserveBytes / 4 ? Room.RESERVE : Room.NONE;
+    }
+
     boolean hasRoom() {
         return roomLeft;
     }

@@ -111,4 +111,16 @@ final class AuditsTest {
         assertEquals(State.SILENT, found.stateOf(shards.nodeAt(2)));
         assertEquals(10, found.rows(), found::toString);
     }
+
+    @Test
+    void continuesComparisonThatHasTicket() {
+        write(0, KEYS);
+        ComparedReplicas found = shards.compareBriefly(0, PARTITION, 7);
+        assertFalse(found.isFinished());
+        while (!found.isFinished()) {
+            found = shards.compareBriefly(0, PARTITION, 7);
+        }
+        assertAgreed(found, KEYS);
+        assertFalse(shards.compareBriefly(0, PARTITION, 7).isFinished(), "a ticket is used up with the last report");
+    }
 }

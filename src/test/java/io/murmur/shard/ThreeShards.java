@@ -12,9 +12,12 @@ import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
+import io.murmur.core.repair.scrub.ScrubSettings;
 import io.murmur.log.LogSettings;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.storage.Room;
+import io.murmur.storage.partition.RowScrub;
 import io.murmur.storage.partition.StoredRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +36,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +56,9 @@ final class ThreeShards implements AutoCloseable {
         private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
         private final ExecutorService background = Executors.newSingleThreadExecutor();
         private final Map<Long, CompletableFuture<Reply>> waiting = new ConcurrentHashMap<>();
+        private final RowScrub scrub = new RowScrub(new ScrubSettings(50, 1L << 30, 1 << 16));
+        private volatile Room room = Room.ENOUGH;
+        private volatile boolean hasRoomForSegments = true;
         private volatile @Nullable Shard shard;
 
         private Node(ThreeShards all, NodeId id) {
@@ -103,7 +111,17 @@ final class ThreeShards implements AutoCloseable {
     boolean isWhole = true;
     final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
+    /// Completed with the first of the failures.
+    final CompletableFuture<String> failed = new CompletableFuture<>();
+    private final int replicas;
+
     ThreeShards(Path folder) {
+        this(folder, 3);
+    }
+
+    /// @param replicas of each partition
+    ThreeShards(Path folder, int replicas) {
+        this.replicas = replicas;
         this.folder = folder;
         for (int i = 1; i <= 3; i++) {
             nodes.add(new Node(this, new NodeId(i)));
@@ -120,12 +138,12 @@ final class ThreeShards implements AutoCloseable {
         for (int i = 0; i < PARTITIONS; i++) {
             List<NodeId> rotated = new ArrayList<>(members);
             Collections.rotate(rotated, i);
-            partitions.put(i, rotated);
+            partitions.put(i, rotated.subList(0, replicas));
         }
         var settings = new ShardSettings(
                 new RaftSettings(100, 200, 1 << 18, 1_000, 1 << 20, Safeguards.ALL),
                 new CallerSettings(10, 500),
-                new LogSettings(SEGMENT_BYTES, 1, 1, _ -> true, Runnable::run, Safeguards.ALL),
+                new LogSettings(SEGMENT_BYTES, 1, 1, _ -> node.hasRoomForSegments, Runnable::run, Safeguards.ALL),
                 1 << 20,
                 1 << 19,
                 settleMillis,
@@ -142,11 +160,63 @@ final class ThreeShards implements AutoCloseable {
                 node.background,
                 node.background,
                 System::currentTimeMillis,
-                failures::add);
+                message -> {
+                    failures.add(message);
+                    failed.complete(message);
+                });
         on(node, () -> node.shard = new Shard(folderOf(place), settings, supplies));
     }
 
-    private Path folderOf(int place) {
+    /// Has a running node scrub its rows and heed [#setRoom].
+    RowScrub watchDisk(int place) {
+        Node node = nodes.get(place);
+        on(
+                node,
+                () -> Objects.requireNonNull(node.shard)
+                        .watchDisk(node.scrub, () -> node.room, command -> !command.is(0, "GET")));
+        return node.scrub;
+    }
+
+    void setRoom(int place, Room room) {
+        nodes.get(place).room = room;
+    }
+
+    void setRoomForSegments(int place, boolean hasRoom) {
+        nodes.get(place).hasRoomForSegments = hasRoom;
+    }
+
+    /// Waits until something holds for the shard of a node.
+    void await(int place, Predicate<Shard> condition) {
+        Node node = nodes.get(place);
+        CompletableFuture<Boolean> reached = new CompletableFuture<>();
+        var looking = node.loop.scheduleWithFixedDelay(
+                () -> {
+                    if (condition.test(Objects.requireNonNull(node.shard))) {
+                        reached.complete(true);
+                    }
+                },
+                0,
+                10,
+                TimeUnit.MILLISECONDS);
+        try {
+            reached.orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).join();
+        } finally {
+            looking.cancel(false);
+        }
+    }
+
+    /// Compares the rows of a partition, and has no time to wait for the end.
+    ComparedReplicas compareBriefly(int place, int partition, long ticket) {
+        CompletableFuture<List<ComparedReplicas>> found = new CompletableFuture<>();
+        Node node = nodes.get(place);
+        on(
+                node,
+                () -> Objects.requireNonNull(node.shard)
+                        .audit(audits -> audits.compare(List.of(partition), true, ticket, 0, found)));
+        return found.join().getFirst();
+    }
+
+    Path folderOf(int place) {
         return folder.resolve("node" + place);
     }
 
@@ -192,7 +262,7 @@ final class ThreeShards implements AutoCloseable {
         on(
                 node,
                 () -> Objects.requireNonNull(node.shard)
-                        .audit(audits -> audits.compare(List.of(partitions), reads, found)));
+                        .audit(audits -> audits.compare(List.of(partitions), reads, 0, found)));
         return found.join();
     }
 

@@ -97,8 +97,8 @@ final class LedVerificationText {
         return switch (verdict) {
             case Verification.AGREED, Verification.INCOMPLETE -> null;
             case "damaged" ->
-                "Some rows cannot be read. While the other replicas are up: stop the node named above, move the folder"
-                        + " partitions out of its data directory, and start it. It fetches the rows from them.";
+                "Some rows cannot be read. The node named above fetches them anew once the other replicas are up and"
+                        + " whole. Its log says what it waits for.";
             default ->
                 "Replicas that follow a leader differ, and nothing repairs that: please report it. While the others are"
                         + " up: stop the node that is wrong, move the folder partitions out of its data directory,"

@@ -56,6 +56,28 @@ final class Verifications {
                 joinedLed(parts));
     }
 
+    /// The result of a request that has continued an earlier one. It includes all of that but its duration.
+    static Verification continued(Verification earlier, Verification last) {
+        return new Verification(
+                last.format(),
+                last.node(),
+                last.cluster(),
+                last.at(),
+                earlier.seconds() + last.seconds(),
+                last.verdict(),
+                last.finished(),
+                last.read(),
+                last.rows(),
+                last.bytes(),
+                last.agreementAgeSeconds(),
+                last.byVerdict(),
+                last.silent(),
+                last.declined(),
+                last.partitions(),
+                last.cuts(),
+                last.led());
+    }
+
     private static @Nullable LedVerification joinedLed(List<Verification> parts) {
         Map<String, Integer> byVerdict = new TreeMap<>();
         List<LedVerification.Partition> partitions = new ArrayList<>();

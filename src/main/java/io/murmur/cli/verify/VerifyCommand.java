@@ -5,6 +5,7 @@ import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.command.Json;
 import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.cli.command.NodeClient;
+import io.murmur.server.http.status.LedVerification;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.http.status.Verification;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -97,8 +99,29 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     private Verification verify(NodeClient server, PartitionRange part) throws CommandFailed, InterruptedException {
-        String query = "/verify?partitions=" + part + "&read=" + !quick + "&all=" + json;
-        return server.get(query, StatusJson::readVerification);
+        String query = "/verify?partitions=" + part + "&read=" + !quick + "&all=" + json + "&ticket="
+                + RandomGenerator.getDefault().nextLong(1, Long.MAX_VALUE);
+        Verification answer = server.get(query, StatusJson::readVerification);
+        // A partition with a leader may hold a whole namespace. The node goes on with it between two requests.
+        long rows = 0;
+        while (rowsOfUnfinished(answer) > rows) {
+            rows = rowsOfUnfinished(answer);
+            tellProgress("compared " + rows + " rows with a leader in partitions " + part);
+            answer = Verifications.continued(answer, server.get(query, StatusJson::readVerification));
+        }
+        return answer;
+    }
+
+    /// How many rows with a leader were compared so far; 0 if none are left.
+    private static long rowsOfUnfinished(Verification answer) {
+        LedVerification led = answer.led();
+        return led == null || led.partitions().stream().allMatch(LedVerification.Partition::finished) ? 0 : led.rows();
+    }
+
+    private void tellProgress(String line) {
+        PrintWriter progress = Objects.requireNonNull(spec).commandLine().getErr();
+        progress.println(line);
+        progress.flush();
     }
 
     private List<Verification> ask(NodeClient server, PartitionRange wanted)
@@ -118,10 +141,7 @@ public final class VerifyCommand implements Callable<Integer> {
             answers.add(answer);
             if (System.nanoTime() - toldNanos > PROGRESS_NANOS) {
                 toldNanos = System.nanoTime();
-                PrintWriter progress =
-                        Objects.requireNonNull(spec).commandLine().getErr();
-                progress.println("verified partitions " + wanted.from() + " to " + part.to() + " of " + wanted.to());
-                progress.flush();
+                tellProgress("verified partitions " + wanted.from() + " to " + part.to() + " of " + wanted.to());
             }
         }
         return answers;

@@ -147,7 +147,7 @@ final class HttpRoutes {
     private CompletionStage<HttpResponse> verification(HttpRequest request, NodeView.Agreement agreement) {
         VerifyQuery query = VerifyQuery.of(
                 request.getUri().query(), agreement.partitionMap().partitions().count());
-        return view.verify(query.partitions(), query.reads())
+        return view.verify(query.partitions(), query.reads(), query.ticket())
                 .thenApply(audited -> json(
                         200,
                         StatusJson.write(

@@ -113,8 +113,9 @@ public interface NodeView {
     ///
     /// @param partitions of this node's cluster
     /// @param reads whether each replica also reads all its rows
+    /// @param ticket 0, or a random number with which the same call continues an unfinished comparison
     /// @return fails with [io.murmur.core.audit.AuditRefused], whose message is for users
-    CompletionStage<Audited> verify(List<Integer> partitions, boolean reads);
+    CompletionStage<Audited> verify(List<Integer> partitions, boolean reads, long ticket);
 
     /// Asks all replicas of a key what they know of it. Does not block; takes one round trip.
     ///

@@ -11,7 +11,8 @@ import org.apache.pekko.http.javadsl.model.Query;
 /// @param partitions to verify
 /// @param reads whether each replica also reads all its rows
 /// @param all whether to list partitions whose replicas hold the same data, too
-record VerifyQuery(List<Integer> partitions, boolean reads, boolean all) {
+/// @param ticket see [NodeView#verify]
+record VerifyQuery(List<Integer> partitions, boolean reads, boolean all, long ticket) {
 
     private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
 
@@ -26,7 +27,8 @@ record VerifyQuery(List<Integer> partitions, boolean reads, boolean all) {
         return new VerifyQuery(
                 range(query.getOrElse("partitions", "0-" + (count - 1)), count),
                 flag("read", query.getOrElse("read", "false")),
-                flag("all", query.getOrElse("all", "false")));
+                flag("all", query.getOrElse("all", "false")),
+                ticket(query.getOrElse("ticket", "0")));
     }
 
     private static List<Integer> range(String text, int count) {
@@ -49,5 +51,13 @@ record VerifyQuery(List<Integer> partitions, boolean reads, boolean all) {
             case "false" -> false;
             default -> throw new IllegalArgumentException("The parameter " + name + " must be true or false.");
         };
+    }
+
+    private static long ticket(String text) {
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException malformed) {
+            throw new IllegalArgumentException("The parameter ticket must be a whole number of 64 bits.", malformed);
+        }
     }
 }

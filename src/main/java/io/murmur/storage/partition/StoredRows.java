@@ -228,10 +228,25 @@ public final class StoredRows implements AutoCloseable {
         return prefix(partition, ROW).i64(key.hash()).raw(key.bytes()).toByteArray();
     }
 
-    /// The number of this start: greater than those of all earlier ones.
-    public long nextStart() throws IOException {
+    /// The files that hold rows now. Call it [#whileOpen].
+    List<RowFiles.Table> tables() {
+        return rocks.getLiveFilesMetaData().stream()
+                .map(file -> new RowFiles.Table(Path.of(file.path(), file.fileName()), file.numEntries()))
+                .toList();
+    }
+
+    /// About how much of the disk the rows take.
+    public long fileBytes() {
+        Long bytes = whileOpen(() -> rocks.getLiveFilesMetaData().stream()
+                .mapToLong(file -> file.size())
+                .sum());
+        return bytes == null ? 0 : bytes;
+    }
+
+    /// The number of this start: greater than those of all earlier ones that these rows know, and at least `least`.
+    public long nextStart(long least) throws IOException {
         byte[] bytes = get(STARTS);
-        long next = 1 + (bytes == null ? 0 : new BytesReader(bytes).i64());
+        long next = Math.max(least, 1 + (bytes == null ? 0 : new BytesReader(bytes).i64()));
         put(STARTS, next);
         return next;
     }

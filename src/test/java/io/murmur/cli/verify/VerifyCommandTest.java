@@ -143,6 +143,15 @@ final class VerifyCommandTest {
     }
 
     @Test
+    void continuesUntilAllRowsWithLeaderAreCompared() {
+        view.audit(report(Verdict.AGREED, List.of(), List.of()));
+        view.compare(FakeNodeView.ledPartition(3, false, State.COMPARED));
+        view.finishAfter(3);
+        assertEquals(0, run("--range", "3"));
+        assertSays("compared 2 rows with a leader", "in 4.5 s", "1 partition, 10 rows compared; agreed 1");
+    }
+
+    @Test
     void namesDifferingKeysThatHaveLeader() {
         view.audit(report(Verdict.AGREED, List.of(), List.of()));
         view.compare(FakeNodeView.ledPartition(3, false, State.COMPARED));

@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// The view of one node in a cluster of three. All nodes are healthy until a test changes that.
@@ -44,6 +45,8 @@ public final class FakeNodeView implements NodeView {
     private final Map<String, Member> members = new TreeMap<>();
     private final Set<Integer> lost = new TreeSet<>();
     private final Map<Integer, NodeStatus.Heard> heard = new TreeMap<>();
+    private final Map<Long, Integer> requests = new ConcurrentHashMap<>();
+    private volatile int requestsNeeded;
     private volatile Readiness readiness = new Readiness(State.READY, "It serves.");
     private volatile @Nullable Agreement agreement;
     private volatile NodeStatus.Disk disk = new NodeStatus.Disk(12L << 30, 1L << 30, true);
@@ -247,11 +250,28 @@ public final class FakeNodeView implements NodeView {
     }
 
     @Override
-    public CompletionStage<Audited> verify(List<Integer> partitions, boolean reads) {
+    public CompletionStage<Audited> verify(List<Integer> partitions, boolean reads, long ticket) {
         AuditReport report = audited;
         return report == null
                 ? CompletableFuture.failedFuture(new AuditRefused("it has too much to do"))
-                : CompletableFuture.completedFuture(new Audited(report, led, 1.5, 0.25));
+                : CompletableFuture.completedFuture(new Audited(report, ledSoFar(ticket), 1.5, 0.25));
+    }
+
+    /// Comparisons of `raft` rows need so many requests with the same ticket from now on.
+    public void finishAfter(int count) {
+        requestsNeeded = count;
+    }
+
+    private List<LedPartition> ledSoFar(long ticket) {
+        int count = requests.merge(ticket, 1, Integer::sum);
+        return count >= requestsNeeded
+                ? led
+                : led.stream()
+                        .map(one -> new LedPartition(
+                                one.namespace(),
+                                one.home(),
+                                new ComparedReplicas(1, one.found().replicas(), count, List.of(), false)))
+                        .toList();
     }
 
     /// Sets what replicas report of every key.

@@ -72,7 +72,9 @@ final class DiskRecord {
     /// How much is lost of what was not synced.
     enum Loss {
         ALL,
-        SOME
+        SOME,
+        /// As `SOME`, but where a file is written over, any of the sectors arrive, each whole or not at all.
+        SECTORS
     }
 
     private final List<Entry> entries;

@@ -1,0 +1,143 @@
+package io.murmur.shard;
+
+import io.murmur.core.machine.NodeId;
+import io.murmur.log.Log;
+import io.murmur.resp.Request;
+import io.murmur.storage.Room;
+import io.murmur.storage.failure.LastingTrouble;
+import io.murmur.storage.partition.RowScrub;
+import io.murmur.storage.partition.StoredRows;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Watches the disk of a shard for lack of room and for corrupt rows. For the thread of the shard.
+///
+/// - Without room the replicas pause, and go on when there is some.
+/// - Damage that another thread has found stops nothing: the other rows are good, and a majority may need them.
+/// - Damage that interrupts a replica stops all of them, since nobody knows what they hold in memory then.
+/// - In both cases [DamageRepair] has the files replaced as soon as that is safe.
+final class DiskWatch {
+
+    static final int TICK_MILLIS = 100;
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
+
+    final DiskStates states;
+    private final Shard shard;
+    private final ShardSupplies supplies;
+    private final Supplier<DamageRepair> repairs;
+    private final LastingTrouble shortage = new LastingTrouble();
+    private Supplier<Room> room = () -> Room.ENOUGH;
+    private Predicate<Request> isWrite = _ -> true;
+    private @Nullable RowScrub scrub;
+    /// Set while the rows are known to be damaged.
+    private @Nullable DamageRepair repair;
+
+    DiskWatch(Shard shard, ShardSupplies supplies, Supplier<DamageRepair> repairs) {
+        this.shard = shard;
+        this.supplies = supplies;
+        this.repairs = repairs;
+        this.states = new DiskStates(supplies);
+    }
+
+    void begin(RowScrub reading, Supplier<Room> left, Predicate<Request> writes, StoredRows stored) {
+        isWrite = writes;
+        scrub = reading;
+        room = left;
+        scrubPage(stored);
+    }
+
+    private void scrubPage(StoredRows stored) {
+        RowScrub reading = scrub;
+        if (reading != null && repair == null && shard.uses(stored)) {
+            shard.readAside(() -> {
+                Long pause = stored.whileOpen(() -> reading.readPage(stored));
+                if (pause != null) {
+                    var _ = supplies.loop().schedule(() -> scrubPage(stored), pause, TimeUnit.MILLISECONDS);
+                }
+            });
+        }
+    }
+
+    Room room() {
+        return room.get();
+    }
+
+    /// Whether commands would write, though too few of the replicas have room.
+    boolean refuses(List<Request> commands, List<NodeId> members) {
+        return states.lacksRoom(members) && commands.stream().anyMatch(isWrite);
+    }
+
+    /// Whether the replicas of this node take messages.
+    boolean takesPart() {
+        return states.of(supplies.self()).takesPart();
+    }
+
+    /// @param log null while the replicas are stopped
+    void tick(@Nullable Log log) {
+        states.announce(log == null ? DiskStates.State.DAMAGED : stateWith(log), shard.now());
+        if (repair != null) {
+            repair.tick();
+        }
+    }
+
+    private DiskStates.State stateWith(Log log) {
+        Room left = room();
+        IOException ofLog = log.shortage();
+        if (ofLog != null) {
+            log.makeRoom();
+        }
+        boolean isFull = left == Room.NONE || ofLog != null;
+        switch (shortage.note(isFull, shard.now().nanos())) {
+            case NONE -> {}
+            case BEGAN, LASTS ->
+                LOG.warn(
+                        "The replicas of raft namespaces pause until the disk has room: {}",
+                        ofLog == null ? "less than a quarter of murmur.storage.reserve is left" : ofLog.getMessage());
+            case ENDED -> LOG.info("The replicas of raft namespaces have room again");
+        }
+        return isFull
+                ? DiskStates.State.FULL
+                : left == Room.RESERVE ? DiskStates.State.NEARLY_FULL : DiskStates.State.FINE;
+    }
+
+    /// Notes damage, and returns what repairs it.
+    DamageRepair found(String damage) {
+        if (repair == null) {
+            LOG.error("Rows of raft namespaces are corrupt: {}", damage);
+            repair = repairs.get();
+            if (scrub != null) {
+                scrub.noteFlaw();
+            }
+        }
+        return repair;
+    }
+
+    /// Null unless the rows are known to be damaged.
+    @Nullable
+    DamageRepair repair() {
+        return repair;
+    }
+
+    /// The damaged files lie in `aside`, and the shard has empty ones.
+    void replaced(Path aside, StoredRows stored) {
+        LOG.warn("The corrupt files were moved to {}; this node fetches their rows from the other replicas", aside);
+        repair = null;
+        endScrub();
+        scrubPage(stored);
+    }
+
+    /// Call it when the rows are closed.
+    void endScrub() {
+        if (scrub != null) {
+            scrub.reset();
+        }
+    }
+}
