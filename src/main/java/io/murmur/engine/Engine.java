@@ -2,31 +2,54 @@ package io.murmur.engine;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.bits.BitCommands;
+import io.murmur.engine.hash.HashCommands;
 import io.murmur.engine.keys.KeyCommands;
+import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.CommandError;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.engine.list.ListCommands;
+import io.murmur.engine.set.SetCommands;
+import io.murmur.engine.sortedset.SortedSetCommands;
 import io.murmur.engine.text.TextCommands;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.util.NoSuchElementException;
 
-/// Finds and runs commands. Immutable and thread-safe.
+/// Finds and runs commands. Thread-safe if its extension is.
 public final class Engine {
 
-    private static final int COMMANDS = 64;
+    private static final int COMMANDS = 256;
+
+    /// Commands that need more than the engine may use.
+    @FunctionalInterface
+    public interface Extension {
+        void addTo(NameTable<Command> commands, Engine engine);
+    }
 
     private final NameTable<Command> commands = new NameTable<>(COMMANDS);
     private final int valueBytesMax;
 
     /// @param valueBytesMax maximum length of a string
     public Engine(int valueBytesMax) {
+        this(valueBytesMax, (_, _) -> {});
+    }
+
+    public Engine(int valueBytesMax, Extension extension) {
         this.valueBytesMax = valueBytesMax;
         TextCommands.addTo(commands);
         BitCommands.addTo(commands);
         KeyCommands.addTo(commands);
+        ListCommands.addTo(commands);
+        HashCommands.addTo(commands);
+        SetCommands.addTo(commands);
+        SortedSetCommands.addTo(commands);
         PlainCommands.addTo(commands);
         commands.put(OnceCommand.NAME, new OnceCommand(commands));
+        extension.addTo(commands, this);
     }
 
     /// Whether it carries out the command `name`.
@@ -37,19 +60,24 @@ public final class Engine {
     /// Runs a command, whose number of arguments has been checked, and returns its answer. The changes are in
     /// `keys`.
     ///
-    /// @param database in which the keys of the command are
+    /// @throws Aborted when it passes a limit
     /// @throws CommandDefect when the command has a defect
     /// @throws IllegalArgumentException when [#knows] is false for its name
-    public Reply run(Request request, Workspace keys, int database) {
+    public Reply run(Request request, Workspace keys, Client client) {
         Command command = commands.get(request.at(0));
         if (command == null) {
             throw new IllegalArgumentException("no command " + request.text(0));
         }
         try {
-            return command.run(new Call(request, keys, database, valueBytesMax));
+            return command.run(new Call(request, keys, client, valueBytesMax));
         } catch (MalformedBytes fault) {
             return Reply.error(String.valueOf(fault.getMessage()));
+        } catch (CommandError error) {
+            return error.reply();
         } catch (IndexOutOfBoundsException
+                | NoSuchElementException
+                | NullPointerException
+                | ClassCastException
                 | ArithmeticException
                 | NegativeArraySizeException
                 | IllegalArgumentException defect) {

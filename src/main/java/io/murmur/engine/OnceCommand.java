@@ -8,6 +8,7 @@ import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
@@ -38,7 +39,7 @@ record OnceCommand(NameTable<Command> commands) implements Command {
         if (call.request().at(1).length == 0) {
             throw new MalformedBytes("the operation id is empty");
         }
-        Key key = Key.in(Key.DATABASES, call.request().at(1));
+        Key key = HiddenKeys.answer(call.request().at(1));
         byte[] mark = markOf(asked, call.database());
         Item known = call.keys().find(key);
         if (known != null && known.content() instanceof Content.Text(var answer)) {
@@ -48,7 +49,11 @@ record OnceCommand(NameTable<Command> commands) implements Command {
             }
             return ReplyFormat.read(stored);
         }
-        Reply reply = command.run(new Call(asked, call.keys(), call.database(), call.valueBytesMax()));
+        Reply reply = command.run(new Call(asked, call.keys(), call.client(), call.valueBytesMax()));
+        if (call.keys().takeBlocked() != null) {
+            // Nobody waits here, and a command that has found nothing may be tried again under its id.
+            return reply;
+        }
         BytesWriter answer = new BytesWriter(64).bytes(mark);
         ReplyFormat.write(reply, answer);
         call.keys().put(key, Item.text(answer.toByteArray()).until(call.keys().wallMillis() + KEPT_MILLIS));

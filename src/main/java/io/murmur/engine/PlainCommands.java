@@ -1,13 +1,16 @@
 package io.murmur.engine;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
-/// Commands without keys, for transactions.
+/// Commands without keys, for transactions and scripts.
 final class PlainCommands {
 
     private static final Reply PONG = new Reply.Simple("PONG");
@@ -20,6 +23,9 @@ final class PlainCommands {
         commands.put("PING", PlainCommands::ping);
         commands.put("ECHO", call -> Reply.bulk(call.request().at(1)));
         commands.put("TIME", PlainCommands::time);
+        commands.put("PUBLISH", call -> publish(call, false));
+        commands.put("SPUBLISH", call -> publish(call, true));
+        commands.put("UNWATCH", _ -> Replies.OK);
     }
 
     private static Reply ping(Call call) {
@@ -35,5 +41,13 @@ final class PlainCommands {
         return Reply.listing(
                 Reply.bulk(Long.toString(millis / MILLIS_PER_SECOND)),
                 Reply.bulk(Long.toString(millis % MILLIS_PER_SECOND * MICROS_PER_MILLI)));
+    }
+
+    private static Reply publish(Call call, boolean isSharded) {
+        byte[] channel = call.request().at(1);
+        call.keys()
+                .publish(new Notice.Published(
+                        Value.ofOwned(channel), Value.ofOwned(call.request().at(2)), isSharded));
+        return Reply.number(call.keys().surroundings().receivers(channel, isSharded));
     }
 }

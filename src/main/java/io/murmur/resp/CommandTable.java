@@ -15,7 +15,7 @@ public final class CommandTable {
 
     private static final String SEPARATOR = " | ";
     private static final int COLUMNS = 8;
-    private static final String COUNTED = "counted";
+
     private static final int CONTAINER_ARGUMENTS_MAX = 2;
 
     private final List<CommandFacts> all;
@@ -82,8 +82,10 @@ public final class CommandTable {
 
     /// Numbers, then the uses of the keys if they do not follow from the flags.
     private static KeyPositions positions(List<String> words, List<String> flags) {
-        int numbers = words.getFirst().equals(COUNTED) ? 2 : 3;
-        if (words.size() < numbers) {
+        int fixed = isNumber(words, 0) ? 3 : 0;
+        boolean hasFurther = isNumber(words, fixed + 1);
+        int numbers = fixed + (hasFurther ? 2 : 0);
+        if (numbers == 0 || words.size() < numbers) {
             throw new IllegalArgumentException("key positions are three numbers, or where the number of keys stands");
         }
         List<KeyPositions.Use> uses = new ArrayList<>();
@@ -93,15 +95,22 @@ public final class CommandTable {
         if (uses.isEmpty()) {
             uses.add(flags.contains("readonly") ? KeyPositions.Use.READ : KeyPositions.Use.WRITE);
         }
-        if (numbers == 2) {
-            return KeyPositions.countedAt(Integer.parseInt(words.get(1)), uses);
-        }
+        List<Integer> at = fixed == 0
+                ? List.of(0, 0, 0)
+                : words.subList(0, fixed).stream().map(Integer::valueOf).toList();
         return new KeyPositions(
-                Integer.parseInt(words.get(0)),
-                Integer.parseInt(words.get(1)),
-                Integer.parseInt(words.get(2)),
-                0,
+                at.get(0),
+                at.get(1),
+                at.get(2),
+                hasFurther
+                        ? KeyPositions.Further.valueOf(words.get(fixed).toUpperCase(Locale.ROOT))
+                        : KeyPositions.Further.NONE,
+                hasFurther ? Integer.parseInt(words.get(fixed + 1)) : 0,
                 uses);
+    }
+
+    private static boolean isNumber(List<String> words, int at) {
+        return at < words.size() && words.get(at).matches("-?[0-9]+");
     }
 
     public List<CommandFacts> all() {

@@ -3,15 +3,29 @@ package io.murmur.resp;
 import io.murmur.bytes.MalformedBytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Where the keys of a command stand among its arguments, counted as `COMMAND` counts them: the name is 0.
 ///
 /// @param first position of the first key; 0 if the command has no keys at fixed positions
 /// @param last position of the last key; negative numbers count from the end, -1 is the last argument
 /// @param step distance from one key to the next
-/// @param countAt position of the argument that holds the number of keys after it; 0 if there is none
+/// @param further how keys are found that have no fixed positions
+/// @param furtherAt the position from which on they are looked for
 /// @param uses what the command does with the first key, the second and so on; the last one holds for all others
-public record KeyPositions(int first, int last, int step, int countAt, List<Use> uses) {
+public record KeyPositions(int first, int last, int step, Further further, int furtherAt, List<Use> uses) {
+    /// Keys whose positions depend on other arguments.
+    public enum Further {
+        NONE,
+        /// As many as a number before them says, at least one.
+        COUNTED,
+        /// The same for scripts, which may have none.
+        DECLARED,
+        /// The first half of what follows `STREAMS`.
+        STREAMS,
+        /// What follows `STORE` or `STOREDIST`.
+        STORE
+    }
 
     /// What a command does with a key, as far as a user needs permission for it.
     public enum Use {
@@ -42,18 +56,13 @@ public record KeyPositions(int first, int last, int step, int countAt, List<Use>
 
     public KeyPositions {
         uses = List.copyOf(uses);
-        boolean isNowhere = first == 0 && last == 0;
+
         if (first < 0 || (first == 0) != (step == 0) || (first > 0 && last >= 0 && last < first)) {
             throw new IllegalArgumentException("keys cannot stand at " + first + " " + last + " " + step);
         }
-        if (countAt < 0 || (countAt > 0 && !isNowhere)) {
-            throw new IllegalArgumentException("keys cannot be counted at " + countAt);
+        if ((further == Further.NONE) != (furtherAt <= 0)) {
+            throw new IllegalArgumentException("keys cannot be looked for at " + furtherAt);
         }
-    }
-
-    /// Keys that follow an argument with their number.
-    static KeyPositions countedAt(int at, List<Use> uses) {
-        return new KeyPositions(0, 0, 0, at, uses);
     }
 
     /// What the command does with the key at `index` of those that [#in] returns.
@@ -63,27 +72,61 @@ public record KeyPositions(int first, int last, int step, int countAt, List<Use>
 
     /// Whether the command can have keys.
     public boolean hasAny() {
-        return first > 0 || countAt > 0;
+        return first > 0 || furtherAt > 0;
     }
 
     /// The positions of the keys in `request`.
     ///
     /// @throws MalformedBytes when the request has fewer keys than it says
     public List<Integer> in(Request request) {
-        int from = first;
         int to = last >= 0 ? Math.min(last, request.size() - 1) : request.size() + last;
-        if (countAt > 0) {
-            long count = request.number(countAt, MISCOUNTED);
-            from = countAt + 1;
-            if (count < 1 || count > request.size() - from) {
-                throw new MalformedBytes(MISCOUNTED);
-            }
-            to = countAt + (int) count;
-        }
         List<Integer> positions = new ArrayList<>();
-        for (int at = from; at > 0 && at <= to; at += Math.max(1, step)) {
+        for (int at = first; at > 0 && at <= to; at += step) {
             positions.add(at);
         }
+        switch (further) {
+            case NONE -> {}
+            case COUNTED -> addCounted(request, 1, positions);
+            case DECLARED -> addCounted(request, 0, positions);
+            case STREAMS -> addStreams(request, positions);
+            case STORE -> addStored(request, positions);
+        }
         return positions;
+    }
+
+    private void addCounted(Request request, int min, List<Integer> positions) {
+        long count = request.number(furtherAt, MISCOUNTED);
+        if (count < min || count >= request.size() - furtherAt) {
+            throw new MalformedBytes(MISCOUNTED);
+        }
+        IntStream.rangeClosed(furtherAt + 1, furtherAt + (int) count).forEach(positions::add);
+    }
+
+    private void addStreams(Request request, List<Integer> positions) {
+        int at = furtherAt;
+        while (at < request.size() && !request.is(at, "STREAMS")) {
+            // A group or consumer may have any name.
+            at += request.is(at, "GROUP") ? 3 : 1;
+        }
+        int behind = request.size() - 1 - at;
+        if (behind <= 0 || behind % 2 != 0) {
+            throw new MalformedBytes(MISCOUNTED);
+        }
+        IntStream.rangeClosed(at + 1, at + behind / 2).forEach(positions::add);
+    }
+
+    private void addStored(Request request, List<Integer> positions) {
+        for (int at = furtherAt; at + 1 < request.size(); at++) {
+            if (request.is(at, "STORE") || request.is(at, "STOREDIST")) {
+                positions.add(++at);
+            } else if (request.is(at, "BY") || request.is(at, "GET")) {
+                at++;
+            }
+        }
+    }
+
+    /// Whether some keys have no fixed positions.
+    public boolean areMovable() {
+        return further != Further.NONE;
     }
 }

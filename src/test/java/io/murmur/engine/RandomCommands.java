@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/// Draws commands for strings and bits, with arguments that are right, at the limit, or wrong.
+/// Draws commands, with arguments that are right, at the limit, or wrong.
 ///
 /// A template names the kind of each argument; what follows a `|` is a list of options of which some are drawn. Left
 /// out, since Redis 7.0 differs from later versions: wrong ranges of `BITCOUNT` and `BITPOS` where the range does not
@@ -73,6 +73,107 @@ final class RandomCommands {
         "EXPIRETIME key",
         "PEXPIRETIME key",
     };
+
+    /// Sorted sets with the key `lex` have one score only, or their order by name would not be defined.
+    private static final String[] OF_COLLECTIONS = """
+        LPUSH list members
+        RPUSH list members
+        LPUSHX list member
+        RPUSHX list member member
+        LPOP list | small
+        RPOP list | small
+        BLPOP list list timeout
+        BRPOP list timeout
+        LMPOP two list list side | COUNT small
+        BLMPOP timeout two list list side | COUNT small
+        RPOPLPUSH list list
+        BRPOPLPUSH list list timeout
+        LMOVE list list side side
+        BLMOVE list list side side timeout
+        LLEN list
+        LINDEX list rank
+        LSET list rank member
+        LRANGE list rank rank
+        LTRIM list rank rank
+        LINSERT list beside member member
+        LREM list small member
+        LPOS list member | RANK rank; COUNT small; MAXLEN small
+        COPY list list | REPLACE
+        HSET hash members
+        HMSET hash member value | member value
+        HSETNX hash member value
+        HGET hash member
+        HMGET hash members
+        HEXISTS hash member
+        HSTRLEN hash member
+        HDEL hash members
+        HLEN hash
+        HGETALL hash
+        HKEYS hash
+        HVALS hash
+        HINCRBY hash member number
+        HINCRBYFLOAT hash member float
+        HRANDFIELD hash all | WITHVALUES
+        HSCAN hash cursor COUNT 100000 | MATCH m1*; COUNT 0
+        RENAME hash hash
+        SADD set members
+        SREM set members
+        SCARD set
+        SISMEMBER set member
+        SMISMEMBER set members
+        SMEMBERS set
+        SMOVE set set member
+        SPOP set all
+        SRANDMEMBER set all
+        SSCAN set cursor COUNT 100000 | MATCH *2; MATCH
+        SUNION set | set
+        SINTER set | set
+        SDIFF set | set
+        SUNIONSTORE set set | set
+        SINTERSTORE set set | set
+        SDIFFSTORE set set | set
+        SINTERCARD two set set | LIMIT small
+        ZADD zset scored
+        ZADD zset flag score member | score member
+        ZADD zset flag flag score member
+        ZINCRBY zset score member
+        ZREM zset members
+        ZCARD zset
+        ZSCORE zset member
+        ZMSCORE zset members
+        ZRANK zset member
+        ZREVRANK zset member
+        ZPOPMIN zset | small
+        ZPOPMAX zset | small
+        BZPOPMIN zset zset timeout
+        BZPOPMAX zset timeout
+        ZMPOP two zset zset end | COUNT small
+        BZMPOP timeout two zset zset end | COUNT small
+        ZRANDMEMBER zset all | WITHSCORES
+        ZSCAN zset cursor COUNT 100000 | MATCH m?
+        ZRANGE zset rank rank | REV; WITHSCORES; BYSCORE; LIMIT small small
+        ZRANGE zset bound bound BYSCORE | REV; WITHSCORES; LIMIT small small
+        ZRANGESTORE zset zset rank rank | REV; WITHSCORES; BYSCORE; LIMIT small small
+        ZREVRANGE zset rank rank | WITHSCORES; REV
+        ZRANGEBYSCORE zset bound bound | WITHSCORES; LIMIT small small
+        ZREVRANGEBYSCORE zset bound bound | WITHSCORES; LIMIT small small
+        ZCOUNT zset bound bound
+        ZREMRANGEBYRANK zset rank rank
+        ZREMRANGEBYSCORE zset bound bound
+        ZADD lex 0 member 0 member 0 member
+        ZRANGE lex name name BYLEX | REV; WITHSCORES; LIMIT small small
+        ZRANGEBYLEX lex name name | LIMIT small small
+        ZREVRANGEBYLEX lex name name | LIMIT small small
+        ZLEXCOUNT lex name name
+        ZREMRANGEBYLEX lex name name
+        ZUNION two zset set | WEIGHTS score score; AGGREGATE aggregate; WITHSCORES
+        ZINTER two zset zset | WEIGHTS score score; AGGREGATE aggregate; WITHSCORES
+        ZDIFF two zset zset | WITHSCORES; AGGREGATE SUM
+        ZUNIONSTORE zset two zset zset | WEIGHTS score score; AGGREGATE aggregate
+        ZINTERSTORE zset two zset set | WEIGHTS score score; WITHSCORES
+        ZDIFFSTORE zset two zset set
+        ZINTERCARD two zset zset | LIMIT small
+        """.lines().toArray(String[]::new);
 
     private static final String[] VALUES = {
         "",
@@ -153,7 +254,8 @@ final class RandomCommands {
             hasBegun = true;
             return List.of("SET", "bits", "begin");
         }
-        String[] parts = one(TEMPLATES).split(" \\| ", -1);
+        String[] parts =
+                one(random.nextInt(3) == 0 ? TEMPLATES : OF_COLLECTIONS).split(" \\| ", -1);
         List<String> command = new ArrayList<>();
         draw(parts[0], command);
         for (int options = parts.length == 1 ? 0 : random.nextInt(4); options > 0; options--) {
@@ -164,7 +266,18 @@ final class RandomCommands {
 
     private void draw(String kinds, List<String> into) {
         for (String kind : kinds.split(" ", -1)) {
-            into.add(argument(kind));
+            switch (kind) {
+                case "members" -> drawSeveral("member", into);
+                case "scored" -> drawSeveral("rank member", into);
+                default -> into.add(argument(kind));
+            }
+        }
+    }
+
+    /// Now and then so many that a collection needs several pages.
+    private void drawSeveral(String kinds, List<String> into) {
+        for (int left = 1 + random.nextInt(random.nextInt(3) == 0 ? 400 : 6); left > 0; left--) {
+            draw(kinds, into);
         }
     }
 
@@ -172,6 +285,25 @@ final class RandomCommands {
         long nowSeconds = System.currentTimeMillis() / 1000;
         return switch (kind) {
             case "key" -> "k" + random.nextInt(4);
+            case "list", "hash", "set", "zset" -> random.nextInt(10) == 0 ? argument("key") : kind + random.nextInt(2);
+            case "member" ->
+                random.nextInt(30) == 0
+                        ? one("", "7", "-3", "long".repeat(400))
+                        : "m" + random.nextInt(random.nextBoolean() ? 6 : 300);
+            case "rank" -> Integer.toString(random.nextBoolean() ? random.nextInt(-4, 5) : random.nextInt(-200, 200));
+            case "score" -> random.nextBoolean() ? one(FLOATS) : argument("rank");
+            case "bound" ->
+                one("", "(") + (random.nextInt(4) == 0 ? one("-inf", "+inf", "0.1", "x", "") : argument("rank"));
+            case "name" -> random.nextInt(3) == 0 ? one("-", "+", "-", "+", "m") : one("[", "(") + argument("member");
+            case "two" -> random.nextInt(8) == 0 ? one("0", "1", "3", "9", "x") : "2";
+            case "all" -> one("100000", "100000", "0", "x");
+            case "cursor" -> one("0", "0", "0", "x");
+            case "timeout" -> one("0", "1", "0.5", "2", "-1", "x");
+            case "side" -> one("LEFT", "RIGHT", "left", "right", "UP");
+            case "beside" -> one("BEFORE", "AFTER", "after", "NEAR");
+            case "end" -> one("MIN", "MAX", "min", "max", "MID");
+            case "flag" -> one("NX", "XX", "GT", "LT", "CH", "INCR");
+            case "aggregate" -> one("SUM", "MIN", "max", "AVG");
             case "value" -> one(VALUES);
             case "number" -> one(NUMBERS);
             case "amount" -> one("0", "1", "-1", "7", "255", "-129", "100000", "x");

@@ -2,7 +2,7 @@ package io.murmur.linear;
 
 import io.murmur.core.machine.Key;
 import io.murmur.engine.Engine;
-import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Reply;
@@ -66,7 +66,7 @@ final class Model {
         List<Reply> answers = new ArrayList<>(operation.commands().size());
         boolean ends = false;
         for (Request command : operation.commands()) {
-            answers.add(ENGINE.run(command, workspace, 0));
+            answers.add(ENGINE.run(command, workspace, Client.in(0)));
             ends |= workspace.changes().values().stream().anyMatch(item -> item != null && item.expires());
         }
         // Within a transaction the moment may already matter to the commands behind.
@@ -97,9 +97,7 @@ final class Model {
             Item item = state.at(placeOf(key));
             String content = item == null
                     ? "nothing"
-                    : switch (item.content()) {
-                        case Content.Text(var value) -> Texts.quoted(value.bytes());
-                    };
+                    : Texts.quoted(item.content().value().bytes());
             text.add(Texts.word(key.bytes()) + " = " + content);
         }
         return text.toString();

@@ -1,6 +1,7 @@
 package io.murmur.linear;
 
 import io.murmur.core.machine.Key;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Reply;
@@ -52,7 +53,7 @@ record RandomHistory(int clients, int keys, int linkedPercent, int lostPercent) 
     private static Reply run(List<Request> commands, boolean isTransaction, Map<Key, Item> stored) {
         Workspace workspace = new Workspace(stored::get, 0);
         List<Reply> answers = new ArrayList<>();
-        commands.forEach(command -> answers.add(Model.ENGINE.run(command, workspace, 0)));
+        commands.forEach(command -> answers.add(Model.ENGINE.run(command, workspace, Client.in(0))));
         for (Map.Entry<Key, @Nullable Item> change : workspace.changes().entrySet()) {
             stored.compute(change.getKey(), (_, _) -> change.getValue());
         }

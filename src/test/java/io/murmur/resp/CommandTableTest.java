@@ -67,8 +67,8 @@ class CommandTableTest {
                         "NOTSUPPORTED",
                         "HTTL is not served, not yet: fields have no expiry of their own. EXPIRE ends a whole hash."),
                 Objects.requireNonNull(table.find("httl")).refusal());
-        String never = Objects.requireNonNull(table.find("eval")).refusal().toString();
-        assertTrue(never.contains("never: a script"), never);
+        String never = Objects.requireNonNull(table.find("migrate")).refusal().toString();
+        assertTrue(never.contains("MIGRATE is not served, never: "), never);
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Replies;
@@ -264,11 +265,11 @@ final class LeaderTerm {
             return KeyPages.answer(submit.commands().getFirst(), rows, keys.wallMillis());
         }
         if (!submit.isTransaction()) {
-            return engine.run(submit.commands().getFirst(), keys, submit.database());
+            return engine.run(submit.commands().getFirst(), keys, Client.in(submit.database()));
         }
         List<Reply> replies = new ArrayList<>(submit.commands().size());
         for (Request command : submit.commands()) {
-            replies.add(engine.run(command, keys, submit.database()));
+            replies.add(engine.run(command, keys, Client.in(submit.database())));
         }
         return new Reply.Listing(replies);
     }

@@ -64,12 +64,15 @@ public final class RowSummaries {
 
     private static HeldRow held(Row row) {
         Item item = row.item();
-        return switch (item.content()) {
-            case Content.Text(var value) -> {
-                byte[] start = Arrays.copyOf(value.bytes(), Math.min(value.length(), START_BYTES));
-                yield new HeldRow(
-                        row.index(), digestOf(row), "string", value.length(), Value.ofOwned(start), item.expiresAt());
-            }
-        };
+        Value value = item.content().value();
+        // The head of a collection tells people nothing.
+        int shown = item.content() instanceof Content.Text ? Math.min(value.length(), START_BYTES) : 0;
+        return new HeldRow(
+                row.index(),
+                digestOf(row),
+                item.content().typeName(),
+                value.length(),
+                Value.ofOwned(Arrays.copyOf(value.bytes(), shown)),
+                item.expiresAt());
     }
 }

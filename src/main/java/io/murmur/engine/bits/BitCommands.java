@@ -64,7 +64,9 @@ public final class BitCommands {
         byte[] after = Arrays.copyOf(before, Math.max(before.length, at + 1));
         int mask = 0x80 >>> (place % Byte.SIZE);
         after[at] = (byte) (bit == 1 ? after[at] | mask : after[at] & ~mask);
-        call.change(key, after);
+        if (!Arrays.equals(before, after)) {
+            call.change(key, after, "setbit");
+        }
         return Bits.isSet(before, place) ? ONE : Replies.ZERO;
     }
 
@@ -126,9 +128,9 @@ public final class BitCommands {
         }
         Key destination = call.key(2);
         if (length == 0) {
-            call.keys().delete(destination);
+            call.delete(destination);
         } else {
-            call.keys().put(destination, Item.text(result));
+            call.set(destination, result, Item.NEVER);
         }
         return Reply.number(length);
     }

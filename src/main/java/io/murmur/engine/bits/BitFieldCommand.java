@@ -58,8 +58,8 @@ final class BitFieldCommand {
         for (Operation operation : operations) {
             replies.add(carryOut(operation, bytes));
         }
-        if (writes) {
-            call.change(key, bytes);
+        if (!Arrays.equals(bytes, BitCommands.bytesOf(before))) {
+            call.change(key, bytes, "setbit");
         }
         return new Reply.Listing(replies);
     }

@@ -79,7 +79,7 @@ final class ExpiryCommands {
         if (item == null || !conditions.allow(item, end)) {
             return Replies.ZERO;
         }
-        call.keys().put(key, item.until(end));
+        call.setEnd(key, end);
         return ONE;
     }
 
@@ -89,7 +89,7 @@ final class ExpiryCommands {
         if (item == null || !item.expires()) {
             return Replies.ZERO;
         }
-        call.keys().put(key, item.until(Item.NEVER));
+        call.setEnd(key, Item.NEVER);
         return ONE;
     }
 

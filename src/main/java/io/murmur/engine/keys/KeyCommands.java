@@ -4,8 +4,8 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
-import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -34,7 +34,7 @@ public final class KeyCommands {
     private static Reply delete(Call call) {
         int deleted = 0;
         for (int i = 1; i < call.request().size(); i++) {
-            deleted += call.keys().delete(call.key(i)) ? 1 : 0;
+            deleted += call.delete(call.key(i)) ? 1 : 0;
         }
         return Reply.number(deleted);
     }
@@ -49,12 +49,7 @@ public final class KeyCommands {
 
     private static Reply type(Call call) {
         Item item = call.keys().find(call.key(1));
-        return new Reply.Simple(
-                item == null
-                        ? "none"
-                        : switch (item.content()) {
-                            case Content.Text _ -> "string";
-                        });
+        return new Reply.Simple(item == null ? "none" : item.content().typeName());
     }
 
     private static Reply rename(Call call, boolean replaces) {
@@ -66,8 +61,9 @@ public final class KeyCommands {
         } else if (!replaces && call.keys().has(to)) {
             return Replies.ZERO;
         }
-        call.keys().delete(from);
-        call.keys().put(to, item);
+        if (!from.equals(to)) {
+            moveKey(call, from, to, "rename");
+        }
         return replaces ? Replies.OK : ONE;
     }
 
@@ -86,7 +82,7 @@ public final class KeyCommands {
             }
         }
         Key from = call.key(1);
-        Key to = Key.in(database, request.at(2));
+        Key to = call.key(database, request.at(2));
         if (from.equals(to)) {
             throw new MalformedBytes("source and destination objects are the same");
         }
@@ -94,7 +90,8 @@ public final class KeyCommands {
         if (item == null || (!replaces && call.keys().has(to))) {
             return Replies.ZERO;
         }
-        call.keys().put(to, item);
+        call.keys().putCopy(to, item);
+        call.keys().tell(Notice.GENERIC, "copy_to", to);
         return ONE;
     }
 
@@ -104,13 +101,12 @@ public final class KeyCommands {
             throw new MalformedBytes("source and destination objects are the same");
         }
         Key from = call.key(1);
-        Key to = Key.in(database, call.request().at(1));
+        Key to = call.key(database, call.request().at(1));
         Item item = call.keys().find(from);
         if (item == null || call.keys().has(to)) {
             return Replies.ZERO;
         }
-        call.keys().delete(from);
-        call.keys().put(to, item);
+        moveKey(call, from, to, "move");
         return ONE;
     }
 
@@ -120,5 +116,11 @@ public final class KeyCommands {
             throw new MalformedBytes("DB index is out of range");
         }
         return (int) database;
+    }
+
+    private static void moveKey(Call call, Key from, Key to, String event) {
+        call.keys().move(from, to);
+        call.keys().tell(Notice.GENERIC, event + "_from", from);
+        call.keys().tell(Notice.GENERIC, event + "_to", to);
     }
 }

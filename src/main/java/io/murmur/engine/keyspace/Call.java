@@ -4,17 +4,40 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Value;
 import io.murmur.resp.Request;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// One command with its arguments, and the keys it works on.
 ///
-/// @param database in which its keys are
 /// @param valueBytesMax maximum length of a string
-public record Call(Request request, Workspace keys, int database, int valueBytesMax) {
+public record Call(Request request, Workspace keys, Client client, int valueBytesMax) {
+    /// In which its keys are.
+    public int database() {
+        return client.database();
+    }
 
     /// The key at argument `index`.
     public Key key(int index) {
-        return Key.in(database, request.at(index));
+        return key(database(), request.at(index));
+    }
+
+    /// A key by its name, which has to be one of this partition.
+    public Key key(int database, byte[] name) {
+        if (database == 0 && Key.isReserved(name)) {
+            throw new MalformedBytes("the key begins with bytes that are reserved");
+        }
+        Key key = Key.in(database, name);
+        if (!keys.surroundings().holds(key)) {
+            throw new CommandError("CROSSSLOT", "a key is in another namespace or slot than those that were declared");
+        }
+        return key;
+    }
+
+    /// The keys from argument `from` on, up to before `to`.
+    public List<Key> keysAt(int from, int to) {
+        return IntStream.range(from, to).mapToObj(this::key).toList();
     }
 
     /// The string that a key holds; null if it does not exist.
@@ -24,13 +47,45 @@ public record Call(Request request, Workspace keys, int database, int valueBytes
                 ? null
                 : switch (item.content()) {
                     case Content.Text(var value) -> value;
+                    case Content.Head _ -> throw CommandError.wrongType();
                 };
     }
 
     /// Replaces a string, and keeps when the key expires.
-    public void change(Key key, byte[] text) {
+    public void change(Key key, byte[] text, String event) {
         Item before = keys.find(key);
         keys.put(key, Item.text(text).until(before == null ? Item.NEVER : before.expiresAt()));
+        keys.tell(Notice.TEXT, event, key);
+    }
+
+    /// Replaces whatever a key holds by a string.
+    public void set(Key key, byte[] text, long end) {
+        keys.put(key, Item.text(text).until(end));
+        keys.tell(Notice.TEXT, "set", key);
+        if (end != Item.NEVER) {
+            keys.tell(Notice.GENERIC, "expire", key);
+        }
+    }
+
+    /// Deletes a key, with its event.
+    ///
+    /// @return whether it existed
+    public boolean delete(Key key) {
+        boolean existed = keys.delete(key);
+        if (existed) {
+            keys.tell(Notice.GENERIC, "del", key);
+        }
+        return existed;
+    }
+
+    /// Gives a key that exists another end, with its event. One that is past deletes it.
+    public void setEnd(Key key, long end) {
+        if (end <= keys.wallMillis()) {
+            delete(key);
+        } else {
+            keys.setEnd(key, end);
+            keys.tell(Notice.GENERIC, end == Item.NEVER ? "persist" : "expire", key);
+        }
     }
 
     /// Checks the length of a string that is about to be made.
@@ -38,6 +93,30 @@ public record Call(Request request, Workspace keys, int database, int valueBytes
         if (length > valueBytesMax) {
             throw new MalformedBytes("string exceeds maximum allowed size (proto-max-bulk-len)");
         }
+    }
+
+    /// The number at argument `index`, which is `min` or more.
+    public long atLeast(long min, int index, String otherwise) {
+        long number = request.number(index, otherwise);
+        if (number < min) {
+            throw new MalformedBytes(otherwise);
+        }
+        return number;
+    }
+
+    /// How many elements to take, at argument `index`.
+    public long count(int index) {
+        return atLeast(0, index, "value is out of range, must be positive");
+    }
+
+    /// The name of the command as errors and events have it.
+    public String name() {
+        return request.text(0).toLowerCase(Locale.ROOT);
+    }
+
+    /// The error for too many or too few arguments.
+    public MalformedBytes arityError() {
+        return new MalformedBytes("wrong number of arguments for '" + name() + "' command");
     }
 
     /// The error for arguments in no valid order.

@@ -16,6 +16,7 @@ public record Item(Content content, long expiresAt) {
 
     private static final int TEXT = 1;
     private static final int EXPIRING_TEXT = 2;
+    private static final int HEAD = 3;
 
     /// A string that does not expire.
     public static Item text(byte[] bytes) {
@@ -24,9 +25,7 @@ public record Item(Content content, long expiresAt) {
 
     /// About how many bytes it takes, in memory and in a message.
     public long weight() {
-        return switch (content) {
-            case Content.Text(var value) -> value.length() + OVERHEAD_BYTES;
-        };
+        return content.value().length() + (long) OVERHEAD_BYTES;
     }
 
     public boolean expires() {
@@ -51,6 +50,8 @@ public record Item(Content content, long expiresAt) {
                 }
                 out.shared(value.bytes());
             }
+            case Content.Head(var type, var value) ->
+                out.u8(HEAD).u8(type.letter()).shared(value.bytes()).i64(expiresAt);
         }
     }
 
@@ -62,6 +63,7 @@ public record Item(Content content, long expiresAt) {
                 long end = in.i64();
                 yield text(in.bytes()).until(end);
             }
+            case HEAD -> new Item(new Content.Head(CollectionType.of(in.u8()), Value.ofOwned(in.bytes())), in.i64());
             default -> throw new MalformedBytes("no item has the number " + kind);
         };
     }

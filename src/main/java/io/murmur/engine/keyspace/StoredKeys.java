@@ -11,4 +11,9 @@ public interface StoredKeys {
     /// throws, has it loaded, and runs the command again: it has changed nothing.
     @Nullable
     Item find(Key key);
+
+    /// False if [HiddenKeys#LAST_PAGE] is surely not there. Then a key can be replaced without a look at it.
+    default boolean mayHavePages() {
+        return true;
+    }
 }

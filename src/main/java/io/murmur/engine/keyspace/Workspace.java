@@ -1,40 +1,74 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.core.machine.Key;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// What a batch of commands sees and changes: stored keys, and over them the changes of its commands so far. Mutable;
-/// used for one batch.
+/// What a command, transaction or script sees and changes: stored keys, and over them its changes so far. Mutable.
 ///
 /// A key whose time is over does not exist. Who finds it deletes it, so that the delete is recorded before anybody is
 /// told that the key is gone.
 public final class Workspace {
+    private static final int OVERHEAD_BYTES = 32;
 
     private final StoredKeys stored;
     private final long wallMillis;
-    private final SortedMap<Key, @Nullable Item> changes = new TreeMap<>();
+    private final Surroundings surroundings;
+    private final RandomGenerator random;
+    private final long bytesMax;
 
-    /// @param wallMillis the time that decides what has expired, the same for the whole batch
+    private final SortedMap<Key, @Nullable Item> changes = new TreeMap<>();
+    private final List<Notice> notices = new ArrayList<>();
+    private long changedBytes;
+    private long gatheredBytes;
+    private @Nullable Blocked blocked;
+
+    /// One without limits or subscribers.
     public Workspace(StoredKeys stored, long wallMillis) {
+        this(stored, wallMillis, Surroundings.ALONE, new SplittableRandom(wallMillis), Long.MAX_VALUE);
+    }
+
+    /// @param wallMillis the time that decides what has expired, the same for all its commands
+    /// @param bytesMax how much may be changed, and how much may be gathered
+    public Workspace(
+            StoredKeys stored, long wallMillis, Surroundings surroundings, RandomGenerator random, long bytesMax) {
         this.stored = stored;
         this.wallMillis = wallMillis;
+        this.surroundings = surroundings;
+        this.random = random;
+        this.bytesMax = bytesMax;
     }
 
     public long wallMillis() {
         return wallMillis;
     }
 
+    public Surroundings surroundings() {
+        return surroundings;
+    }
+
+    public RandomGenerator random() {
+        return random;
+    }
+
     /// The item of `key`; null if it does not exist.
     public @Nullable Item find(Key key) {
         Item found = changes.containsKey(key) ? changes.get(key) : stored.find(key);
-        if (found != null && found.hasEndedAt(wallMillis)) {
-            changes.put(key, null);
-            return null;
+        if (found == null || !found.hasEndedAt(wallMillis)) {
+            return found;
         }
-        return found;
+        write(key, null);
+        Pages.free(found, this);
+        Pages.collect(key, this);
+        tell(Notice.EXPIRED, "expired", key);
+        return null;
     }
 
     /// Whether the key exists.
@@ -42,24 +76,126 @@ public final class Workspace {
         return find(key) != null;
     }
 
-    /// Stores `item`. One that has ended already is deleted when somebody looks for it.
+    /// Replaces what a key holds. An item that has ended already is deleted when somebody looks for it.
     public void put(Key key, Item item) {
-        changes.put(key, item);
+        boolean mustLook = stored.mayHavePages()
+                || changes.containsKey(key)
+                || surroundings.wantsEvents(Notice.EXPIRED)
+                || surroundings.wantsEvents(Notice.NEW);
+        if (mustLook && !delete(key)) {
+            tell(Notice.NEW, "new", key);
+        }
+        write(key, item);
+    }
+
+    /// Gives a key that exists another end.
+    public void setEnd(Key key, long end) {
+        write(key, Objects.requireNonNull(find(key)).until(end));
+    }
+
+    /// Gives a key that exists another name, and replaces what had that one.
+    public void move(Key from, Key to) {
+        Item item = Objects.requireNonNull(find(from));
+        write(from, null);
+        delete(to);
+        put(to, item);
+    }
+
+    /// Replaces a key with a copy of `item`, which another key holds.
+    public void putCopy(Key key, Item item) {
+        delete(key);
+        put(key, Pages.copy(item, this));
     }
 
     /// Deletes a key.
     ///
     /// @return whether it existed
     public boolean delete(Key key) {
-        boolean existed = has(key);
-        if (existed) {
-            changes.put(key, null);
+        Item found = find(key);
+        if (found != null) {
+            write(key, null);
+            Pages.free(found, this);
         }
-        return existed;
+        return found != null;
+    }
+
+    /// Changes a row and nothing else.
+    void write(Key key, @Nullable Item item) {
+        int count = changes.size();
+        Item before = changes.put(key, item);
+        changedBytes += (changes.size() == count ? 0 : 1 + key.length())
+                + (item == null ? 0 : item.weight())
+                - (before == null ? 0 : before.weight());
+        requireRoom(0);
+    }
+
+    /// Notes a keyspace event, if its class is switched on.
+    public void tell(char kind, String event, Key key) {
+        if (surroundings.wantsEvents(kind) && !HiddenKeys.isHidden(key)) {
+            note(new Notice.KeyEvent(kind, event, key), key.length());
+        }
+    }
+
+    public void publish(Notice.Published message) {
+        note(message, (long) message.channel().length() + message.payload().length());
+    }
+
+    private void note(Notice notice, long bytes) {
+        notices.add(notice);
+        changedBytes += OVERHEAD_BYTES + bytes;
+        requireRoom(0);
+    }
+
+    /// Counts an element that a command keeps in memory, since a collection may be larger than the heap.
+    ///
+    /// @throws Aborted when they are too many
+    public void gather(long bytes) {
+        gatheredBytes += OVERHEAD_BYTES + bytes;
+        if (gatheredBytes > bytesMax) {
+            throw tooLarge();
+        }
+    }
+
+    /// Checks that the changes leave room for `bytes` more.
+    ///
+    /// @throws Aborted when they do not
+    public void requireRoom(long bytes) {
+        if (changedBytes + bytes > bytesMax) {
+            throw tooLarge();
+        }
+    }
+
+    private Aborted tooLarge() {
+        return new Aborted(
+                "TOOLARGE",
+                "in a namespace with protocol = raft one command or transaction may change, and answer with, "
+                        + bytesMax + " bytes; nothing was done");
+    }
+
+    /// A blocking command has found nothing. It answers as it does in a transaction, where nobody waits.
+    public void block(Blocked wait) {
+        blocked = wait;
+    }
+
+    /// What was given to [#block] since the last call; null if nothing was.
+    public @Nullable Blocked takeBlocked() {
+        Blocked taken = blocked;
+        blocked = null;
+        return taken;
     }
 
     /// The changed keys with their new items, null for deleted ones.
     public SortedMap<Key, @Nullable Item> changes() {
         return Collections.unmodifiableSortedMap(changes);
+    }
+
+    /// What subscribers are to be told, in order.
+    public List<Notice> notices() {
+        return Collections.unmodifiableList(notices);
+    }
+
+    /// About how many bytes changes and notices take; 0 if there are none.
+    public long changedBytes() {
+        return changedBytes;
     }
 }

@@ -3,11 +3,12 @@ package io.murmur.engine.text;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.Item;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// `LCS key1 key2 [LEN] [IDX] [MINMATCHLEN length] [WITHMATCHLEN]`: the longest common subsequence of two strings, its
 /// length, or where it lies in them.
@@ -35,6 +36,8 @@ final class CommonSubsequence {
 
     static Reply run(Call call) {
         Request request = call.request();
+        byte[] left = textAt(call, 1);
+        byte[] right = textAt(call, 2);
         boolean asksLength = false;
         boolean asksPlaces = false;
         boolean withLengths = false;
@@ -55,8 +58,7 @@ final class CommonSubsequence {
         if (asksLength && asksPlaces) {
             throw new MalformedBytes("If you want both the length and indexes, please just use IDX.");
         }
-        byte[] left = bytesOf(call.text(call.key(1)));
-        byte[] right = bytesOf(call.text(call.key(2)));
+
         if ((left.length + 1L) * (right.length + 1L) * Integer.BYTES > call.valueBytesMax()) {
             throw new MalformedBytes("Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
         }
@@ -71,8 +73,12 @@ final class CommonSubsequence {
         return asksLength ? Reply.number(common.length()) : Reply.bulk(common.bytes());
     }
 
-    private static byte[] bytesOf(@Nullable Value value) {
-        return value == null ? new byte[0] : value.bytes();
+    private static byte[] textAt(Call call, int index) {
+        Item item = call.keys().find(call.key(index));
+        if (item != null && item.content() instanceof Content.Head) {
+            throw new MalformedBytes("The specified keys must contain string values");
+        }
+        return (item == null ? Value.EMPTY : item.content().value()).bytes();
     }
 
     private int length() {

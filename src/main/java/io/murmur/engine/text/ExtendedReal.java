@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// same to the last digit.
 ///
 /// @param exact null for infinity
-record ExtendedReal(@Nullable BigDecimal exact) {
+public record ExtendedReal(@Nullable BigDecimal exact) {
 
-    static final ExtendedReal ZERO = new ExtendedReal(BigDecimal.ZERO);
+    public static final ExtendedReal ZERO = new ExtendedReal(BigDecimal.ZERO);
 
     private static final ExtendedReal INFINITY = new ExtendedReal(null);
     private static final int BINARY_DIGITS = 64;
@@ -26,7 +26,12 @@ record ExtendedReal(@Nullable BigDecimal exact) {
     /// Parses a number.
     ///
     /// @throws MalformedBytes when it is none
-    static ExtendedReal parse(byte[] bytes) {
+    public static ExtendedReal parse(byte[] bytes) {
+        return parse(bytes, "value is not a valid float");
+    }
+
+    /// The same with another error.
+    public static ExtendedReal parse(byte[] bytes, String otherwise) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         String unsigned = text.startsWith("-") || text.startsWith("+") ? text.substring(1) : text;
         if (unsigned.equalsIgnoreCase("inf") || unsigned.equalsIgnoreCase("infinity")) {
@@ -41,18 +46,14 @@ record ExtendedReal(@Nullable BigDecimal exact) {
         } catch (NumberFormatException _) {
             // Refused below, like numbers that are too large or too small.
         }
-        throw notAFloat();
-    }
-
-    private static MalformedBytes notAFloat() {
-        return new MalformedBytes("value is not a valid float");
+        throw new MalformedBytes(otherwise);
     }
 
     ExtendedReal plus(ExtendedReal other) {
         return exact == null || other.exact == null ? INFINITY : rounded(exact.add(other.exact));
     }
 
-    boolean isInfinite() {
+    public boolean isInfinite() {
         return exact == null;
     }
 

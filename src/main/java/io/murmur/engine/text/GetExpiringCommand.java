@@ -36,9 +36,9 @@ final class GetExpiringCommand {
         }
         Reply value = TextCommands.shown(call.text(key));
         if (unit != null) {
-            call.keys().put(key, item.until(unit.endOfValueAt(call, endAt)));
-        } else if (persists) {
-            call.keys().put(key, item.until(Item.NEVER));
+            call.setEnd(key, unit.endOfValueAt(call, endAt));
+        } else if (persists && item.expires()) {
+            call.setEnd(key, Item.NEVER);
         }
         return value;
     }

@@ -11,7 +11,7 @@ import io.murmur.resp.Request;
 import java.nio.charset.StandardCharsets;
 
 /// Strings that are numbers.
-final class NumberCommands {
+public final class NumberCommands {
 
     private static final String OVERFLOW = "increment or decrement would overflow";
 
@@ -37,11 +37,8 @@ final class NumberCommands {
         Key key = call.key(1);
         Value before = call.text(key);
         long number = before == null ? 0 : Request.ofBytes(before.bytes()).number(0);
-        long sum = number + amount;
-        if (((number ^ sum) & (amount ^ sum)) < 0) {
-            throw new MalformedBytes(OVERFLOW);
-        }
-        call.change(key, Long.toString(sum).getBytes(StandardCharsets.US_ASCII));
+        long sum = sumOf(number, amount);
+        call.change(key, Long.toString(sum).getBytes(StandardCharsets.US_ASCII), "incrby");
         return Reply.number(sum);
     }
 
@@ -49,12 +46,26 @@ final class NumberCommands {
         Key key = call.key(1);
         Value before = call.text(key);
         ExtendedReal number = before == null ? ExtendedReal.ZERO : ExtendedReal.parse(before.bytes());
-        ExtendedReal sum = number.plus(ExtendedReal.parse(call.request().at(2)));
+        byte[] text = sumOf(number, ExtendedReal.parse(call.request().at(2)));
+        call.change(key, text, "incrbyfloat");
+        return Reply.bulk(text);
+    }
+
+    /// Adds, and refuses an overflow.
+    public static long sumOf(long number, long amount) {
+        long sum = number + amount;
+        if (((number ^ sum) & (amount ^ sum)) < 0) {
+            throw new MalformedBytes(OVERFLOW);
+        }
+        return sum;
+    }
+
+    /// The text of a sum, which must be finite.
+    public static byte[] sumOf(ExtendedReal number, ExtendedReal amount) {
+        ExtendedReal sum = number.plus(amount);
         if (sum.isInfinite()) {
             throw new MalformedBytes("increment would produce NaN or Infinity");
         }
-        byte[] text = sum.toString().getBytes(StandardCharsets.US_ASCII);
-        call.change(key, text);
-        return Reply.bulk(text);
+        return sum.toString().getBytes(StandardCharsets.US_ASCII);
     }
 }

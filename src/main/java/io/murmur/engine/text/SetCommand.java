@@ -50,7 +50,7 @@ final class SetCommand {
         Key key = call.key(1);
         if (!options.dependsOnOld()) {
             // What is replaced need not be read.
-            call.keys().put(key, Item.text(call.request().at(2)).until(end));
+            call.set(key, call.request().at(2), end);
             return Replies.OK;
         }
         Reply old = options.returnsOld ? TextCommands.shown(call.text(key)) : Replies.NULL;
@@ -58,10 +58,11 @@ final class SetCommand {
         if (before == null ? options.ifPresent : options.ifAbsent) {
             return old;
         }
-        if (options.keepsEnd && before != null) {
-            end = before.expiresAt();
+        if (options.keepsEnd) {
+            call.change(key, call.request().at(2), "set");
+        } else {
+            call.set(key, call.request().at(2), end);
         }
-        call.keys().put(key, Item.text(call.request().at(2)).until(end));
         return options.returnsOld ? old : Replies.OK;
     }
 }

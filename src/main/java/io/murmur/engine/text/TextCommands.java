@@ -5,12 +5,12 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Expiry;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,46 +58,47 @@ public final class TextCommands {
         if (call.keys().has(key)) {
             return Replies.ZERO;
         }
-        call.keys().put(key, Item.text(call.request().at(2)));
+        call.set(key, call.request().at(2), Item.NEVER);
         return ONE;
     }
 
     private static Reply setUntil(Call call, Expiry unit) {
         long end = unit.endOfValueAt(call, 2);
-        call.keys().put(call.key(1), Item.text(call.request().at(3)).until(end));
+        call.set(call.key(1), call.request().at(3), end);
         return Replies.OK;
     }
 
     private static Reply getAndSet(Call call) {
         Key key = call.key(1);
         Reply before = shown(call.text(key));
-        call.keys().put(key, Item.text(call.request().at(2)));
+        call.set(key, call.request().at(2), Item.NEVER);
         return before;
     }
 
     private static Reply getAndDelete(Call call) {
         Key key = call.key(1);
         Reply before = shown(call.text(key));
-        call.keys().delete(key);
+        call.delete(key);
         return before;
     }
 
     private static Reply getMany(Call call) {
         List<Reply> values = new ArrayList<>();
         for (int i = 1; i < call.request().size(); i++) {
-            values.add(shown(call.text(call.key(i))));
+            Item item = call.keys().find(call.key(i));
+            values.add(item != null && item.content() instanceof Content.Text(var value) ? shown(value) : Replies.NULL);
         }
         return new Reply.Listing(values);
     }
 
     private static Reply setMany(Call call) {
-        requirePairs(call.request(), "mset");
+        requirePairs(call);
         putPairs(call);
         return Replies.OK;
     }
 
     private static Reply setManyIfAbsent(Call call) {
-        requirePairs(call.request(), "msetnx");
+        requirePairs(call);
         for (int i = 1; i < call.request().size(); i += 2) {
             if (call.keys().has(call.key(i))) {
                 return Replies.ZERO;
@@ -107,15 +108,15 @@ public final class TextCommands {
         return ONE;
     }
 
-    private static void requirePairs(Request request, String command) {
-        if (request.size() % 2 == 0) {
-            throw new MalformedBytes("wrong number of arguments for '" + command + "' command");
+    private static void requirePairs(Call call) {
+        if (call.request().size() % 2 == 0) {
+            throw call.arityError();
         }
     }
 
     private static void putPairs(Call call) {
         for (int i = 1; i < call.request().size(); i += 2) {
-            call.keys().put(call.key(i), Item.text(call.request().at(i + 1)));
+            call.set(call.key(i), call.request().at(i + 1), Item.NEVER);
         }
     }
 
@@ -127,7 +128,7 @@ public final class TextCommands {
         call.requireRoom((long) length + more.length);
         byte[] after = before == null ? more : Arrays.copyOf(before.bytes(), length + more.length);
         System.arraycopy(more, 0, after, length, more.length);
-        call.change(key, after);
+        call.change(key, after, call.name());
         return Reply.number(after.length);
     }
 
@@ -159,7 +160,7 @@ public final class TextCommands {
         int end = (int) offset + part.length;
         byte[] after = before == null ? new byte[end] : Arrays.copyOf(before.bytes(), Math.max(before.length(), end));
         System.arraycopy(part, 0, after, (int) offset, part.length);
-        call.change(key, after);
+        call.change(key, after, call.name());
         return Reply.number(after.length);
     }
 }

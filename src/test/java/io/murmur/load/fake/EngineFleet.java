@@ -2,6 +2,7 @@ package io.murmur.load.fake;
 
 import io.murmur.core.machine.Key;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.load.target.Fleet;
@@ -120,10 +121,10 @@ public final class EngineFleet implements Fleet {
 
     private Reply run(Request request) {
         Workspace workspace = new Workspace(items::get, 0);
-        Reply reply = engine.run(request, workspace, 0);
+        Reply reply = engine.run(request, workspace, Client.in(0));
         appended += request.is(0, "APPEND") ? 1 : 0;
         if (isLying && lie == Lie.REPEATS && request.is(0, "APPEND") && appended % REPEATED_EVERY == 0) {
-            engine.run(request, workspace, 0);
+            engine.run(request, workspace, Client.in(0));
         }
         workspace.changes().forEach((key, item) -> {
             older.put(key, items.get(key));

@@ -142,7 +142,11 @@ final class Modules {
         module("actor.consensus", ANY_CORE, "wire", ANY_ACTOR);
 
         module("resp", "bytes");
-        module("engine", "bytes", "core.machine", "resp");
+        // Of core.value it uses the formats of Redis: DUMP and HyperLogLog.
+        module("engine", "bytes", "core.machine", "core.value", "resp");
+        // Apart from the engine, which uses the JDK only.
+        module("script", "bytes", "core.machine", "core.access", "resp", "engine");
+        module("pubsub", ANY_CORE, "resp");
         module("consensus", "bytes", "core.machine", "core.dialogue", "resp", "engine");
         module(
                 "shard",
@@ -161,6 +165,7 @@ final class Modules {
         module(
                 "server.redis",
                 "link",
+                "pubsub",
                 "resp",
                 "engine",
                 "consensus",

@@ -7,6 +7,7 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.machine.LookupTable;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
@@ -222,7 +223,7 @@ public final class RaftSimulation {
     private void judgeOrder(Request command, Reply told, NavigableMap<Key, Item> stored) {
         if (command.text(1).startsWith(RaftClient.OWN)) {
             Workspace keys = new Workspace(stored::get, 0);
-            Reply expected = RaftNode.ENGINE.run(command, keys, 0);
+            Reply expected = RaftNode.ENGINE.run(command, keys, Client.in(0));
             keys.changes().forEach((key, item) -> put(stored, key, item));
             if (!told.equals(expected)) {
                 violations.add("out of order: " + command.text(0) + " " + command.text(1) + " was answered with " + told

@@ -130,7 +130,7 @@ final class FactCommands {
     private Reply described(CommandFacts facts) {
         List<Reply> flags = new ArrayList<>();
         facts.flags().forEach(flag -> flags.add(new Reply.Simple(flag)));
-        if (facts.keys().countAt() > 0) {
+        if (facts.keys().areMovable()) {
             flags.add(new Reply.Simple("movablekeys"));
         }
         List<Reply> categories = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.murmur.server.redis.sortedset;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.machine.Value;
+import io.murmur.resp.Reals;
 import io.murmur.resp.Request;
 import java.util.Arrays;
 
@@ -40,7 +41,7 @@ sealed interface RankedRange {
         static Bound parse(byte[] text) {
             boolean isOpen = text.length > 0 && text[0] == '(';
             byte[] number = isOpen ? Arrays.copyOfRange(text, 1, text.length) : text;
-            return new Bound(Score.parse(number, "min or max is not a float"), isOpen);
+            return new Bound(Reals.parse(number, "min or max is not a float"), isOpen);
         }
     }
 

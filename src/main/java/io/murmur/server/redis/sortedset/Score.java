@@ -7,49 +7,13 @@ import io.murmur.core.machine.Value;
 import io.murmur.core.value.Sibling;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Parses and encodes scores. A score is stored as the 8 bytes of an IEEE 754 double, big-endian. NaN is not allowed,
+/// Encodes scores. A score is stored as the 8 bytes of an IEEE 754 double, big-endian. NaN is not allowed,
 /// and there is only one zero, so that equal scores have equal bytes.
 final class Score {
 
-    /// Longer than any valid number.
-    private static final int TEXT_MAX = 400;
-
     private Score() {}
-
-    /// Parses a number.
-    ///
-    /// @throws MalformedBytes with the message `complaint` when it is invalid
-    static double parse(byte[] text, String complaint) {
-        String number = new String(text, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
-        double score = switch (number) {
-            case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
-            case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
-            default -> finite(number);
-        };
-        if (Double.isNaN(score)) {
-            throw new MalformedBytes(complaint);
-        }
-        return score + 0.0;
-    }
-
-    /// NaN if the text is not a number, too large, or so small that it would become 0.
-    private static double finite(String number) {
-        if (number.length() > TEXT_MAX) {
-            return Double.NaN;
-        }
-        try {
-            boolean isZero = new BigDecimal(number).signum() == 0;
-            double score = Double.parseDouble(number);
-            return Double.isInfinite(score) || (score == 0 && !isZero) ? Double.NaN : score;
-        } catch (NumberFormatException _) {
-            return Double.NaN;
-        }
-    }
 
     static Value encode(double score) {
         BytesWriter out = new BytesWriter(Double.BYTES);

@@ -3,6 +3,7 @@ package io.murmur.server.redis.sortedset;
 import io.murmur.core.machine.Value;
 import io.murmur.core.value.KeyType;
 import io.murmur.core.value.type.collection.PutElements;
+import io.murmur.resp.Reals;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
@@ -76,7 +77,7 @@ public final class SortedSetCommands {
         }
         TreeMap<Value, PutElements.Entry> entries = new TreeMap<>();
         for (int i = 2; i < request.size(); i += 2) {
-            double score = Score.parse(request.at(i), "value is not a valid float");
+            double score = Reals.parse(request.at(i), "value is not a valid float");
             Value member = Arguments.value(request, i + 1);
             entries.put(member, new PutElements.Entry(member, Score.encode(score)));
         }
@@ -85,7 +86,7 @@ public final class SortedSetCommands {
 
     /// Only integers can be added. Sums of other doubles depend on their order, which differs between replicas.
     private void increment(Call call) {
-        double amount = Score.parse(call.request().at(2), "value is not a valid float");
+        double amount = Reals.parse(call.request().at(2), "value is not a valid float");
         if (amount != Math.rint(amount) || Math.abs(amount) > WHOLE_MAX) {
             call.answer(FRACTION);
             return;

@@ -12,6 +12,7 @@ import io.murmur.core.value.OperationId;
 import io.murmur.core.value.Sibling;
 import io.murmur.core.version.ActorId;
 import io.murmur.core.version.Dot;
+import io.murmur.resp.Reals;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ScoreTest {
 
     private static double parse(String text) {
-        return Score.parse(text.getBytes(StandardCharsets.UTF_8), "no score");
+        return Reals.parse(text.getBytes(StandardCharsets.UTF_8), "no score");
     }
 
     private static Sibling member(Value value) {

@@ -1,0 +1,61 @@
+package io.murmur.engine.collection;
+
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Shapes of answers with elements.
+public final class Answers {
+    private Answers() {}
+
+    public static Reply orNull(byte @Nullable [] bytes) {
+        return bytes == null ? Replies.NULL : Reply.bulk(bytes);
+    }
+
+    /// All of them if the client has given a count as argument 2; else the only one, or nil.
+    public static Reply oneOrAll(Call call, List<Reply> found) {
+        return call.request().size() > 2 ? new Reply.Listing(found) : found.isEmpty() ? Replies.NULL : found.getFirst();
+    }
+
+    /// Members, each followed by its value or score.
+    ///
+    /// @param isNested whether each pair is an array, as RESP3 has it
+    public static Reply pairs(List<Reply> flat, boolean isNested) {
+        if (!isNested) {
+            return new Reply.Listing(flat);
+        }
+        List<Reply> pairs = new ArrayList<>(flat.size() / 2);
+        for (int i = 0; i < flat.size(); i += 2) {
+            pairs.add(Reply.listing(flat.get(i), flat.get(i + 1)));
+        }
+        return new Reply.Listing(pairs);
+    }
+
+    /// An answer for each argument behind the key.
+    public static Reply forEach(Call call, Function<byte[], Reply> answer) {
+        List<Reply> answers = new ArrayList<>();
+        for (int i = 2; i < call.request().size(); i++) {
+            answers.add(answer.apply(call.request().at(i)));
+            call.keys().gather(Replies.weightOf(answers.getLast()));
+        }
+        return new Reply.Listing(answers);
+    }
+
+    /// Adds or removes each member behind the key, and tells for how many that was a change.
+    public static Reply changed(Call call, Elements elements, Predicate<byte[]> change) {
+        int count = 0;
+        for (int i = 2; i < call.request().size(); i++) {
+            count += change.test(call.request().at(i)) ? 1 : 0;
+        }
+        if (count > 0) {
+            elements.save(call.name());
+        }
+        return Reply.number(count);
+    }
+}

@@ -1,0 +1,93 @@
+package io.murmur.engine.collection;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.bytes.XxHash64;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.resp.GlobPattern;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+
+/// Names of elements that stand in the order of a hash: a mark, four bytes of the hash, the member. The hash is the
+/// cursor of `HSCAN` and its like, which so stays valid whatever is added and removed.
+public final class HashedNames {
+    /// Elements that begin with a smaller byte stand before all of these.
+    private static final int MARK = 1;
+
+    private static final int MEMBER_AT = 1 + Integer.BYTES;
+    private static final int COUNT_DEFAULT = 10;
+
+    /// Redis answers with all of a small collection at once, and some programs rely on it.
+    private static final int WHOLE_MAX = 128;
+
+    private HashedNames() {}
+
+    public static byte[] of(byte[] member) {
+        return start((int) XxHash64.hash(member, 0, member.length, 0))
+                .raw(member)
+                .toByteArray();
+    }
+
+    private static BytesWriter start(int hash) {
+        return new BytesWriter(MEMBER_AT).u8(MARK).i32(hash);
+    }
+
+    public static byte[] memberOf(Element element) {
+        return Arrays.copyOfRange(element.name(), MEMBER_AT, element.name().length);
+    }
+
+    private static long hashOf(Element element) {
+        return Integer.toUnsignedLong(new BytesReader(element.name()).skip(1).i32());
+    }
+
+    /// `HSCAN key cursor [MATCH pattern] [COUNT count]` and its like.
+    ///
+    /// @param shown makes the answer for the elements of a page
+    public static Reply scan(Call call, CollectionType type, Function<List<Element>, List<Reply>> shown) {
+        Request request = call.request();
+        long cursor = cursorOf(request.text(2));
+        Elements elements = Elements.of(call.keys(), call.key(1), type);
+        long count = COUNT_DEFAULT;
+        GlobPattern pattern = null;
+        for (int i = 3; elements.exists() && i < request.size(); i += 2) {
+            if (i + 1 < request.size() && request.is(i, "MATCH")) {
+                pattern = new GlobPattern(request.at(i + 1));
+            } else if (i + 1 < request.size() && request.is(i, "COUNT") && request.number(i + 1) > 0) {
+                count = request.number(i + 1);
+            } else {
+                throw Call.syntaxError();
+            }
+        }
+        // Cursors are twice the hash: 1 is the beginning, too, for clients that were told to try again.
+        long from = elements.rankOf(start((int) (cursor >>> 1)).toByteArray());
+        long next = 0;
+        if (elements.size() - from > Math.max(count, cursor <= 1 ? WHOLE_MAX : 0)) {
+            next = (hashOf(elements.at(from + count - 1)) + 1) % (1L << Integer.SIZE);
+        }
+        long to =
+                next == 0 ? elements.size() : elements.rankOf(start((int) next).toByteArray());
+        List<Element> page = new ArrayList<>();
+        for (Element element : elements.slice(from, to)) {
+            if (pattern == null || pattern.matches(memberOf(element))) {
+                page.add(element);
+            }
+        }
+        return Reply.listing(Reply.bulk(Long.toString(2 * next)), new Reply.Listing(shown.apply(page)));
+    }
+
+    private static long cursorOf(String text) {
+        try {
+            return Long.parseUnsignedLong(text);
+        } catch (NumberFormatException _) {
+            throw new MalformedBytes("invalid cursor");
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.murmur.engine.hash;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.collection.RandomElements;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.text.ExtendedReal;
+import io.murmur.engine.text.NumberCommands;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The commands of hashes.
+public final class HashCommands {
+    private HashCommands() {}
+
+    public static void addTo(NameTable<Command> commands) {
+        commands.put("HSET", HashCommands::set);
+        commands.put("HMSET", call -> {
+            set(call);
+            return Replies.OK;
+        });
+        commands.put("HSETNX", call -> value(call) == null ? set(call) : Replies.ZERO);
+        commands.put("HGET", call -> Answers.orNull(value(call)));
+        commands.put("HEXISTS", call -> Reply.number(value(call) == null ? 0 : 1));
+        commands.put("HSTRLEN", HashCommands::length);
+        commands.put("HMGET", HashCommands::getMany);
+        commands.put("HDEL", HashCommands::delete);
+        commands.put("HLEN", call -> Reply.number(hash(call).elements().size()));
+        commands.put("HGETALL", call -> new Reply.Pairs(shown(hash(call).all(), true, true)));
+        commands.put("HKEYS", call -> new Reply.Listing(shown(hash(call).all(), true, false)));
+        commands.put("HVALS", call -> new Reply.Listing(shown(hash(call).all(), false, true)));
+        commands.put("HINCRBY", HashCommands::add);
+        commands.put("HINCRBYFLOAT", HashCommands::addReal);
+        commands.put("HRANDFIELD", HashCommands::draw);
+        commands.put(
+                "HSCAN",
+                call -> HashedNames.scan(call, CollectionType.HASH, page -> shown(Hash.fieldsOf(page), true, true)));
+    }
+
+    private static Hash hash(Call call) {
+        return Hash.of(call.keys(), call.key(1));
+    }
+
+    private static byte @Nullable [] value(Call call) {
+        return hash(call).get(call.request().at(2));
+    }
+
+    private static List<Reply> shown(List<Element> fields, boolean withNames, boolean withValues) {
+        List<Reply> shown = new ArrayList<>();
+        for (Element field : fields) {
+            if (withNames) {
+                shown.add(Reply.bulk(field.name()));
+            }
+            if (withValues) {
+                shown.add(Reply.bulk(field.value()));
+            }
+        }
+        return shown;
+    }
+
+    private static Reply set(Call call) {
+        Request request = call.request();
+        if (request.size() % 2 != 0) {
+            throw call.arityError();
+        }
+        Hash hash = hash(call);
+        int added = 0;
+        for (int i = 2; i < request.size(); i += 2) {
+            added += hash.put(request.at(i), request.at(i + 1)) ? 1 : 0;
+        }
+        hash.elements().save("hset");
+        return Reply.number(added);
+    }
+
+    private static Reply length(Call call) {
+        byte[] value = value(call);
+        return Reply.number(value == null ? 0 : value.length);
+    }
+
+    private static Reply getMany(Call call) {
+        Hash hash = hash(call);
+        return Answers.forEach(call, field -> Answers.orNull(hash.get(field)));
+    }
+
+    private static Reply delete(Call call) {
+        Elements fields = hash(call).elements();
+        return Answers.changed(call, fields, field -> fields.remove(HashedNames.of(field)));
+    }
+
+    private static Reply add(Call call) {
+        long amount = call.request().number(3);
+        Hash hash = hash(call);
+        byte[] before = hash.get(call.request().at(2));
+        long sum = NumberCommands.sumOf(
+                before == null ? 0 : Request.ofBytes(before).number(0, "hash value is not an integer"), amount);
+        hash.put(call.request().at(2), Value.of(Long.toString(sum)).bytes());
+        hash.elements().save("hincrby");
+        return Reply.number(sum);
+    }
+
+    private static Reply addReal(Call call) {
+        ExtendedReal amount = ExtendedReal.parse(call.request().at(3));
+        if (amount.isInfinite()) {
+            throw new MalformedBytes("value is NaN or Infinity");
+        }
+        Hash hash = hash(call);
+        byte[] before = hash.get(call.request().at(2));
+        byte[] sum = NumberCommands.sumOf(
+                before == null ? ExtendedReal.ZERO : ExtendedReal.parse(before, "hash value is not a float"), amount);
+        hash.put(call.request().at(2), sum);
+        hash.elements().save("hincrbyfloat");
+        return Reply.bulk(sum);
+    }
+
+    private static Reply draw(Call call) {
+        long count = RandomElements.countOf(call.request(), "WITHVALUES");
+        Elements fields = hash(call).elements();
+        List<Element> drawn = RandomElements.draw(
+                        fields, fields.size(), count, call.keys().random())
+                .stream()
+                .map(Hash::fieldOf)
+                .toList();
+        return call.request().size() > 3
+                ? Answers.pairs(shown(drawn, true, true), call.client().isResp3())
+                : Answers.oneOrAll(call, shown(drawn, true, false));
+    }
+}

@@ -1,0 +1,335 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The elements of one collection of any type, while a command works on them. Mutable.
+///
+/// They stand in a B+ tree whose pages count what is below them, so an element is found by its name or by its rank
+/// (from 0) with one page of each level. The root is in the row of the key, each other page has [a row][Pages] of its
+/// own. Elements either all have names, in whose unsigned order they stand, or are placed by rank.
+///
+/// Nothing reaches the workspace before [#save], so a command may fail at any time until then. Only one object may
+/// be changed for a key at a time.
+public final class Elements {
+    private static final byte[] NOTHING = {};
+
+    private record Freed(long number, boolean withChildren) {}
+
+    private final Workspace keys;
+    private final Key key;
+    private final CollectionType type;
+    private final List<Freed> freed = new ArrayList<>();
+
+    private Page root = new Page(0);
+    private byte[] attributes = NOTHING;
+    private long expiresAt = Item.NEVER;
+    private boolean exists;
+
+    private Elements(Workspace keys, Key key, CollectionType type) {
+        this.keys = keys;
+        this.key = key;
+        this.type = type;
+    }
+
+    /// The collection that a key holds; an empty one if it does not exist.
+    ///
+    /// @throws CommandError when it holds another type
+    public static Elements of(Workspace keys, Key key, CollectionType type) {
+        Elements elements = new Elements(keys, key, type);
+        Item item = keys.find(key);
+        if (item != null) {
+            if (!(item.content() instanceof Content.Head(var found, var head)) || found != type) {
+                throw CommandError.wrongType();
+            }
+            BytesReader in = new BytesReader(head.bytes());
+            elements.root = Page.readFrom(in);
+            elements.attributes = in.raw(in.remaining());
+            elements.expiresAt = item.expiresAt();
+            elements.exists = true;
+        }
+        return elements;
+    }
+
+    /// An empty collection that replaces whatever the key holds when it is saved.
+    public static Elements replacing(Workspace keys, Key key, CollectionType type) {
+        return new Elements(keys, key, type);
+    }
+
+    public Key key() {
+        return key;
+    }
+
+    /// Whether the key held this collection when it was read or saved.
+    public boolean exists() {
+        return exists;
+    }
+
+    public long size() {
+        return root.count();
+    }
+
+    /// What its type keeps beside the elements; empty at first.
+    public byte[] attributes() {
+        return attributes;
+    }
+
+    public void setAttributes(byte[] bytes) {
+        attributes = bytes;
+    }
+
+    /// The value of a name; null if there is none.
+    public byte @Nullable [] get(byte[] name) {
+        Page page = root;
+        while (!page.isLeaf()) {
+            page = read(page.children.get(page.childOf(name)));
+        }
+        int at = page.placeOf(name);
+        return at < 0 ? null : page.elements.get(at).value();
+    }
+
+    /// How many names are smaller than this one.
+    public long rankOf(byte[] name) {
+        long rank = 0;
+        Page page = root;
+        while (!page.isLeaf()) {
+            int at = page.childOf(name);
+            for (int i = 0; i < at; i++) {
+                rank += page.children.get(i).count;
+            }
+            page = read(page.children.get(at));
+        }
+        int at = page.placeOf(name);
+        return rank + (at < 0 ? -1 - at : at);
+    }
+
+    public Element at(long rank) {
+        return slice(rank, rank + 1).getFirst();
+    }
+
+    /// The elements from rank `from` on, up to before `to`. They count as [gathered][Workspace#gather].
+    public List<Element> slice(long from, long to) {
+        List<Element> found = new ArrayList<>();
+        visit(from, to, false, (_, element) -> {
+            keys.gather(element.bytes());
+            return found.add(element);
+        });
+        return found;
+    }
+
+    /// Takes elements one by one, and changes none.
+    @FunctionalInterface
+    public interface Visitor {
+        /// Returns whether to go on.
+        boolean take(long rank, Element element);
+    }
+
+    /// Shows the elements from rank `from` on, up to before `to`, without keeping them in memory.
+    public void visit(long from, long to, boolean isBackward, Visitor visitor) {
+        if (from < to) {
+            visit(root, 0, from, to, isBackward, visitor);
+        }
+    }
+
+    private boolean visit(Page page, long first, long from, long to, boolean isBackward, Visitor visitor) {
+        long edge = isBackward ? first + page.count() : first;
+        int parts = page.elements.size() + page.children.size();
+        boolean goesOn = true;
+        for (int i = 0; goesOn && i < parts; i++) {
+            int at = isBackward ? parts - 1 - i : i;
+            long count = page.isLeaf() ? 1 : page.children.get(at).count;
+            long start = isBackward ? edge - count : edge;
+            edge += isBackward ? -count : count;
+            if (start < to && start + count > from) {
+                goesOn = page.isLeaf()
+                        ? visitor.take(start, page.elements.get(at))
+                        : visit(read(page.children.get(at)), start, from, to, isBackward, visitor);
+            }
+        }
+        return goesOn;
+    }
+
+    /// Leaves are not kept, or a look at all elements would bring them all into memory.
+    private Page read(Page.Child child) {
+        Page page = child.page == null ? Pages.read(child.number, keys) : child.page;
+        if (!page.isLeaf()) {
+            child.page = page;
+        }
+        return page;
+    }
+
+    private Page change(Page.Child child) {
+        Page page = read(child);
+        if (!child.isChanged) {
+            keys.gather(Math.min(page.bytes(), Page.LEAF_BYTES_MAX));
+        }
+        child.page = page;
+        child.isChanged = true;
+        return page;
+    }
+
+    /// Adds a name, or replaces its value.
+    public void put(byte[] name, byte[] value) {
+        put(root, new Element(name, value));
+        balanceRoot();
+    }
+
+    private void put(Page page, Element element) {
+        if (!page.isLeaf()) {
+            int at = page.childOf(element.name());
+            put(change(page.children.get(at)), element);
+            splitIfOverfull(page, at);
+            return;
+        }
+        int at = page.placeOf(element.name());
+        if (at < 0) {
+            page.elements.add(-1 - at, element);
+        } else {
+            page.elements.set(at, element);
+        }
+    }
+
+    /// Adds an element without a name before the one at `rank`, or at the end.
+    public void insert(long rank, byte[] value) {
+        insert(root, rank, new Element(NOTHING, value));
+        balanceRoot();
+    }
+
+    private void insert(Page page, long rank, Element element) {
+        if (page.isLeaf()) {
+            page.elements.add((int) rank, element);
+            return;
+        }
+        int at = 0;
+        long left = rank;
+        while (left > page.children.get(at).count) {
+            left -= page.children.get(at++).count;
+        }
+        insert(change(page.children.get(at)), left, element);
+        splitIfOverfull(page, at);
+    }
+
+    private void splitIfOverfull(Page parent, int at) {
+        Page.Child child = parent.children.get(at);
+        Page page = change(child);
+        while (page.isOverfull()) {
+            parent.children.add(at + 1, page.split());
+            splitIfOverfull(parent, at + 1);
+        }
+        child.count = page.count();
+    }
+
+    /// Removes a name.
+    ///
+    /// @return whether it was there
+    public boolean remove(byte[] name) {
+        if (get(name) == null) {
+            return false;
+        }
+        long rank = rankOf(name);
+        remove(rank, rank + 1);
+        return true;
+    }
+
+    /// Removes the elements from rank `from` on, up to before `to`. Only the pages at both ends are read.
+    public void remove(long from, long to) {
+        if (from < to) {
+            remove(root, from, to);
+            balanceRoot();
+        }
+    }
+
+    private void remove(Page page, long from, long to) {
+        if (page.isLeaf()) {
+            page.elements
+                    .subList((int) Math.max(0, from), (int) Math.min(to, page.elements.size()))
+                    .clear();
+            return;
+        }
+        long end = page.count();
+        for (int at = page.children.size() - 1; at >= 0 && end > from; at--) {
+            Page.Child child = page.children.get(at);
+            long start = end - child.count;
+            if (from <= start && end <= to) {
+                free(page.children.remove(at), page.height - 1);
+            } else if (start < to) {
+                remove(change(child), from - start, to - start);
+                child.count = change(child).count();
+            }
+            end = start;
+        }
+        for (int at = page.children.size() - 1; at > 0; at--) {
+            joinIfSparse(page, at);
+        }
+    }
+
+    private void joinIfSparse(Page parent, int at) {
+        Page.Child first = parent.children.get(at - 1);
+        Page.Child second = parent.children.get(at);
+        boolean isSparse = (first.isChanged && read(first).isSparse())
+                || (second.isChanged && read(second).isSparse());
+        if (isSparse && read(first).hasRoomFor(read(second))) {
+            change(first).join(second.from, read(second));
+            first.count += second.count;
+            freed.add(new Freed(parent.children.remove(at).number, false));
+        }
+    }
+
+    /// The row of a changed page does not name its children of now.
+    private void free(Page.Child child, int height) {
+        freed.add(new Freed(child.number, height > 0 && !child.isChanged));
+        if (child.isChanged) {
+            read(child).children.forEach(below -> free(below, height - 1));
+        }
+    }
+
+    private void balanceRoot() {
+        while (root.isOverfull()) {
+            Page above = new Page(root.height + 1);
+            above.children.add(new Page.Child(NOTHING, root));
+            root = above;
+            splitIfOverfull(above, 0);
+        }
+        while (root.children.size() == 1) {
+            Page.Child only = root.children.getFirst();
+            root = read(only);
+            freed.add(new Freed(only.number, false));
+        }
+        if (!root.isLeaf() && root.children.isEmpty()) {
+            root = new Page(0);
+        }
+    }
+
+    /// Stores the changes. A key without elements is deleted, unless it is a stream.
+    ///
+    /// @param events keyspace events that say what was done
+    public void save(String... events) {
+        for (Freed page : freed) {
+            if (page.number() != 0) {
+                Pages.free(page.number(), page.withChildren(), keys);
+            }
+        }
+        freed.clear();
+        boolean stays = size() > 0 || type == CollectionType.STREAM;
+        if (stays || exists) {
+            Pages.writeBelow(root, keys);
+            Item item = new Item(new Content.Head(type, Value.ofOwned(root.encoded(attributes))), expiresAt);
+            if (exists) {
+                keys.write(key, item);
+            } else {
+                keys.put(key, item);
+            }
+            for (String event : events) {
+                keys.tell(type.letter(), event, key);
+            }
+        }
+        if (!stays && keys.delete(key)) {
+            keys.tell(Notice.GENERIC, "del", key);
+        }
+        exists = stays;
+    }
+}

@@ -1,0 +1,50 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What subscribers are told, once the changes of its command are committed.
+public sealed interface Notice {
+    /// Classes of keyspace events, beside those of [CollectionType#letter].
+    char GENERIC = 'g';
+    char TEXT = '$';
+    char EXPIRED = 'x';
+    char NEW = 'n';
+
+    /// A message of a transaction or script.
+    record Published(Value channel, Value payload, boolean isSharded) implements Notice {}
+
+    /// A keyspace event.
+    ///
+    /// @param kind the letter of its class
+    record KeyEvent(char kind, String event, Key key) implements Notice {}
+
+    static void write(List<Notice> notices, BytesWriter out) {
+        out.varint(notices.size());
+        for (Notice notice : notices) {
+            switch (notice) {
+                case Published(var channel, var payload, var isSharded) ->
+                    out.u8(isSharded ? 1 : 0).bytes(channel.bytes()).shared(payload.bytes());
+                case KeyEvent(var kind, var event, var key) ->
+                    out.u8(kind).bytes(Value.of(event).bytes()).bytes(key.bytes());
+            }
+        }
+    }
+
+    static List<Notice> read(BytesReader in) {
+        List<Notice> notices = new ArrayList<>();
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            int kind = in.u8();
+            Value first = Value.ofOwned(in.bytes());
+            notices.add(
+                    kind <= 1
+                            ? new Published(first, Value.ofOwned(in.bytes()), kind == 1)
+                            : new KeyEvent((char) kind, first.toString(), Key.ofOwned(in.bytes())));
+        }
+        return notices;
+    }
+}

@@ -1,0 +1,24 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.core.machine.Key;
+
+/// What commands see of their partition and of the cluster, beside keys.
+public interface Surroundings {
+    /// All keys are here, and nobody subscribes to anything.
+    Surroundings ALONE = new Surroundings() {};
+
+    /// Whether a key belongs to this partition. Scripts and `SORT` name keys that no server has looked at.
+    default boolean holds(Key key) {
+        return true;
+    }
+
+    /// Whether keyspace events of a class are switched on.
+    default boolean wantsEvents(char kind) {
+        return false;
+    }
+
+    /// How many subscribers a message would reach.
+    default long receivers(byte[] channel, boolean isSharded) {
+        return 0;
+    }
+}

@@ -1,0 +1,165 @@
+package io.murmur.engine.list;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.Popping;
+import io.murmur.engine.collection.Ranks;
+import io.murmur.engine.keyspace.Blocked;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.List;
+
+/// Lists at their ends and by rank.
+public final class ListCommands {
+    private static final Popping POPPING = new Popping(CollectionType.LIST, "LEFT", "RIGHT");
+
+    private ListCommands() {}
+
+    public static void addTo(NameTable<Command> commands) {
+        commands.put("LPUSH", call -> push(call, true, true));
+        commands.put("RPUSH", call -> push(call, false, true));
+        commands.put("LPUSHX", call -> push(call, true, false));
+        commands.put("RPUSHX", call -> push(call, false, false));
+        commands.put("LPOP", call -> pop(call, true));
+        commands.put("RPOP", call -> pop(call, false));
+        commands.put("BLPOP", call -> waitForOne(call, true));
+        commands.put("BRPOP", call -> waitForOne(call, false));
+        commands.put("LMPOP", call -> popMany(call, false));
+        commands.put("BLMPOP", call -> popMany(call, true));
+        commands.put("RPOPLPUSH", call -> move(call, false, true, false));
+        commands.put("BRPOPLPUSH", call -> move(call, false, true, true));
+        commands.put("LMOVE", call -> move(call, false));
+        commands.put("BLMOVE", call -> move(call, true));
+        commands.put("LLEN", call -> Reply.number(list(call, 1).size()));
+        commands.put("LINDEX", ListCommands::get);
+        commands.put("LSET", ListCommands::set);
+        commands.put("LRANGE", ListCommands::range);
+        commands.put("LTRIM", ListCommands::trim);
+        ListSearch.addTo(commands);
+    }
+
+    static Elements list(Call call, int index) {
+        return Elements.of(call.keys(), call.key(index), CollectionType.LIST);
+    }
+
+    private static Reply push(Call call, boolean isLeft, boolean creates) {
+        Elements list = list(call, 1);
+        if (creates || list.exists()) {
+            for (int i = 2; i < call.request().size(); i++) {
+                list.insert(isLeft ? 0 : list.size(), call.request().at(i));
+            }
+            list.save(isLeft ? "lpush" : "rpush");
+        }
+        return Reply.number(list.size());
+    }
+
+    private static Reply pop(Call call, boolean isLeft) {
+        int size = call.request().size();
+        if (size > 3) {
+            throw call.arityError();
+        }
+        long count = size == 3 ? call.count(2) : 1;
+        Elements list = list(call, 1);
+        return size == 3 && !list.exists() ? Replies.NO_LISTING : Answers.oneOrAll(call, take(list, isLeft, count));
+    }
+
+    private static Reply waitForOne(Call call, boolean isLeft) {
+        return POPPING.waitForOne(
+                call,
+                list -> Reply.listing(
+                        Reply.bulk(list.key().name()), take(list, isLeft, 1).getFirst()));
+    }
+
+    private static Reply popMany(Call call, boolean waits) {
+        return POPPING.many(call, waits, (list, isLeft, count) -> new Reply.Listing(take(list, isLeft, count)));
+    }
+
+    private static List<Reply> take(Elements list, boolean isLeft, long count) {
+        Ranks ranks = Ranks.atEnd(isLeft, count, list.size());
+        List<Reply> taken = shown(list, ranks);
+        if (!taken.isEmpty()) {
+            list.remove(ranks.from(), ranks.to());
+            list.save(isLeft ? "lpop" : "rpop");
+        }
+        return isLeft ? taken : taken.reversed();
+    }
+
+    private static List<Reply> shown(Elements list, Ranks ranks) {
+        return list.slice(ranks.from(), ranks.to()).stream()
+                .map(element -> Reply.bulk(element.value()))
+                .toList();
+    }
+
+    private static Reply move(Call call, boolean waits) {
+        return move(call, POPPING.isFirst(call.request(), 3), POPPING.isFirst(call.request(), 4), waits);
+    }
+
+    private static Reply move(Call call, boolean fromLeft, boolean toLeft, boolean waits) {
+        long timeoutMillis = waits ? Popping.timeoutMillis(call, call.request().size() - 1) : 0;
+        Elements source = list(call, 1);
+        if (!source.exists()) {
+            if (waits) {
+                call.keys().block(new Blocked(List.of(source.key()), timeoutMillis, call.request()));
+            }
+            return Replies.NULL;
+        }
+        Elements target = source.key().equals(call.key(2)) ? source : list(call, 2);
+        long rank = fromLeft ? 0 : source.size() - 1;
+        byte[] value = source.at(rank).value();
+        source.remove(rank, rank + 1);
+        target.insert(toLeft ? 0 : target.size(), value);
+        target.save(toLeft ? "lpush" : "rpush");
+        source.save(fromLeft ? "lpop" : "rpop");
+        return Reply.bulk(value);
+    }
+
+    /// The rank that argument 2 names; negative if the list has no such element.
+    private static long rankIn(Elements list, Call call) {
+        long index = call.request().number(2);
+        return index >= list.size() ? -1 : index < 0 ? list.size() + index : index;
+    }
+
+    private static Reply get(Call call) {
+        Elements list = list(call, 1);
+        long rank = list.exists() ? rankIn(list, call) : -1;
+        return rank < 0 ? Replies.NULL : Reply.bulk(list.at(rank).value());
+    }
+
+    private static Reply set(Call call) {
+        Elements list = list(call, 1);
+        if (!list.exists()) {
+            throw new MalformedBytes("no such key");
+        }
+        long rank = rankIn(list, call);
+        if (rank < 0) {
+            throw new MalformedBytes("index out of range");
+        }
+        list.remove(rank, rank + 1);
+        list.insert(rank, call.request().at(3));
+        list.save("lset");
+        return Replies.OK;
+    }
+
+    private static Reply range(Call call) {
+        long first = call.request().number(2);
+        long last = call.request().number(3);
+        Elements list = list(call, 1);
+        return new Reply.Listing(shown(list, Ranks.between(first, last, list.size())));
+    }
+
+    private static Reply trim(Call call) {
+        long first = call.request().number(2);
+        long last = call.request().number(3);
+        Elements list = list(call, 1);
+        Ranks kept = Ranks.between(first, last, list.size());
+        list.remove(kept.to(), list.size());
+        list.remove(0, kept.from());
+        list.save("ltrim");
+        return Replies.OK;
+    }
+}

@@ -1,0 +1,113 @@
+package io.murmur.engine.list;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.collection.RandomElements;
+import io.murmur.engine.collection.Ranks;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/// Commands that look for a value in a list, element by element.
+final class ListSearch {
+    private ListSearch() {}
+
+    static void addTo(NameTable<Command> commands) {
+        commands.put("LINSERT", ListSearch::insert);
+        commands.put("LREM", ListSearch::remove);
+        commands.put("LPOS", ListSearch::positions);
+    }
+
+    /// The ranks at which argument `index` stands, in the order in which they were found.
+    ///
+    /// @param looks at how many elements; 0 for all
+    /// @param count how many are wanted; 0 or less for all
+    private static List<Long> find(Call call, Elements list, int index, boolean isBackward, long looks, long count) {
+        List<Long> found = new ArrayList<>();
+        Ranks ranks = Ranks.atEnd(!isBackward, looks == 0 ? list.size() : looks, list.size());
+        list.visit(ranks.from(), ranks.to(), isBackward, (rank, element) -> {
+            if (Arrays.equals(element.value(), call.request().at(index))) {
+                call.keys().gather(0);
+                found.add(rank);
+            }
+            return count <= 0 || found.size() < count;
+        });
+        return found;
+    }
+
+    private static Reply insert(Call call) {
+        boolean isAfter = call.request().is(2, "AFTER");
+        if (!isAfter && !call.request().is(2, "BEFORE")) {
+            throw Call.syntaxError();
+        }
+        Elements list = ListCommands.list(call, 1);
+        List<Long> pivot = find(call, list, 3, false, 0, 1);
+        if (pivot.isEmpty()) {
+            return Reply.number(list.exists() ? -1 : 0);
+        }
+        list.insert(pivot.getFirst() + (isAfter ? 1 : 0), call.request().at(4));
+        list.save("linsert");
+        return Reply.number(list.size());
+    }
+
+    private static Reply remove(Call call) {
+        long count = call.request().number(2);
+        Elements list = ListCommands.list(call, 1);
+        List<Long> found = find(call, list, 3, count < 0, 0, Math.abs(count));
+        for (long rank : count < 0 ? found : found.reversed()) {
+            list.remove(rank, rank + 1);
+        }
+        if (!found.isEmpty()) {
+            list.save("lrem");
+        }
+        return Reply.number(found.size());
+    }
+
+    /// `LPOS key value [RANK rank] [COUNT count] [MAXLEN length]`.
+    private static Reply positions(Call call) {
+        Request request = call.request();
+        long rank = 1;
+        long count = -1;
+        long looks = 0;
+        for (int i = 3; i < request.size(); i += 2) {
+            boolean hasValue = i + 1 < request.size();
+            if (hasValue && request.is(i, "RANK")) {
+                rank = rankAt(request, i + 1);
+            } else if (hasValue && request.is(i, "COUNT")) {
+                count = call.atLeast(0, i + 1, "COUNT can't be negative");
+            } else if (hasValue && request.is(i, "MAXLEN")) {
+                looks = call.atLeast(0, i + 1, "MAXLEN can't be negative");
+            } else {
+                throw Call.syntaxError();
+            }
+        }
+        long skipped = Math.abs(rank) - 1;
+        List<Reply> found = find(
+                        call,
+                        ListCommands.list(call, 1),
+                        2,
+                        rank < 0,
+                        looks,
+                        count == 0 ? 0 : skipped + Math.abs(count))
+                .stream()
+                .skip(skipped)
+                .map(Reply::number)
+                .toList();
+        return count >= 0 ? new Reply.Listing(found) : found.isEmpty() ? Replies.NULL : found.getFirst();
+    }
+
+    private static long rankAt(Request request, int index) {
+        long rank = RandomElements.negatable(request, index);
+        if (rank == 0) {
+            throw new MalformedBytes("RANK can't be zero: use 1 to start from the first match, 2 from the second ... "
+                    + "or use negative to start from the end of the list");
+        }
+        return rank;
+    }
+}

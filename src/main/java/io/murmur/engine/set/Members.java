@@ -1,0 +1,64 @@
+package io.murmur.engine.set;
+
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Workspace;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The members of a set: [hashed names][HashedNames] without values.
+public record Members(Elements elements) {
+    /// Redis shows so many whole numbers in their order, and some programs rely on it.
+    private static final int SORTED_MAX = 512;
+
+    private static final Pattern WHOLE = Pattern.compile("0|-?[1-9][0-9]{0,17}");
+
+    public static Members of(Workspace keys, Key key) {
+        return new Members(Elements.of(keys, key, CollectionType.SET));
+    }
+
+    public boolean has(byte[] member) {
+        return elements.get(HashedNames.of(member)) != null;
+    }
+
+    /// Adds a member.
+    ///
+    /// @return whether it is new
+    public boolean add(byte[] member) {
+        boolean isNew = !has(member);
+        if (isNew) {
+            elements.put(HashedNames.of(member), Value.EMPTY.bytes());
+        }
+        return isNew;
+    }
+
+    boolean remove(byte[] member) {
+        return elements.remove(HashedNames.of(member));
+    }
+
+    public List<byte[]> all() {
+        return membersOf(elements.slice(0, elements.size()));
+    }
+
+    static List<byte[]> membersOf(List<Element> stored) {
+        List<byte[]> members = stored.stream().map(HashedNames::memberOf).toList();
+        boolean areNumbers = members.size() <= SORTED_MAX
+                && members.stream()
+                        .allMatch(member -> WHOLE.matcher(textOf(member)).matches());
+        return areNumbers
+                ? members.stream()
+                        .sorted(Comparator.comparingLong(member -> Long.parseLong(textOf(member))))
+                        .toList()
+                : members;
+    }
+
+    private static String textOf(byte[] member) {
+        return new String(member, StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,83 @@
+package io.murmur.engine.set;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+
+/// Unions, intersections and differences of sets.
+enum SetAlgebra {
+    SUNION,
+    SINTER,
+    SDIFF;
+
+    static void addTo(NameTable<Command> commands) {
+        for (SetAlgebra operation : values()) {
+            commands.put(operation.name(), operation::show);
+            commands.put(operation.name() + "STORE", operation::store);
+        }
+        commands.put("SINTERCARD", SetAlgebra::count);
+    }
+
+    private Reply show(Call call) {
+        return new Reply.Unordered(SetCommands.shown(
+                Members.membersOf(result(call, 1, call.request().size(), 0))));
+    }
+
+    private Reply store(Call call) {
+        Elements target = Elements.replacing(call.keys(), call.key(1), CollectionType.SET);
+        result(call, 2, call.request().size(), 0).forEach(element -> target.put(element.name(), element.value()));
+        target.save(call.name());
+        return Reply.number(target.size());
+    }
+
+    /// `SINTERCARD numkeys key... [LIMIT limit]`.
+    private static Reply count(Call call) {
+        Request request = call.request();
+        long keys = call.atLeast(1, 1, "numkeys should be greater than 0");
+        if (keys > request.size() - 2) {
+            throw new MalformedBytes("Number of keys can't be greater than number of args");
+        }
+        int end = 2 + (int) keys;
+        long limit = 0;
+        for (int i = end; i < request.size(); i += 2) {
+            if (i + 1 == request.size() || !request.is(i, "LIMIT")) {
+                throw Call.syntaxError();
+            }
+            limit = call.atLeast(0, i + 1, "LIMIT can't be negative");
+        }
+        return Reply.number(SINTER.result(call, 2, end, limit).size());
+    }
+
+    /// @param limit how many are enough; 0 for all
+    private List<Element> result(Call call, int from, int to, long limit) {
+        List<Elements> sets = new ArrayList<>();
+        call.keysAt(from, to)
+                .forEach(key -> sets.add(Members.of(call.keys(), key).elements()));
+        if (this == SINTER) {
+            sets.sort(Comparator.comparingLong(Elements::size));
+        }
+        int walked = this == SUNION ? sets.size() : 1;
+        List<Elements> asked = sets.subList(walked, sets.size());
+        TreeSet<Element> found = new TreeSet<>(Comparator.comparing(Element::name, Arrays::compareUnsigned));
+        Elements.Visitor keep = (_, element) -> {
+            if (asked.stream().allMatch(other -> (other.get(element.name()) != null) == (this == SINTER))
+                    && found.add(element)) {
+                call.keys().gather(element.name().length);
+            }
+            return limit == 0 || found.size() < limit;
+        };
+        sets.subList(0, walked).forEach(set -> set.visit(0, set.size(), false, keep));
+        return List.copyOf(found);
+    }
+}

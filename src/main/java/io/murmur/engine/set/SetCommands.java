@@ -1,0 +1,104 @@
+package io.murmur.engine.set;
+
+import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.collection.RandomElements;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.List;
+
+/// The commands of single sets.
+public final class SetCommands {
+    private SetCommands() {}
+
+    public static void addTo(NameTable<Command> commands) {
+        commands.put("SADD", SetCommands::add);
+        commands.put("SREM", SetCommands::remove);
+        commands.put("SCARD", call -> Reply.number(set(call).elements().size()));
+        commands.put(
+                "SISMEMBER", call -> Reply.number(set(call).has(call.request().at(2)) ? 1 : 0));
+        commands.put("SMISMEMBER", SetCommands::hasEach);
+        commands.put("SMEMBERS", call -> new Reply.Unordered(shown(set(call).all())));
+        commands.put("SMOVE", SetCommands::move);
+        commands.put("SPOP", SetCommands::pop);
+        commands.put("SRANDMEMBER", SetCommands::showRandom);
+        commands.put(
+                "SSCAN", call -> HashedNames.scan(call, CollectionType.SET, page -> shown(Members.membersOf(page))));
+        SetAlgebra.addTo(commands);
+    }
+
+    private static Members set(Call call) {
+        return Members.of(call.keys(), call.key(1));
+    }
+
+    static List<Reply> shown(List<byte[]> members) {
+        return members.stream().map(Reply::bulk).toList();
+    }
+
+    private static Reply add(Call call) {
+        Members set = set(call);
+        return Answers.changed(call, set.elements(), set::add);
+    }
+
+    private static Reply remove(Call call) {
+        Members set = set(call);
+        return Answers.changed(call, set.elements(), set::remove);
+    }
+
+    private static Reply hasEach(Call call) {
+        Members set = set(call);
+        return Answers.forEach(call, member -> Reply.number(set.has(member) ? 1 : 0));
+    }
+
+    private static Reply move(Call call) {
+        Members source = set(call);
+        if (!source.elements().exists()) {
+            return Replies.ZERO;
+        }
+        Members target = Members.of(call.keys(), call.key(2));
+        byte[] member = call.request().at(3);
+        boolean isThere = source.remove(member);
+        if (isThere && !call.key(1).equals(call.key(2))) {
+            source.elements().save("srem");
+            if (target.add(member)) {
+                target.elements().save("sadd");
+            }
+        }
+        return Reply.number(isThere ? 1 : 0);
+    }
+
+    private static List<byte[]> draw(Call call, Members set, long count) {
+        return RandomElements.draw(
+                        set.elements(),
+                        set.elements().size(),
+                        count,
+                        call.keys().random())
+                .stream()
+                .map(HashedNames::memberOf)
+                .toList();
+    }
+
+    private static Reply pop(Call call) {
+        int size = call.request().size();
+        if (size > 3) {
+            throw Call.syntaxError();
+        }
+        long count = size == 3 ? call.count(2) : 1;
+        Members set = set(call);
+        List<byte[]> drawn = draw(call, set, count);
+        if (!drawn.isEmpty()) {
+            drawn.forEach(set::remove);
+            set.elements().save("spop");
+        }
+        return size == 3 ? new Reply.Unordered(shown(drawn)) : Answers.oneOrAll(call, shown(drawn));
+    }
+
+    private static Reply showRandom(Call call) {
+        long count = RandomElements.countOf(call.request(), null);
+        return Answers.oneOrAll(call, shown(draw(call, set(call), count)));
+    }
+}

@@ -1,0 +1,104 @@
+package io.murmur.engine.sortedset;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.resp.Reals;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// `ZADD key [NX | XX] [GT | LT] [CH] [INCR] score member...`, and `ZINCRBY`.
+public final class AddCommand {
+    private enum Option {
+        NX,
+        XX,
+        GT,
+        LT,
+        CH,
+        INCR
+    }
+
+    private final EnumSet<Option> options = EnumSet.noneOf(Option.class);
+    private final List<Scored> members = new ArrayList<>();
+
+    private AddCommand(Request request, boolean increments) {
+        if (increments) {
+            options.add(Option.INCR);
+        }
+        int at = 2;
+        while (at < request.size() && takesOption(request, at)) {
+            at++;
+        }
+        check(request.size() - at);
+        for (; at < request.size(); at += 2) {
+            members.add(new Scored(
+                    Value.ofOwned(request.at(at + 1)), Reals.parse(request.at(at), "value is not a valid float")));
+        }
+    }
+
+    private boolean takesOption(Request request, int at) {
+        for (Option option : Option.values()) {
+            if (request.is(at, option.name())) {
+                options.add(option);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean has(Option option) {
+        return options.contains(option);
+    }
+
+    private void check(int arguments) {
+        if (arguments == 0 || arguments % 2 != 0) {
+            throw Call.syntaxError();
+        } else if (has(Option.NX) && has(Option.XX)) {
+            throw new MalformedBytes("XX and NX options at the same time are not compatible");
+        } else if (has(Option.NX) ? has(Option.GT) || has(Option.LT) : has(Option.GT) && has(Option.LT)) {
+            throw new MalformedBytes("GT, LT, and/or NX options at the same time are not compatible");
+        } else if (has(Option.INCR) && arguments > 2) {
+            throw new MalformedBytes("INCR option supports a single increment-element pair");
+        }
+    }
+
+    public static Reply run(Call call, boolean increments) {
+        return new AddCommand(call.request(), increments).addTo(Ranking.of(call.keys(), call.key(1)));
+    }
+
+    private Reply addTo(Ranking set) {
+        long sizeBefore = set.size();
+        int changed = 0;
+        Reply last = Replies.NULL;
+        for (Scored one : members) {
+            Double before = set.scoreOf(one.member().bytes());
+            double score = before != null && has(Option.INCR) ? before + one.score() : one.score();
+            if (allows(before, score)) {
+                last = new Reply.Real(score);
+                if (before == null || before != score) {
+                    set.put(one.member().bytes(), score);
+                    changed++;
+                }
+            }
+        }
+        if (changed > 0) {
+            set.elements().save(has(Option.INCR) ? "zincr" : "zadd");
+        }
+        return has(Option.INCR) ? last : Reply.number(has(Option.CH) ? changed : set.size() - sizeBefore);
+    }
+
+    private boolean allows(@Nullable Double before, double score) {
+        if (before == null || has(Option.NX)) {
+            return before == null && !has(Option.XX);
+        }
+        if (Double.isNaN(score)) {
+            throw new MalformedBytes("resulting score is not a number (NaN)");
+        }
+        return !(has(Option.GT) && score <= before) && !(has(Option.LT) && score >= before);
+    }
+}

@@ -1,0 +1,57 @@
+package io.murmur.engine.sortedset;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.collection.Ranks;
+import io.murmur.resp.Reals;
+import io.murmur.resp.Request;
+import java.util.Arrays;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/// The three ways to name a range of a sorted set.
+enum RangeBy {
+    RANK,
+    SCORE,
+    /// By the members themselves, which all have the same score.
+    LEX;
+
+    /// Parses the two ends from argument `at` on. Errors in them come before that of a wrong type.
+    ///
+    /// @param isReversed whether the greater end is the first
+    Function<Ranking, Ranks> parse(Request request, int at, boolean isReversed) {
+        if (this == RANK) {
+            long first = request.number(at);
+            long last = request.number(at + 1);
+            return set -> {
+                Ranks ranks = Ranks.between(first, last, set.size());
+                return isReversed ? new Ranks(set.size() - ranks.to(), set.size() - ranks.from()) : ranks;
+            };
+        }
+        byte[] min = request.at(isReversed ? at + 1 : at);
+        byte[] max = request.at(isReversed ? at : at + 1);
+        ToLongFunction<Ranking> from = this == SCORE ? byScore(min, false) : byMember(min, false);
+        ToLongFunction<Ranking> to = this == SCORE ? byScore(max, true) : byMember(max, true);
+        return set -> new Ranks(from.applyAsLong(set), to.applyAsLong(set));
+    }
+
+    private static ToLongFunction<Ranking> byScore(byte[] end, boolean isUpper) {
+        boolean isOpen = end.length > 0 && end[0] == '(';
+        byte[] number = Arrays.copyOfRange(end, isOpen ? 1 : 0, end.length);
+        double score = number.length == 0 ? 0 : Reals.parse(number, "min or max is not a float");
+        return set -> set.countBelow(score, isOpen != isUpper);
+    }
+
+    private static ToLongFunction<Ranking> byMember(byte[] end, boolean isUpper) {
+        int mark = end.length == 0 ? 0 : end[0];
+        if (end.length == 1 && (mark == '-' || mark == '+')) {
+            return set -> mark == '-' ? 0 : set.size();
+        } else if (mark != '(' && mark != '[') {
+            throw new MalformedBytes("min or max not valid string range item");
+        }
+        // A zero behind a member makes the next greater one.
+        byte[] member = Arrays.copyOfRange(end, 1, end.length + ((mark == '(') != isUpper ? 1 : 0));
+        return set -> set.size() == 0
+                ? 0
+                : set.rankOf(Ranking.scored(set.elements().at(0)).score(), member);
+    }
+}

@@ -1,0 +1,110 @@
+package io.murmur.engine.sortedset;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.collection.Ranks;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Shows, stores, counts and removes ranges of sorted sets. An object has the options of one command.
+final class RangeCommands {
+    private @Nullable RangeBy by;
+    private boolean isReversed;
+    private boolean withScores;
+    private long offset;
+    private long limit = -1;
+
+    /// @param by null if options say how, and in which direction
+    private RangeCommands(@Nullable RangeBy by, boolean isReversed) {
+        this.by = by;
+        this.isReversed = isReversed;
+    }
+
+    static void addTo(NameTable<Command> commands) {
+        commands.put("ZRANGE", call -> new RangeCommands(null, false).show(call));
+        commands.put("ZREVRANGE", call -> new RangeCommands(RangeBy.RANK, true).show(call));
+        commands.put("ZRANGEBYSCORE", call -> new RangeCommands(RangeBy.SCORE, false).show(call));
+        commands.put("ZREVRANGEBYSCORE", call -> new RangeCommands(RangeBy.SCORE, true).show(call));
+        commands.put("ZRANGEBYLEX", call -> new RangeCommands(RangeBy.LEX, false).show(call));
+        commands.put("ZREVRANGEBYLEX", call -> new RangeCommands(RangeBy.LEX, true).show(call));
+        commands.put(
+                "ZRANGESTORE",
+                call -> Ranking.store(
+                        call.keys(), call.key(1), new RangeCommands(null, false).find(call, 2), "zrangestore"));
+        commands.put("ZCOUNT", call -> count(call, RangeBy.SCORE));
+        commands.put("ZLEXCOUNT", call -> count(call, RangeBy.LEX));
+        commands.put("ZREMRANGEBYRANK", call -> remove(call, RangeBy.RANK));
+        commands.put("ZREMRANGEBYSCORE", call -> remove(call, RangeBy.SCORE));
+        commands.put("ZREMRANGEBYLEX", call -> remove(call, RangeBy.LEX));
+    }
+
+    private static Reply count(Call call, RangeBy by) {
+        return Reply.number(by.parse(call.request(), 2, false)
+                .apply(SortedSetCommands.set(call))
+                .count());
+    }
+
+    private static Reply remove(Call call, RangeBy by) {
+        Function<Ranking, Ranks> range = by.parse(call.request(), 2, false);
+        Ranking set = SortedSetCommands.set(call);
+        Ranks ranks = range.apply(set);
+        if (ranks.count() > 0) {
+            set.remove(ranks);
+            set.elements().save(call.name());
+        }
+        return Reply.number(ranks.count());
+    }
+
+    private Reply show(Call call) {
+        List<Scored> found = find(call, 1);
+        return Scored.shown(call, found, withScores);
+    }
+
+    private List<Scored> find(Call call, int keyAt) {
+        readOptions(call.request(), keyAt);
+        RangeBy way = by == null ? RangeBy.RANK : by;
+        if (limit != -1 && way == RangeBy.RANK) {
+            throw new MalformedBytes(
+                    "syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
+        } else if (withScores && way == RangeBy.LEX) {
+            throw new MalformedBytes("syntax error, WITHSCORES not supported in combination with BYLEX");
+        }
+        Function<Ranking, Ranks> range = way.parse(call.request(), keyAt + 1, isReversed);
+        Ranking set = Ranking.of(call.keys(), call.key(keyAt));
+        Ranks ranks = range.apply(set);
+        List<Scored> found = set.slice(way == RangeBy.RANK ? ranks : limited(ranks));
+        return isReversed ? found.reversed() : found;
+    }
+
+    private Ranks limited(Ranks all) {
+        long skipped = offset < 0 ? all.count() : Math.min(offset, all.count());
+        long count = Math.min(all.count() - skipped, limit < 0 ? Long.MAX_VALUE : limit);
+        long from = isReversed ? all.to() - skipped - count : all.from() + skipped;
+        return new Ranks(from, from + count);
+    }
+
+    private void readOptions(Request request, int keyAt) {
+        boolean mayTurn = by == null;
+        for (int i = keyAt + 3; i < request.size(); i++) {
+            if (keyAt == 1 && request.is(i, "WITHSCORES")) {
+                withScores = true;
+            } else if (request.is(i, "LIMIT") && i + 2 < request.size()) {
+                offset = request.number(++i);
+                limit = request.number(++i);
+            } else if (mayTurn && !isReversed && request.is(i, "REV")) {
+                isReversed = true;
+            } else if (by == null && request.is(i, "BYLEX")) {
+                by = RangeBy.LEX;
+            } else if (by == null && request.is(i, "BYSCORE")) {
+                by = RangeBy.SCORE;
+            } else {
+                throw Call.syntaxError();
+            }
+        }
+    }
+}

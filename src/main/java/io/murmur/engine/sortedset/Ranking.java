@@ -1,0 +1,118 @@
+package io.murmur.engine.sortedset;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.collection.Ranks;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.Reply;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The members of a sorted set. Each is two elements. In the first half they are named by score and member, so their
+/// ranks are those of the set. In the second half they have [hashed names][HashedNames], and the score as the value.
+public record Ranking(Elements elements) {
+    private static final byte[] NOTHING = {};
+
+    public static Ranking of(Workspace keys, Key key) {
+        return new Ranking(Elements.of(keys, key, CollectionType.SORTED_SET));
+    }
+
+    /// Replaces whatever a key holds by these members, and answers with their number.
+    public static Reply store(Workspace keys, Key key, List<Scored> members, String event) {
+        Ranking target = new Ranking(Elements.replacing(keys, key, CollectionType.SORTED_SET));
+        members.forEach(one -> target.put(one.member().bytes(), one.score()));
+        target.elements().save(event);
+        return Reply.number(target.size());
+    }
+
+    public long size() {
+        return elements.size() / 2;
+    }
+
+    /// The score of a member; null if it is none.
+    public @Nullable Double scoreOf(byte[] member) {
+        byte[] stored = elements.get(HashedNames.of(member));
+        return stored == null ? null : readScore(new BytesReader(stored));
+    }
+
+    /// Adds a member, or gives it another score.
+    public void put(byte[] member, double score) {
+        Double before = scoreOf(member);
+        if (before != null) {
+            elements.remove(nameOf(bitsOf(before), member));
+        }
+        elements.put(nameOf(bitsOf(score), member), NOTHING);
+        elements.put(
+                HashedNames.of(member),
+                new BytesWriter(Long.BYTES).i64(bitsOf(score)).toByteArray());
+    }
+
+    boolean remove(byte[] member) {
+        Double score = scoreOf(member);
+        return score != null
+                && elements.remove(nameOf(bitsOf(score), member))
+                && elements.remove(HashedNames.of(member));
+    }
+
+    void remove(Ranks ranks) {
+        if (ranks.count() == size()) {
+            elements.remove(0, elements.size());
+        } else {
+            slice(ranks)
+                    .forEach(one -> elements.remove(HashedNames.of(one.member().bytes())));
+            elements.remove(ranks.from(), ranks.to());
+        }
+    }
+
+    /// How many stand before a member with this score.
+    long rankOf(double score, byte[] member) {
+        return elements.rankOf(nameOf(bitsOf(score), member));
+    }
+
+    /// How many have a smaller score, or with `orEqual` no greater one.
+    public long countBelow(double score, boolean orEqual) {
+        return elements.rankOf(nameOf(bitsOf(score) + (orEqual ? 1 : 0), NOTHING));
+    }
+
+    public List<Scored> slice(Ranks ranks) {
+        return elements.slice(ranks.from(), ranks.to()).stream()
+                .map(Ranking::scored)
+                .toList();
+    }
+
+    /// The member in an element of either half.
+    public static Scored scored(Element element) {
+        if (element.value().length > 0) {
+            return new Scored(
+                    Value.ofOwned(HashedNames.memberOf(element)), readScore(new BytesReader(element.value())));
+        }
+        BytesReader name = new BytesReader(element.name()).skip(1);
+        double score = readScore(name);
+        return new Scored(Value.ofOwned(name.raw(name.remaining())), score);
+    }
+
+    private static byte[] nameOf(long scoreBits, byte[] member) {
+        return new BytesWriter(1 + Long.BYTES + member.length)
+                .u8(0)
+                .i64(scoreBits)
+                .raw(member)
+                .toByteArray();
+    }
+
+    /// Bits whose unsigned order is that of the scores. There is only one zero.
+    private static long bitsOf(double score) {
+        long bits = Double.doubleToLongBits(score + 0.0);
+        return bits < 0 ? ~bits : bits | Long.MIN_VALUE;
+    }
+
+    private static double readScore(BytesReader in) {
+        long bits = in.i64();
+        return Double.longBitsToDouble(bits < 0 ? bits & Long.MAX_VALUE : ~bits);
+    }
+}

@@ -1,0 +1,32 @@
+package io.murmur.engine.sortedset;
+
+import io.murmur.core.machine.Value;
+import io.murmur.engine.collection.Answers;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// A member of a sorted set with its score.
+public record Scored(Value member, double score) {
+    static final Comparator<Scored> ORDER =
+            Comparator.comparingDouble(Scored::score).thenComparing(Scored::member);
+
+    /// Members, each followed by its score if that is wanted.
+    static List<Reply> flat(List<Scored> members, boolean withScores) {
+        List<Reply> shown = new ArrayList<>();
+        for (Scored one : members) {
+            shown.add(Reply.bulk(one.member().bytes()));
+            if (withScores) {
+                shown.add(new Reply.Real(one.score()));
+            }
+        }
+        return shown;
+    }
+
+    static Reply shown(Call call, List<Scored> members, boolean withScores) {
+        return Answers.pairs(
+                flat(members, withScores), withScores && call.client().isResp3());
+    }
+}

@@ -1,0 +1,44 @@
+package io.murmur.resp;
+
+import io.murmur.bytes.MalformedBytes;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/// Parses doubles as clients write them. NaN is none, and there is only one zero.
+public final class Reals {
+    /// Longer than any valid number.
+    private static final int TEXT_MAX = 400;
+
+    private Reals() {}
+
+    /// Parses a number.
+    ///
+    /// @throws MalformedBytes with the message `complaint` when it is invalid
+    public static double parse(byte[] text, String complaint) {
+        String number = new String(text, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+        double real = switch (number) {
+            case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
+            case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
+            default -> finite(number);
+        };
+        if (Double.isNaN(real)) {
+            throw new MalformedBytes(complaint);
+        }
+        return real + 0.0;
+    }
+
+    /// NaN if the text is not a number, too large, or so small that it would become 0.
+    private static double finite(String number) {
+        if (number.length() > TEXT_MAX) {
+            return Double.NaN;
+        }
+        try {
+            boolean isZero = new BigDecimal(number).signum() == 0;
+            double real = Double.parseDouble(number);
+            return Double.isInfinite(real) || (real == 0 && !isZero) ? Double.NaN : real;
+        } catch (NumberFormatException _) {
+            return Double.NaN;
+        }
+    }
+}

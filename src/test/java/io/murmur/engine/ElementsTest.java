@@ -1,0 +1,166 @@
+package io.murmur.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The tree of a collection beside a plain map or list, what a change costs, and that no page is left behind.
+final class ElementsTest {
+    private static final Key KEY = Key.of("key");
+
+    private final MemoryKeys keys = new MemoryKeys();
+
+    private void change(Consumer<Elements> change) {
+        Workspace open = keys.open();
+        Elements elements = Elements.of(open, KEY, CollectionType.LIST);
+        change.accept(elements);
+        elements.save();
+        keys.commit(open);
+    }
+
+    private static Value randomValue(Random random) {
+        return Value.of(random.nextInt(20_000) + "x".repeat(random.nextInt(50) == 0 ? 2_000 : 150));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void keepsWhatAListWouldKeep(int seed) {
+        Random random = new Random(seed);
+        boolean isNamed = seed % 2 == 0;
+        List<Value> model = new ArrayList<>();
+        for (int round = 0; round < 60; round++) {
+            boolean grows = round % 30 < 20;
+            change(elements -> IntStream.range(0, random.nextInt(1_000))
+                    .forEach(_ -> step(elements, model, isNamed, grows, random)));
+            keys.rowsAfterExpiry();
+            Elements stored = Elements.of(keys.open(), KEY, CollectionType.LIST);
+            List<Value> backward = new ArrayList<>();
+            stored.visit(
+                    0,
+                    stored.size(),
+                    true,
+                    (_, one) -> backward.add(Value.ofOwned(isNamed ? one.name() : one.value())));
+            assertEquals(model, backward.reversed());
+        }
+        keys.run("DEL", "key");
+        assertEquals(Set.of(HiddenKeys.LAST_PAGE), keys.rowsAfterExpiry());
+    }
+
+    private static void step(Elements elements, List<Value> model, boolean isNamed, boolean grows, Random random) {
+        int rank = random.nextInt(model.size() + 1);
+        Value value = randomValue(random);
+        if (random.nextInt(10) < (grows ? 1 : 7)) {
+            int to = Math.min(model.size(), rank + (random.nextInt(500) == 0 ? 1_000 : 1));
+            elements.remove(rank, to);
+            model.subList(rank, to).clear();
+        } else if (isNamed) {
+            int at = Collections.binarySearch(model, value);
+            assertEquals(at < 0 ? -1 - at : at, elements.rankOf(value.bytes()));
+            assertEquals(at >= 0, elements.get(value.bytes()) != null);
+            elements.put(value.bytes(), new byte[1]);
+            if (at < 0) {
+                model.add(-1 - at, value);
+            }
+        } else {
+            elements.insert(rank, value.bytes());
+            model.add(rank, value);
+        }
+    }
+
+    private void fill(int count) {
+        change(list -> IntStream.range(0, count)
+                .forEach(i -> list.insert(i, Value.of("job " + i).bytes())));
+    }
+
+    @Test
+    void writesLittleForOneChangeInAMillion() {
+        fill(1_000_000);
+        for (String command :
+                List.of("LPUSH key a", "RPOP key", "LSET key 500000 b", "RENAME key other", "DEL other")) {
+            keys.run(command.split(" ", -1));
+            long bytes = keys.last().changedBytes();
+            assertTrue(bytes > 0 && bytes < 2_000, command + " wrote " + bytes);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET key text",
+                "PEXPIREAT key 1",
+                "RENAME small key",
+                "COPY small key REPLACE",
+                "LTRIM key 7 9",
+                "SUNIONSTORE key none"
+            })
+    void leavesNoPageBehindAndSparesCopies(String command) {
+        fill(5_000);
+        keys.run("SET", "small", "text");
+        keys.run("COPY", "key", "copy");
+        Reply all = keys.run("LRANGE", "key", "0", "-1");
+        keys.run(command.split(" ", -1));
+        keys.rowsAfterExpiry();
+        assertEquals(all, keys.run("LRANGE", "copy", "0", "-1"));
+        keys.run("DEL", "copy");
+        assertEquals(
+                List.of(HiddenKeys.LAST_PAGE),
+                keys.rowsAfterExpiry().stream().filter(HiddenKeys::isHidden).toList());
+    }
+
+    @Test
+    void scansEachLastingMemberOnceWhileOthersComeAndGo() {
+        List<String> lasting =
+                IntStream.range(1_000, 2_000).mapToObj(i -> "m" + i).toList();
+        lasting.forEach(member -> keys.run("ZADD", "key", "1", member));
+        List<String> found = new ArrayList<>();
+        String cursor = "0";
+        int pages = 0;
+        do {
+            List<Reply> page = ((Reply.Listing) keys.run("ZSCAN", "key", cursor)).elements();
+            cursor = page.getFirst().toString();
+            ((Reply.Listing) page.getLast()).elements().forEach(one -> found.add(one.toString()));
+            keys.run("ZADD", "key", "0", "other" + pages++);
+            keys.run("ZREM", "key", "other" + (pages - 20));
+        } while (!cursor.equals("0"));
+        assertEquals(
+                lasting,
+                found.stream().filter(one -> one.startsWith("m")).sorted().toList());
+        assertTrue(pages >= 100);
+    }
+
+    @Test
+    void drawsDifferentMembersAndNoMoreThanHaveRoom() {
+        keys.run("SADD", "key", "a", "b", "c", "d", "e");
+        Set<Set<Reply>> draws = new HashSet<>();
+        IntStream.range(0, 200)
+                .forEach(_ -> draws.add(Set.copyOf(((Reply.Listing) keys.run("SRANDMEMBER", "key", "3")).elements())));
+        assertEquals(Collections.nCopies(10, 3), draws.stream().map(Set::size).toList());
+        assertThrows(Aborted.class, () -> keys.run("SRANDMEMBER", "key", "-9000000000"));
+    }
+
+    @Test
+    void showsFieldsInTheOrderInWhichTheyCame() {
+        keys.run("HSET", "key", "z", "1", "a", "2", "m", "3", "z", "4");
+        assertEquals(Reply.texts(List.of("4", "2", "3")), keys.run("HVALS", "key"));
+    }
+}
