@@ -30,7 +30,9 @@ public final class Audit {
         /// The user may not use the command.
         COMMAND,
         /// The user may not use the key in this way.
-        KEY
+        KEY,
+        /// The user may not use the channel.
+        CHANNEL
     }
 
     private static final Logger LOG = LoggerFactory.getLogger("murmur.audit");

@@ -64,6 +64,7 @@ final class ClusterTracker implements ClusterView {
     private volatile @Nullable MembershipView members;
     private volatile SlotOrder.Phase shownPhase = SlotOrder.Phase.BEFORE;
     private volatile ClusterSnapshot snapshot;
+    private volatile Consumer<MembershipView> listener = _ -> {};
 
     /// @param isTogether whether one leader has all keys of the default namespace
     /// @param cluster follows this view, as do `peers` and `clock`
@@ -112,8 +113,14 @@ final class ClusterTracker implements ClusterView {
         }
         peers.replace(entries);
         cluster.update(known);
+        listener.accept(view);
         members = view;
         refresh();
+    }
+
+    /// Passes each later view to `action`, once messages can be sent to its members.
+    void whenUpdated(Consumer<MembershipView> action) {
+        listener = action;
     }
 
     private static ClusterState.Member knownOf(MemberView member) {

@@ -27,6 +27,7 @@ import io.murmur.core.ring.ClusterState;
 import io.murmur.node.settings.PekkoSettings;
 import io.murmur.node.settings.ReplicaActorSettings;
 import io.murmur.node.watch.NodeGuardian;
+import io.murmur.pubsub.Broker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,9 +125,19 @@ final class DataPath {
     MessageDispatcher dispatcher(
             Inbox<TransferActor.Command> transfers,
             Inbox<UserActor.Command> users,
-            BiConsumer<NodeId, PartitionFrame> partitions) {
+            BiConsumer<NodeId, PartitionFrame> partitions,
+            Broker broker) {
         return new MessageDispatcher(
-                coordinators, lanes, readers, transfers, background, gossip, users, partitions, replicas.clock());
+                coordinators,
+                lanes,
+                readers,
+                transfers,
+                background,
+                gossip,
+                users,
+                partitions,
+                broker,
+                replicas.clock());
     }
 
     Coordinators coordinators() {

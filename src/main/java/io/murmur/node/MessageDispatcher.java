@@ -15,6 +15,7 @@ import io.murmur.core.gossip.message.GossipMessage;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.operation.CoordinatorInput;
+import io.murmur.core.operation.message.BrokerFrame;
 import io.murmur.core.operation.message.PartitionFrame;
 import io.murmur.core.operation.message.PeerMessage;
 import io.murmur.core.replica.event.ReplicaNotice;
@@ -24,6 +25,7 @@ import io.murmur.core.replica.message.ReplicaRequest;
 import io.murmur.core.sync.message.SyncMessage;
 import io.murmur.core.trace.ServiceTime;
 import io.murmur.core.transfer.message.ChunkMessage;
+import io.murmur.pubsub.Broker;
 import io.murmur.wire.Timing;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -41,6 +43,7 @@ record MessageDispatcher(
         Inbox<GossipActor.Command> gossip,
         Inbox<UserActor.Command> users,
         BiConsumer<NodeId, PartitionFrame> partitions,
+        Broker broker,
         NodeClock clock)
         implements LocalActors {
 
@@ -67,6 +70,10 @@ record MessageDispatcher(
                 partitions.accept(from, frame);
                 yield true;
             }
+            case BrokerFrame frame -> {
+                broker.receive(from, frame);
+                yield true;
+            }
             case SyncMessage said -> background.offer(new BackgroundActor.Command.TakeSync(from, said));
             case GossipMessage said -> gossip.offer(new GossipActor.Command.TakeGossip(from, said));
             case UserMessage said -> users.offer(new UserActor.Command.TakeMessage(from, said));
@@ -84,6 +91,10 @@ record MessageDispatcher(
                         new CoordinatorInput.PeerSpoke(from, result, serviceTime(timing)), result.correlation());
             case ChunkMessage chunk -> transfers.offer(new TransferActor.Command.TakeChunk(from, chunk));
             case ReplicaNotice.VoidFound(var gap) -> coordinators.deliverToAny(new CoordinatorInput.VoidFound(gap));
+            case ReplicaNotice.KeyExpired(var key) -> {
+                broker.keyEvent('x', "expired", key);
+                yield true;
+            }
             case ReplicaNotice notice -> background.offer(new BackgroundActor.Command.TakeNotice(notice));
             default -> throw new IllegalArgumentException("nobody handles " + message.getClass());
         };

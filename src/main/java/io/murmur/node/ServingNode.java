@@ -37,6 +37,8 @@ import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.transport.OwnAddress;
 import io.murmur.node.watch.ReadinessGate;
+import io.murmur.pubsub.Broker;
+import io.murmur.pubsub.Loop;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.redis.RedisServer;
 import io.murmur.server.redis.raft.RaftOperations;
@@ -88,6 +90,7 @@ final class ServingNode implements AutoCloseable {
     private final ClusterClock clock = new ClusterClock();
     private final ClusterTracker tracker;
     private final GossipView gossip;
+    private final Broker broker;
     /// Null if there are no `raft` namespaces.
     private final @Nullable RaftPartitions raft;
 
@@ -131,6 +134,7 @@ final class ServingNode implements AutoCloseable {
                 new SlotOrder(formed.partitionMap(), features, hasServed, System::nanoTime));
         this.gossip = new GossipView(formed.members().size(), System::nanoTime);
         this.tracker = actors.track(formed, agreed.namespaces().fallback().together(), cluster, gossip, clock);
+        this.broker = openBroker();
         PartitionPlan plan = new PartitionPlan(agreed.namespaces(), formed.partitionMap());
         this.raft = plan.isEmpty() ? null : new RaftPartitions(plan, actors.linkThread(), tracker::isConfirmed);
         this.replicas = new ReplicaStatistics(formed.partitionMap().partitions().count());
@@ -154,6 +158,17 @@ final class ServingNode implements AutoCloseable {
                 ? path.coordinators()
                 : new RaftOperations(path.coordinators(), raft.plan(), raft.commands());
         this.operations = new MeasuredOperations(carriedOut, metrics.operations(), metrics.delays(), System::nanoTime);
+    }
+
+    private Broker openBroker() {
+        Broker made = new Broker(
+                settings.redis().pubsub(),
+                actors.self().boot(),
+                Loop.of(actors.linkThread().executor()),
+                new BrokerHost(new Outbox(actors.ways(), settings.frames()), opened.dataDirectory()));
+        tracker.whenUpdated(view -> BrokerHost.show(view, actors.self().node(), made));
+        metrics.bindBroker(made.statistics());
+        return made;
     }
 
     private OutageWatch watchOutages() {
@@ -209,7 +224,8 @@ final class ServingNode implements AutoCloseable {
         rebuilding.finishIfDone();
         actors.belongTo(
                 formed,
-                path.dispatcher(actors.transfers(), users.inbox(), raft == null ? (_, _) -> {} : raft::receive));
+                path.dispatcher(
+                        actors.transfers(), users.inbox(), raft == null ? (_, _) -> {} : raft::receive, broker));
         long boot = actors.self().boot();
         var recovered = path.start(actors.guardian(), opened.clean(), rebuilding.sourcesNeeded() > 0, boot);
         BackgroundWork background = new BackgroundWork(
@@ -236,7 +252,8 @@ final class ServingNode implements AutoCloseable {
                 tracker::isConfirmed);
         RedisServer bound = RedisServer.bind(
                 settings.redis(),
-                new RedisServer.Services(operations, tracker, agreed.namespaces(), users.users(), tls, raftServices()),
+                new RedisServer.Services(
+                        operations, tracker, agreed.namespaces(), users.users(), broker, tls, raftServices()),
                 new SecureRandom());
         server = bound;
         metrics.bindAccess(users.users().audit().counts());

@@ -45,8 +45,16 @@ public final class StateFile<T> {
 
     /// Stores `value` asynchronously. If several calls follow each other quickly, only the last value is written.
     public void keep(T value) {
+        keep(value, () -> {});
+    }
+
+    /// The same, and runs `then` when the write has succeeded or its failure is logged.
+    public void keep(T value, Runnable then) {
         waiting.set(value);
-        Thread.ofVirtual().name("murmur-keeps-" + file.path().getFileName()).start(this::write);
+        Thread.ofVirtual().name("murmur-keeps-" + file.path().getFileName()).start(() -> {
+            write();
+            then.run();
+        });
     }
 
     private synchronized void write() {

@@ -18,6 +18,8 @@ import io.murmur.core.value.StoredObject;
 import io.murmur.core.version.ActorId;
 import io.murmur.core.version.Dot;
 import io.murmur.core.version.VersionVector;
+import io.murmur.pubsub.BrokerSettings;
+import io.murmur.pubsub.MemoryHost;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +40,7 @@ final class MessageDispatcherTest {
             new Inbox<>(1),
             new Inbox<>(1),
             (_, _) -> {},
+            MemoryHost.alone(BrokerSettings.DEFAULT),
             NodeClock.SYSTEM);
 
     private static ReplicaRequest merge(int valueBytes, long askedAt) {

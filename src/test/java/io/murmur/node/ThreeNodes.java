@@ -64,6 +64,8 @@ import io.murmur.node.settings.PekkoSettings;
 import io.murmur.node.settings.ReplicaActorSettings;
 import io.murmur.node.transport.LocalExchange;
 import io.murmur.node.watch.NodeGuardian;
+import io.murmur.pubsub.BrokerSettings;
+import io.murmur.pubsub.MemoryHost;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
 import io.murmur.storage.Opening;
@@ -265,7 +267,8 @@ final class ThreeNodes {
                 supplies,
                 namespaces,
                 gossip(self, base));
-        exchange.open(path.dispatcher(transfers, new Inbox<>(1), (_, _) -> {}));
+        exchange.open(
+                path.dispatcher(transfers, new Inbox<>(1), (_, _) -> {}, MemoryHost.alone(BrokerSettings.DEFAULT)));
         Outbox outbox = new Outbox(ways, FrameLimits.DEFAULT);
         var large = new TransferActor.Supplies(
                 new LargeMessages(FrameLimits.DEFAULT, TransferLimits.DEFAULT, self.boot()),

@@ -8,6 +8,7 @@ import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Value;
 import io.murmur.core.operation.message.AttemptCount;
+import io.murmur.core.operation.message.BrokerFrame;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Failure;
 import io.murmur.core.operation.message.Outcome;
@@ -153,6 +154,8 @@ final class GoldenSamples {
     private static Map<String, Message> requests() {
         Map<String, Message> named = new LinkedHashMap<>();
         named.put("partitions", new PartitionFrame(Value.of("for the shard")));
+        named.put(
+                "broker", new BrokerFrame(7, 2, 300, Value.of("a segment"), true, new BrokerFrame.Receipt(9, 1, 4, 5)));
         named.put("recall", new ReplicaRequest.Recall(ROUTING, KEY, OPERATION));
         named.put("merge", new ReplicaRequest.Merge(ROUTING, KEY, WRITTEN, List.of(FIRST, SECOND)));
         named.put("merge-absent", new ReplicaRequest.Merge(ROUTING, KEY, StoredObject.ABSENT, List.of()));

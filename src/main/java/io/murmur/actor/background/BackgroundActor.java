@@ -197,7 +197,10 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             case ReplicaNotice.RowDamaged(var partition, var key) ->
                 jobs.restoring().damaged(partition, key);
             case ReplicaNotice.EventsLost lost -> jobs.restoring().lost(lost);
-            case ReplicaNotice.VoidFound _, ReplicaNotice.RolledBack _, ReplicaNotice.ManySiblings _ -> {}
+            case ReplicaNotice.VoidFound _,
+                    ReplicaNotice.KeyExpired _,
+                    ReplicaNotice.RolledBack _,
+                    ReplicaNotice.ManySiblings _ -> {}
         }
     }
 

@@ -172,6 +172,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
             case ReplicaNotice.VoidFound _,
                     ReplicaNotice.KeyDied _,
                     ReplicaNotice.KeyEnds _,
+                    ReplicaNotice.KeyExpired _,
                     ReplicaNotice.EventsMissed _,
                     ReplicaNotice.RowDamaged _,
                     ReplicaNotice.Unpushed _ -> outbox.send(self, notice);

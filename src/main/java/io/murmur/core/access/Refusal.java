@@ -2,13 +2,14 @@ package io.murmur.core.access;
 
 /// Why a user may not do something.
 ///
-/// @param object the command, in lower case, or the key
+/// @param object the command, in lower case, the key or the channel
 /// @param sentence names what is missing
 public record Refusal(Reason reason, String object, String sentence) {
 
     /// What the user lacks.
     public enum Reason {
         COMMAND,
-        KEY
+        KEY,
+        CHANNEL
     }
 }

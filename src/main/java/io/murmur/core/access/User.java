@@ -2,8 +2,11 @@ package io.murmur.core.access;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.resp.CommandFacts;
+import io.murmur.resp.GlobPattern;
 import io.murmur.resp.KeyPositions;
 import io.murmur.resp.Request;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param needsNoPassword whether any password is right
 /// @param passwords salted hashes
 /// @param keys no key beyond these; one rule `~*` stands for all keys
-/// @param channels patterns of channels, which Murmur only keeps: it serves no command with channels
+/// @param channels patterns of the channels that the user may publish and subscribe to
 /// @param commands of the rules that are about a command the last one holds
 public record User(
         String name,
@@ -70,7 +73,7 @@ public record User(
         return editor.user();
     }
 
-    /// Whether the user may use all commands on all keys, so that nothing needs to be checked.
+    /// Whether the user may use all commands on all keys.
     public boolean isUnlimited() {
         return commands.equals(List.of(new CommandRule(true, CommandRule.ALL))) && mayUseAllKeys();
     }
@@ -92,6 +95,9 @@ public record User(
                     shown,
                     "User " + name + " has no permissions to run the '" + shown + "' command");
         }
+        if (command.group().equals("pubsub")) {
+            return channelRefusal(command, request);
+        }
         if (!command.keys().hasAny() || mayUseAllKeys()) {
             return null;
         }
@@ -103,6 +109,38 @@ public record User(
             }
         }
         return null;
+    }
+
+    private @Nullable Refusal channelRefusal(CommandFacts command, Request request) {
+        int named = switch (command.name()) {
+            case "PUBLISH", "SPUBLISH" -> 1;
+            case "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE" -> request.size() - 1;
+            default -> 0;
+        };
+        for (int at = 1; at <= named; at++) {
+            if (!mayUseChannel(request.at(at), command.name().equals("PSUBSCRIBE"))) {
+                String channel = request.text(at, KEY_BYTES_SHOWN);
+                return new Refusal(
+                        Refusal.Reason.CHANNEL,
+                        channel,
+                        "No permissions to access a channel: user " + name + " may not use '" + channel + "'");
+            }
+        }
+        return null;
+    }
+
+    public boolean mayUseAllChannels() {
+        return channels.contains(ANY);
+    }
+
+    /// Whether the user may use a channel. A pattern must equal one of its rules, since it may match more than a rule
+    /// that matches it.
+    public boolean mayUseChannel(byte[] channel, boolean isPattern) {
+        return mayUseAllChannels()
+                || channels.stream()
+                        .map(rule -> rule.getBytes(StandardCharsets.UTF_8))
+                        .anyMatch(rule ->
+                                isPattern ? Arrays.equals(rule, channel) : new GlobPattern(rule).matches(channel));
     }
 
     private Refusal noKey(String key, KeyPositions.Use use) {

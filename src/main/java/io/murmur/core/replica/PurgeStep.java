@@ -146,6 +146,9 @@ final class PurgeStep {
         } else if (mayGo && isMine) {
             delete(replica, request.key(), current, now);
         }
+        if (mayGo && isMine && current.isAlive()) {
+            draft.publishAfterDurable(new ReplicaNotice.KeyExpired(request.key()));
+        }
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 

@@ -145,6 +145,11 @@ public final class Readings {
         return meaning;
     }
 
+    /// A text that may be empty; also empty if it is invalid.
+    public String textOrEmpty(String key, String allowed) {
+        return "".equals(attempt(Config::getString, key)) ? "" : text(key, allowed);
+    }
+
     /// A text that must be set and not blank; empty if it is invalid.
     public String text(String key, String allowed) {
         String text = attempt(Config::getString, key);

@@ -1,6 +1,9 @@
 package io.murmur.node.settings;
 
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.node.configuration.Readings;
+import io.murmur.pubsub.BrokerSettings;
+import io.murmur.pubsub.EventClasses;
 import io.murmur.server.redis.RedisServerSettings;
 import io.murmur.server.redis.RedisServerSettings.ValueLimit;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +64,8 @@ final class RedisReader {
                     totalBytesMax,
                     commandTimeout,
                     stallTimeout,
-                    slowThreshold);
+                    slowThreshold,
+                    pubsub(redis.at("pubsub")));
             return redis.problems().count() == before ? settings : null;
         } catch (IllegalArgumentException e) {
             // The values contradict each other. If one of them was refused before, the cause may be its default.
@@ -86,5 +90,20 @@ final class RedisReader {
                 pipeline.size("bytes-hard", 64 * KIB, TIB),
                 (int) pipeline.size("output-low-bytes", KIB, GIB),
                 (int) pipeline.size("output-high-bytes", KIB, GIB));
+    }
+
+    private static BrokerSettings pubsub(Readings pubsub) {
+        EventClasses events = EventClasses.NONE;
+        String key = "notify-keyspace-events";
+        String allowed = "any of the letters KEAg$lshzxetdmn";
+        try {
+            events = EventClasses.parse(pubsub.textOrEmpty(key, allowed));
+        } catch (MalformedBytes _) {
+            pubsub.refuse(key, allowed);
+        }
+        return new BrokerSettings(
+                events,
+                pubsub.size("unread-bytes-max", 4 * MIB, TIB),
+                pubsub.size("subscription-bytes-max", 64 * KIB, TIB));
     }
 }

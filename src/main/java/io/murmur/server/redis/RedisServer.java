@@ -4,6 +4,7 @@ import io.murmur.access.Users;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.core.namespace.Namespaces;
 import io.murmur.link.LinkThread;
+import io.murmur.pubsub.Broker;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.cluster.ServerMode;
@@ -12,6 +13,7 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.connection.ConnectionSupplies;
 import io.murmur.server.redis.connection.LargeArguments;
 import io.murmur.server.redis.connection.MemoryBudget;
+import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.raft.CommandMeter;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.Session;
@@ -64,6 +66,7 @@ public final class RedisServer {
     /// @param cluster the topology that clients are shown; asked once before [#bind] returns
     /// @param namespaces how values of a key are shown
     /// @param users who may log in, and what they may do
+    /// @param broker passes messages to subscribers
     /// @param tls null if connections are not encrypted
     /// @param raft null if there are no `raft` namespaces
     public record Services(
@@ -71,6 +74,7 @@ public final class RedisServer {
             ClusterView cluster,
             Namespaces namespaces,
             Users users,
+            Broker broker,
             @Nullable ServerTls tls,
             @Nullable RaftServices raft) {}
 
@@ -99,6 +103,7 @@ public final class RedisServer {
                         wallClock,
                         new ShownClusterCache(cluster, ServerMode.CLUSTER)),
                 new WrittenEvents(cluster.current().partitions()),
+                new KeyEvents(services.broker()),
                 wallClock);
         ServerCommands commands = new ServerCommands(settings, services, supplies, random.nextLong());
         CommandRegistry ofCluster = commands.of(ServerMode.CLUSTER);

@@ -1,5 +1,6 @@
 package io.murmur.server.redis;
 
+import io.murmur.pubsub.BrokerSettings;
 import io.murmur.resp.RequestLimits;
 import io.murmur.server.redis.connection.ConnectionLimits;
 
@@ -20,6 +21,7 @@ import io.murmur.server.redis.connection.ConnectionLimits;
 /// @param commandTimeoutMillis timeout of an operation
 /// @param stallMillis how long a client may leave replies unread
 /// @param slowMillis commands that take longer are recorded in the slow log; 0 for all
+/// @param pubsub publish and subscribe
 public record RedisServerSettings(
         String bindHost,
         int port,
@@ -35,7 +37,8 @@ public record RedisServerSettings(
         long totalBytesMax,
         long commandTimeoutMillis,
         long stallMillis,
-        long slowMillis) {
+        long slowMillis,
+        BrokerSettings pubsub) {
 
     /// The port for clients that do not support Redis Cluster.
     ///
@@ -143,7 +146,8 @@ public record RedisServerSettings(
                 totalBytesInHeapOf(Runtime.getRuntime().maxMemory()),
                 5_000,
                 30_000,
-                100);
+                100,
+                BrokerSettings.DEFAULT);
     }
 
     /// The same settings with another maximum number of connections.
@@ -163,7 +167,8 @@ public record RedisServerSettings(
                 totalBytesMax,
                 commandTimeoutMillis,
                 stallMillis,
-                slowMillis);
+                slowMillis,
+                pubsub);
     }
 
     ConnectionLimits connectionLimits() {

@@ -17,6 +17,7 @@ import io.murmur.server.redis.data.ExpiryOptions;
 import io.murmur.server.redis.data.OperationIds;
 import io.murmur.server.redis.keyspace.KeyspaceCommands;
 import io.murmur.server.redis.keyspace.KeyspaceLines;
+import io.murmur.server.redis.pubsub.PubSubCommands;
 import io.murmur.server.redis.raft.RaftCommands;
 import io.murmur.server.redis.raft.TransactionCommands;
 import io.murmur.server.redis.sortedset.SortedSetCommands;
@@ -70,9 +71,11 @@ final class ServerCommands {
                 cluster,
                 connections.sessions(),
                 connections.statistics(),
+                services.broker(),
                 connections.wallClock());
         new AdminCommands(server, table, new KeyspaceLines(keys, cluster)::find).writeInto(registry);
         new UserCommands(server, services.users(), accessLog, table).writeInto(registry);
+        new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).writeInto(registry);
         new TraceCommands(cluster, connections.slowLog()).writeInto(registry);
         RaftCommands raft = raftCommands();
         if (raft != null) {

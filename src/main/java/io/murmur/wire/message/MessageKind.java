@@ -19,6 +19,7 @@ import io.murmur.core.machine.Invariant;
 import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.Value;
+import io.murmur.core.operation.message.BrokerFrame;
 import io.murmur.core.operation.message.PartitionFrame;
 import io.murmur.core.operation.message.PeerMessage;
 import io.murmur.core.replica.message.ReplicaReply;
@@ -62,6 +63,7 @@ public enum MessageKind {
 
     PARTITIONS(14, MEMBER, PartitionFrame.class, MessageKind::writePartitions, MessageKind::readPartitions),
 
+    BROKER(15, MEMBER, BrokerFrame.class, BrokerFrame::writeTo, BrokerFrame::readFrom),
     RECALLED(17, MEMBER, ReplicaReply.Recalled.class, ReplyBodies::writeRecalled, ReplyBodies::readRecalled),
     STORED(19, MEMBER, ReplicaReply.Stored.class, ReplyBodies::writeStored, ReplyBodies::readStored),
     HELD(20, MEMBER, ReplicaReply.Held.class, ReplyBodies::writeHeld, ReplyBodies::readHeld),
@@ -206,8 +208,15 @@ public enum MessageKind {
     /// can do without an answer.
     public boolean isRequired() {
         return switch (this) {
-            case MERGE_CHANGE, USERS_COMPARED, USERS_TOLD, LINK_OFFERED, LEVEL_TOLD, RECOVERY, SIGHTING, LINK_AT ->
-                false;
+            case MERGE_CHANGE,
+                    BROKER,
+                    USERS_COMPARED,
+                    USERS_TOLD,
+                    LINK_OFFERED,
+                    LEVEL_TOLD,
+                    RECOVERY,
+                    SIGHTING,
+                    LINK_AT -> false;
             default -> true;
         };
     }

@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 final class Crowd implements AutoCloseable {
 
     private static final int TOGETHER = 100;
+    private static final int READS_PER_TURN = 10;
     private static final long TURN_NANOS = 1_000_000;
 
     private final InetSocketAddress server;
@@ -29,6 +30,9 @@ final class Crowd implements AutoCloseable {
     private final AtomicLong connected = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
 
+    private final AtomicLong received = new AtomicLong();
+    private final ByteBuffer answers = ByteBuffer.allocateDirect(16 << 10);
+    private int reader;
     private volatile boolean running = true;
 
     /// One client, and the data that it still has to send.
@@ -53,6 +57,11 @@ final class Crowd implements AutoCloseable {
         return refused.get();
     }
 
+    /// Bytes that the clients have read.
+    long received() {
+        return received.get();
+    }
+
     private void run() {
         while (running) {
             int missing = Math.min(size - members.size(), TOGETHER);
@@ -60,11 +69,31 @@ final class Crowd implements AutoCloseable {
                 connect();
             }
             members.removeIf(member -> !isContinuing(member));
+            for (int i = 0; manner.reads() && i < Math.min(READS_PER_TURN, members.size()); i++) {
+                readNext();
+            }
             if (missing == 0) {
                 LockSupport.parkNanos(TURN_NANOS);
             }
         }
         members.forEach(member -> disconnect(member.channel()));
+    }
+
+    /// A client that reads must not be disconnected, so that counts as a failed connection.
+    private void readNext() {
+        reader = (reader + 1) % members.size();
+        int count;
+        try {
+            count = members.get(reader).channel().read(answers.clear());
+        } catch (IOException reset) {
+            count = -1;
+        }
+        if (count < 0) {
+            refused.incrementAndGet();
+            disconnect(members.remove(reader).channel());
+        } else {
+            received.addAndGet(count);
+        }
     }
 
     private void connect() {

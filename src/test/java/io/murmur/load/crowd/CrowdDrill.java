@@ -26,6 +26,7 @@ final class CrowdDrill {
     private static final int POLLS_MAX = 400;
     private static final int READ_PERCENT = 50;
     private static final long LEAD_MILLIS = 1_000;
+    private static final long SUBSCRIBING_MILLIS = 5_000;
     private static final long FILL_MILLIS_MAX = 120_000;
 
     private final MurmurFleet fleet;
@@ -42,7 +43,7 @@ final class CrowdDrill {
     /// Runs the whole test.
     ///
     /// @return the results of each phase
-    List<CrowdImpact> run() throws IOException, InterruptedException {
+    List<CrowdImpact> run(List<Manner> manners) throws IOException, InterruptedException {
         for (int node = 0; node < fleet.size(); node++) {
             fleet.start(node);
         }
@@ -50,8 +51,12 @@ final class CrowdDrill {
         load(0, FILL_MILLIS_MAX, Round.Aim.FILL);
         load(plan.perSecond(), plan.warmUpMillis(), Round.Aim.MEASURE);
         measureAlone("alone");
-        for (Manner manner : Manner.values()) {
-            measureWithCrowd(manner);
+        for (Manner manner : manners) {
+            if (manner == Manner.SUBSCRIBED) {
+                measureWithSubscribers();
+            } else {
+                measureWithCrowd(manner);
+            }
         }
         measureAlone("alone again");
         return impacts;
@@ -86,7 +91,32 @@ final class CrowdDrill {
         long cut = metric("murmur_redis_connections_cut_total");
         try (Crowd crowd = new Crowd(fleet.address(0), manner, manner.sizeOf(plan.crowd()))) {
             Tally others = load(plan.perSecond(), plan.phaseMillis(), Round.Aim.MEASURE);
+            if (manner == Manner.BLOCKED && crowd.received() > 0) {
+                throw new IOException("clients that should be blocked were answered");
+            }
             note(manner.label(), others, crowd.connected(), crowd.refused(), cut);
+        }
+    }
+
+    /// The messages come through another node.
+    private void measureWithSubscribers() throws IOException, InterruptedException {
+        long cut = metric("murmur_redis_connections_cut_total");
+        int few = Manner.SLOW.sizeOf(plan.crowd());
+        try (Crowd slow = new Crowd(fleet.address(0), Manner.SLOW, few);
+                Crowd quick = new Crowd(fleet.address(0), Manner.SUBSCRIBED, plan.crowd() - few)) {
+            Tally meanwhile =
+                    load(plan.perSecond(), Math.min(plan.phaseMillis(), SUBSCRIBING_MILLIS), Round.Aim.MEASURE);
+            note("subscribing", meanwhile, slow.connected() + quick.connected(), 0, cut);
+            try (Publisher _ = new Publisher(fleet.address(1))) {
+                Tally others = load(plan.perSecond(), plan.phaseMillis(), Round.Aim.MEASURE);
+                note(
+                        Manner.SUBSCRIBED.label(),
+                        others,
+                        slow.connected() + quick.connected(),
+                        slow.refused() + quick.refused(),
+                        cut);
+            }
+            progress.accept("The subscribers have read " + quick.received() + " bytes.");
         }
     }
 

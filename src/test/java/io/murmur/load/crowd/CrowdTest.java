@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -22,8 +23,27 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures what clients feel while thousands of others stay idle, come and go, stop in the middle"
-                + " of a command, or read nothing.")
+                + " of a command, read nothing, get messages, or wait for a list.")
 public final class CrowdTest implements Callable<Integer> {
+
+    /// The protocol of the default namespace, which decides the crowds.
+    private enum Protocol {
+        ACTIVE,
+        RAFT;
+
+        List<Manner> manners() {
+            return this == RAFT
+                    ? List.of(Manner.BLOCKED, Manner.SUBSCRIBED)
+                    : List.of(Manner.IDLE, Manner.STORM, Manner.HALF, Manner.LONG, Manner.DEAF);
+        }
+    }
+
+    @Option(
+            names = "--protocol",
+            description =
+                    "Of the default namespace: raft for blocked clients and subscribers, active for the other crowds"
+                            + " (default: both).")
+    private List<Protocol> protocols = new ArrayList<>(List.of(Protocol.values()));
 
     @Option(names = "--crowd", description = "Idle clients; a storm has as many at once (default: ${DEFAULT-VALUE}).")
     private int crowd = 10_000;
@@ -54,7 +74,9 @@ public final class CrowdTest implements Callable<Integer> {
     private DrillOptions options = new DrillOptions("target/crowd-data", "load-tests/results/crowds.txt");
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new CrowdTest()).execute(arguments));
+        System.exit(new CommandLine(new CrowdTest())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments));
     }
 
     @Override
@@ -66,10 +88,16 @@ public final class CrowdTest implements Callable<Integer> {
         // Allows connections for the regular clients, which must not be refused.
         String room = "murmur.redis.connections-max = " + (crowd + 1_000) + "\n";
         List<String> faults = new ArrayList<>();
-        try (MurmurFleet fleet = new MurmurFleet(options.program(), data.resolve("murmur"), Map.of(), room)) {
-            for (CrowdImpact felt : new CrowdDrill(fleet, plan, System.err::println).run()) {
-                lines.add(felt.line());
-                faults.addAll(felt.faults(plan));
+        for (Protocol protocol : protocols) {
+            String name = protocol.name().toLowerCase(Locale.ROOT);
+            String namespace = "murmur.namespaces.default.protocol = " + name;
+            lines.add(namespace);
+            try (MurmurFleet fleet =
+                    new MurmurFleet(options.program(), data.resolve(name), Map.of(), room + namespace + "\n")) {
+                for (CrowdImpact felt : new CrowdDrill(fleet, plan, System.err::println).run(protocol.manners())) {
+                    lines.add(felt.line());
+                    faults.addAll(felt.faults(plan));
+                }
             }
         }
         lines.addAll(faults.isEmpty() ? List.of("The others were served as promised.") : faults);

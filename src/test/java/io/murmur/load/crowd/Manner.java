@@ -2,7 +2,7 @@ package io.murmur.load.crowd;
 
 import java.nio.charset.StandardCharsets;
 
-/// The behaviour of the clients in a crowd. None of them reads answers.
+/// The behaviour of the clients in a crowd. Only those that wait for something read answers.
 enum Manner {
     /// They send HELLO and stay connected.
     IDLE("idle", 1, true),
@@ -13,7 +13,13 @@ enum Manner {
     /// They announce the greatest allowed number of arguments, and send all but the last.
     LONG("endless command", 20, true),
     /// They request large values again and again.
-    DEAF("reading nothing", 100, true);
+    DEAF("reading nothing", 100, true),
+    /// They subscribe to one channel, and read its messages.
+    SUBSCRIBED("subscribed", 1, true),
+    /// They subscribe to that channel and to a busy one, and read nothing.
+    SLOW("slow subscribers", 100, true),
+    /// They wait for an element of a list that stays empty.
+    BLOCKED("blocked", 10, true);
 
     /// The key that [#DEAF] clients request.
     static final String LARGE_KEY = "crowd:large";
@@ -49,10 +55,17 @@ enum Manner {
         return staying;
     }
 
+    boolean reads() {
+        return this == SUBSCRIBED || this == BLOCKED;
+    }
+
     /// All bytes that each client sends.
     byte[] words() {
         String text = switch (this) {
             case IDLE, STORM -> "*2\r\n$5\r\nHELLO\r\n$1\r\n3\r\n";
+            case SUBSCRIBED -> "SUBSCRIBE " + Publisher.NEWS + "\r\n";
+            case SLOW -> "SUBSCRIBE " + Publisher.NEWS + " " + Publisher.BUSY + "\r\n";
+            case BLOCKED -> "BLPOP crowd:jobs 0\r\n";
             case HALF -> "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1048576\r\n" + "x".repeat(HALF_BYTES);
             case LONG -> "*" + ARGUMENTS + "\r\n$4\r\nMGET\r\n" + "$1\r\nk\r\n".repeat(ARGUMENTS - 2);
             case DEAF -> ("*2\r\n$3\r\nGET\r\n$" + LARGE_KEY.length() + "\r\n" + LARGE_KEY + "\r\n").repeat(QUESTIONS);

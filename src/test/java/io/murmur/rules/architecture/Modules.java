@@ -179,6 +179,7 @@ final class Modules {
         module(
                 "metrics",
                 ANY_CORE,
+                "pubsub",
                 "wire",
                 "actor",
                 "actor.background",

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.access.TestUsers;
 import io.murmur.access.Users;
+import io.murmur.pubsub.BrokerSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.tls.Certificates;
@@ -48,7 +49,8 @@ final class EncryptedLimitsTest {
                 1 << 20,
                 5_000,
                 stallMillis,
-                100);
+                100,
+                BrokerSettings.DEFAULT);
     }
 
     private static String writes() {

@@ -9,6 +9,7 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.trace.OperationTrace;
 import io.murmur.core.trace.ServiceTime;
 import io.murmur.core.trace.Turn;
+import io.murmur.pubsub.BrokerSettings;
 import io.murmur.server.redis.fixture.HeldOperations;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.RawClient;
@@ -60,7 +61,8 @@ class LatencyChecksTest {
                 usual.totalBytesMax(),
                 usual.commandTimeoutMillis(),
                 usual.stallMillis(),
-                millis);
+                millis,
+                BrokerSettings.DEFAULT);
     }
 
     private static long number(String shown, String name) {

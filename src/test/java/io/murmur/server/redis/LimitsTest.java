@@ -13,6 +13,8 @@ import io.murmur.core.namespace.TestNamespace;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Failure;
 import io.murmur.core.ring.Partitions;
+import io.murmur.pubsub.BrokerSettings;
+import io.murmur.pubsub.MemoryHost;
 import io.murmur.server.redis.fixture.HeldOperations;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.MutableView;
@@ -53,7 +55,8 @@ class LimitsTest {
                 1 << 20,
                 5_000,
                 stallMillis,
-                100);
+                100,
+                BrokerSettings.DEFAULT);
     }
 
     @Test
@@ -84,6 +87,7 @@ class LimitsTest {
                         new MutableView(0, List.of(0), new Partitions(4)),
                         new Namespaces(plain, List.of()),
                         TestUsers.of(List.of()),
+                        MemoryHost.alone(BrokerSettings.DEFAULT),
                         null,
                         null),
                 new Random(1));

@@ -22,6 +22,9 @@ public sealed interface ReplicaNotice extends Message {
     /// @param digest over the whole object
     record KeyDied(int partition, Key key, long digest) implements ReplicaNotice {}
 
+    /// This replica began the purge of a key whose values had expired, and has removed them.
+    record KeyExpired(Key key) implements ReplicaNotice {}
+
     /// A deleted key cannot be purged yet, because this replica lacks events of a writer that the key names.
     ///
     /// @param counters all events of that writer that are missing here, including those it has not created yet

@@ -43,6 +43,7 @@ public final class AdminCommands {
                 .serve("COMMAND LIST", facts::list);
         var commands = new ServerCommands(server);
         registry.serve("CONFIG GET", commands::configGet)
+                .serveAfterEarlier("CONFIG SET", commands::configSet)
                 .serve("TIME", commands::time)
                 .serve("LOLWUT", commands::version)
                 .serveAfterEarlier("INFO", new InfoCommand(server, keyspace)::info);

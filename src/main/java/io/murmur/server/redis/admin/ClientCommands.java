@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /// `CLIENT`: lists, names and closes connections.
 final class ClientCommands {
 
-    private static final List<String> OTHER_TYPES = List.of("master", "replica", "slave", "pubsub");
+    private static final List<String> OTHER_TYPES = List.of("master", "replica", "slave");
     private static final Reply SYNTAX_ERROR = Reply.error("syntax error");
     private static final Reply NO_TRACKING = new Reply.Failure(
             "NOTSUPPORTED",
@@ -130,11 +130,13 @@ final class ClientCommands {
         return true;
     }
 
-    /// All clients have the type `normal`, since there are no replicas or subscribers.
+    /// Clients have the type `normal` or `pubsub`, since replicas do not use this port.
     private static void keepType(List<Session> chosen, Request request, int at) {
         if (OTHER_TYPES.stream().anyMatch(type -> request.is(at, type))) {
             chosen.clear();
-        } else if (!request.is(at, "normal")) {
+        } else if (request.is(at, "normal") || request.is(at, "pubsub")) {
+            chosen.removeIf(session -> session.isSubscribed() != request.is(at, "pubsub"));
+        } else {
             throw new MalformedBytes("Unknown client type '" + request.text(at) + "'");
         }
     }

@@ -28,6 +28,9 @@ final class ConnectionCommands {
         Request request = call.request();
         if (request.size() > 2) {
             call.answer(Reply.error("wrong number of arguments for 'ping' command"));
+        } else if (call.session().isInSubscriberMode()) {
+            call.answer(Reply.listing(
+                    Reply.bulk("pong"), request.size() == 2 ? Reply.bulk(request.at(1)) : Reply.bulk("")));
         } else {
             call.answer(request.size() == 2 ? Reply.bulk(request.at(1)) : PONG);
         }

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.admin;
 
+import io.murmur.pubsub.Topic;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ServerMode;
@@ -103,7 +104,10 @@ final class InfoCommand {
                 + "\r\nrejected_connections:" + statistics.rejected() + "\r\ntotal_error_replies:" + statistics.errors()
                 + "\r\nclient_output_buffer_limit_disconnections:" + statistics.cut()
                 + "\r\nprotocol_error_disconnections:"
-                + statistics.garbage() + "\r\nevicted_keys:0\r\n";
+                + statistics.garbage() + "\r\nevicted_keys:0\r\npubsub_channels:"
+                + server.broker().topicsHere(Topic.Kind.CHANNEL) + "\r\npubsub_patterns:"
+                + server.broker().topicsHere(Topic.Kind.PATTERN) + "\r\npubsubshard_channels:"
+                + server.broker().topicsHere(Topic.Kind.SHARD_CHANNEL) + "\r\n";
     }
 
     private String clusterLines() {

@@ -1,7 +1,10 @@
 package io.murmur.server.redis.admin;
 
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.machine.LookupTable;
+import io.murmur.pubsub.EventClasses;
 import io.murmur.resp.GlobPattern;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ServerMode;
@@ -14,8 +17,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// `CONFIG GET`, `TIME` and `LOLWUT`.
+/// `CONFIG`, `TIME` and `LOLWUT`.
 final class ServerCommands {
+
+    private static final String EVENTS = "notify-keyspace-events";
+    private static final Reply ONLY_EVENTS = new Reply.Failure(
+            "NOTSUPPORTED",
+            "CONFIG SET is served for " + EVENTS
+                    + " only: a node is managed by its configuration file and bin/murmur, not through this port.");
 
     private final ServerFacts server;
     private final Map<String, Supplier<String>> settings = new LinkedHashMap<>();
@@ -33,7 +42,7 @@ final class ServerCommands {
         settings.put("timeout", () -> "0");
         settings.put("cluster-enabled", () -> server.cluster().mode() == ServerMode.CLUSTER ? "yes" : "no");
         settings.put("cluster-require-full-coverage", () -> "no");
-        settings.put("notify-keyspace-events", () -> "");
+        settings.put(EVENTS, () -> server.broker().events().text());
     }
 
     void configGet(Call call) {
@@ -51,6 +60,31 @@ final class ServerCommands {
             });
         }
         call.answer(new Reply.Pairs(pairs));
+    }
+
+    void configSet(Call call) {
+        Request request = call.request();
+        if (request.size() % 2 != 0) {
+            call.answer(Reply.error("syntax error"));
+        } else if (request.size() > 4 || !request.is(2, EVENTS)) {
+            call.answer(ONLY_EVENTS);
+        } else {
+            call.await(
+                    server.broker()
+                            .setEvents(
+                                    eventClasses(request.text(3)),
+                                    server.wallClock().millis()),
+                    _ -> call.answer(Replies.OK));
+        }
+    }
+
+    private static EventClasses eventClasses(String letters) {
+        try {
+            return EventClasses.parse(letters);
+        } catch (MalformedBytes fault) {
+            throw new MalformedBytes(
+                    "CONFIG SET failed (possibly related to argument '" + EVENTS + "') - " + fault.getMessage());
+        }
     }
 
     void time(Call call) {

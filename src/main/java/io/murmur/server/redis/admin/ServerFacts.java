@@ -1,5 +1,6 @@
 package io.murmur.server.redis.admin;
 
+import io.murmur.pubsub.Broker;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
@@ -21,6 +22,7 @@ public record ServerFacts(
         ShownClusterCache cluster,
         SessionDirectory sessions,
         ServerStatistics statistics,
+        Broker broker,
         InstantSource wallClock) {
 
     /// The version of Redis that this server is compatible with. Clients choose features by it.

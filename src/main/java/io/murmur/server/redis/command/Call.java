@@ -4,6 +4,7 @@ import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.trace.LatencyBreakdown;
 import io.murmur.core.trace.Span;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.session.Session;
@@ -27,6 +28,11 @@ public interface Call {
     /// Sets the reply. Must be called exactly once, during [CommandHandler#handle] or later. The connection sends
     /// replies in the order of their commands.
     void answer(Reply reply);
+
+    /// Ends a command whose answer is in the mailbox of the subscriber. As a part of another command it answers `OK`.
+    default void answerByPushes() {
+        answer(Replies.OK);
+    }
 
     /// Sets the reply, and closes the connection after it is sent.
     void answerAndClose(Reply reply);

@@ -24,6 +24,18 @@ public final class CommandRegistry {
     /// another. So no rules or limits of users concern them.
     private static final List<String> NEVER_REFUSED = List.of("MULTI", "EXEC", "DISCARD", "READONLY", "ASKING");
 
+    /// In RESP2 a client could not tell the answers of other commands from messages.
+    private static final List<String> FOR_SUBSCRIBERS = List.of(
+            "SUBSCRIBE",
+            "PSUBSCRIBE",
+            "SSUBSCRIBE",
+            "UNSUBSCRIBE",
+            "PUNSUBSCRIBE",
+            "SUNSUBSCRIBE",
+            "PING",
+            "QUIT",
+            "RESET");
+
     private static final Reply NOT_LOGGED_IN = new Reply.Failure("NOAUTH", "Authentication required.");
     private static final int QUOTED_MAX = 64;
     private static final int QUOTED_ARGUMENTS_MAX = 4;
@@ -118,13 +130,34 @@ public final class CommandRegistry {
         Entry entry = routed(request, session);
         entry = entry == null ? entryOf(request) : entry;
         User user = session.checked();
-        return user == null ? entry : guarded(entry, request, session, user);
+        entry = user == null ? entry : guarded(entry, request, session, user);
+        return session.isInSubscriberMode() ? forSubscriber(entry) : entry;
+    }
+
+    private static Entry forSubscriber(Entry entry) {
+        CommandFacts facts = entry.facts();
+        return facts == null || FOR_SUBSCRIBERS.contains(facts.name())
+                ? entry
+                : refusal(
+                        facts.shownName(),
+                        Reply.error("Can't execute '" + facts.shownName()
+                                + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed"
+                                + " in this context"));
+    }
+
+    /// Whether a command is `PUBLISH` or `SPUBLISH`.
+    public static boolean publishes(@Nullable CommandFacts facts) {
+        return facts != null && facts.name().endsWith("PUBLISH");
     }
 
     private @Nullable Entry routed(Request request, Session session) {
         CommandRoute elsewhere = route;
         CommandFacts facts = elsewhere == null ? null : factsOf(request);
         if (elsewhere == null || facts == null || !facts.accepts(request.size())) {
+            return null;
+        }
+        // Shard channels stand where keys do, but no namespace has them. A transaction takes its messages along.
+        if (facts.group().equals("pubsub") && !(publishes(facts) && session.transaction() != null)) {
             return null;
         }
         try {
@@ -172,6 +205,7 @@ public final class CommandRegistry {
         Audit.Reason reason = switch (refusal.reason()) {
             case COMMAND -> Audit.Reason.COMMAND;
             case KEY -> Audit.Reason.KEY;
+            case CHANNEL -> Audit.Reason.CHANNEL;
         };
         accessLog.refused(reason, session, user.name(), refusal.object());
         return new Reply.Failure("NOPERM", refusal.sentence());

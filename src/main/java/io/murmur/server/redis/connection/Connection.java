@@ -5,11 +5,14 @@ import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Failure;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.trace.Span;
+import io.murmur.pubsub.Loop;
+import io.murmur.pubsub.Subscriber;
 import io.murmur.resp.Decoded;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.causal.CausalSession;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ReplyMode;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
@@ -33,9 +36,12 @@ import org.slf4j.LoggerFactory;
 ///
 /// Reading pauses, so that the client's TCP window fills up, while the client does not read its replies, or while
 /// unanswered commands exceed the limits in number or memory.
-final class Connection {
+final class Connection implements Subscriber.Outlet {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+
+    /// Memory of the messages that one publisher may have on their way.
+    private static final int PUBLISHING_BYTES_MAX = 128 << 10;
 
     private enum Phase {
         OPEN,
@@ -51,6 +57,7 @@ final class Connection {
     private final ChannelHandlerContext context;
     private final InputBuffer input;
     private final ReplyWriter writer;
+    private final PushWriter pushes;
     private final MemoryBudget.Share share;
     private final Completions completions;
     private final KeyOrder<PendingOperation> order;
@@ -75,7 +82,8 @@ final class Connection {
         this.context = context;
         this.input = new InputBuffer(
                 limits, () -> !session.hasLoggedIn(), supplies.large(), context.executor(), this::advance);
-        this.writer = new ReplyWriter(context, supplies.statistics().bytesOut(), this::reportMemory);
+        this.writer = new ReplyWriter(context, supplies.statistics().bytesOut(), this::sent);
+        this.pushes = new PushWriter(session, writer);
         this.share = supplies.budget().open(this::closeAsLargest);
         this.completions = new Completions(context.executor(), this::advance, share);
         this.order = new KeyOrder<>(limits.operationsInFlightMax(), this::hasRoomFor, this::start);
@@ -91,6 +99,21 @@ final class Connection {
 
     ReplyWriter writer() {
         return writer;
+    }
+
+    @Override
+    public Loop loop() {
+        return Loop.of(context.executor());
+    }
+
+    @Override
+    public void writePushes() {
+        advance();
+    }
+
+    private void sent() {
+        reportMemory();
+        pushes.sent();
     }
 
     /// Processes finished operations, reads commands and writes replies until nothing more can be done.
@@ -188,7 +211,7 @@ final class Connection {
     private void take(Request request) {
         CommandRegistry.Entry plain = registry.entryOf(request, session);
         CommandRegistry.Entry entry = session.transaction() == null ? plain : plain.asQueued();
-        if (entry.waitsForEarlier() && !commands.isEmpty()) {
+        if (entry.waitsForEarlier() && !commands.isEmpty() && !continuesPublishing(entry)) {
             input.postpone(request);
             return;
         }
@@ -197,7 +220,7 @@ final class Connection {
         PendingCommand command = newCommand(request);
         command.keep(input.takeReservation());
         command.describe(entry.facts());
-        barrier = entry.waitsForEarlier() ? command : null;
+        barrier = entry.waitsForEarlier() && !command.publishes() ? command : null;
         if (session.replyMode() == ReplyMode.SKIP_NEXT) {
             session.want(ReplyMode.SKIP_THIS);
         }
@@ -209,6 +232,14 @@ final class Connection {
         if (command.closes()) {
             phase = Phase.DRAINING;
         }
+    }
+
+    /// A message waits for earlier commands, whose effect it may announce. It need not wait for earlier messages, since
+    /// the broker keeps their order.
+    private boolean continuesPublishing(CommandRegistry.Entry entry) {
+        return CommandRegistry.publishes(entry.facts())
+                && commands.getLast().publishes()
+                && heldBytes < PUBLISHING_BYTES_MAX;
     }
 
     private void refuse(Reply reply) {
@@ -261,6 +292,10 @@ final class Connection {
         var _ = context.executor().schedule(action, limits.commandTimeoutMillis(), TimeUnit.MILLISECONDS);
     }
 
+    KeyEvents keyEvents() {
+        return supplies.keyEvents();
+    }
+
     NodeId self() {
         return supplies.self();
     }
@@ -293,7 +328,7 @@ final class Connection {
 
     private boolean mayWriteAnswers() {
         PendingCommand head = commands.peek();
-        return head != null && head.reply() != null && isAnswering() && writer.hasRoom();
+        return head != null && head.reply() != null && isAnswering() && writer.hasRoom() && pushes.admitsReply();
     }
 
     private boolean isAnswering() {
@@ -304,12 +339,14 @@ final class Connection {
         if (!isAnswering()) {
             return;
         }
+        pushes.write();
         PendingCommand head = commands.peek();
         while (head != null && isAnswering() && writer.hasRoom()) {
             Reply reply = head.reply();
-            if (reply == null) {
+            if (reply == null || !pushes.admitsReply()) {
                 break;
             }
+            pushes.replied(head.protocol());
             if (!head.isSilent()) {
                 writer.write(reply, head.protocol());
             }
@@ -329,6 +366,7 @@ final class Connection {
             phase = Phase.CLOSING;
         }
         writer.flush(phase == Phase.CLOSING);
+        pushes.proceed();
         reportMemory();
     }
 
@@ -362,7 +400,8 @@ final class Connection {
     }
 
     /// Closes the connection at once, because it uses too many resources.
-    void cut(String reason) {
+    @Override
+    public void cut(String reason) {
         if (phase != Phase.CLOSED) {
             supplies.statistics().cut().increment();
             LOG.info("Closed the connection of {}: {}", session.remote(), reason);
@@ -404,6 +443,7 @@ final class Connection {
             phase = Phase.CLOSED;
             input.discard();
             writer.discard();
+            pushes.close();
             commands.forEach(PendingCommand::leavePlaceLater);
             commands.clear();
             heldBytes = 0;

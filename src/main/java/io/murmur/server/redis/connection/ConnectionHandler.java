@@ -1,5 +1,6 @@
 package io.murmur.server.redis.connection;
 
+import io.murmur.pubsub.Subscriber;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionLink;
@@ -11,6 +12,7 @@ import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -149,6 +151,11 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         if (current != null && drained != null) {
             current.executor().execute(drained::drain);
         }
+    }
+
+    @Override
+    public Subscriber.Outlet outlet() {
+        return Objects.requireNonNull(connection);
     }
 
     private static String shown(@Nullable SocketAddress address) {

@@ -3,6 +3,7 @@ package io.murmur.server.redis.connection;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.core.machine.NodeId;
 import io.murmur.server.redis.causal.WrittenEvents;
+import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.server.redis.trace.SlowLog;
@@ -21,4 +22,5 @@ public record ConnectionSupplies(
         LargeArguments large,
         SlowLog slowLog,
         WrittenEvents written,
+        KeyEvents keyEvents,
         InstantSource wallClock) {}

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.connection;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Outcome;
@@ -12,6 +13,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.UserUsage;
 import java.util.ArrayList;
@@ -55,6 +57,9 @@ final class PendingCommand implements Call {
     private long heldBytes;
     /// What the user takes up, this command included; null if it has no limits.
     private @Nullable UserUsage usage;
+    /// The keys of its first and its last write; null before the first.
+    private @Nullable Key firstWritten;
+    private @Nullable Key lastWritten;
     private @Nullable Reply reply;
     private @Nullable CommandFacts facts;
     private LargeArguments.@Nullable Place place;
@@ -90,6 +95,10 @@ final class PendingCommand implements Call {
     /// Whether the command may wait as long as its client likes. Such a command is not slow, however long it takes.
     boolean isBlocking() {
         return facts != null && facts.flags().contains("blocking");
+    }
+
+    boolean publishes() {
+        return CommandRegistry.publishes(facts);
     }
 
     void releaseReservation() {
@@ -161,12 +170,26 @@ final class PendingCommand implements Call {
         reply = given;
         connection.hold(this, Math.max(0, Replies.weightOf(given) - heldBytes));
         connection.countAnswer(given);
+        if (firstWritten != null && lastWritten != null && !(given instanceof Reply.Failure)) {
+            connection.keyEvents().answered(request, given, firstWritten, lastWritten);
+        }
+    }
+
+    /// Publishes the keyspace events of one of its writes. Called on any thread.
+    void announce(ClientOperation.Put put, Outcome.Written outcome) {
+        connection.keyEvents().written(request, put, outcome);
     }
 
     @Override
     public void answerAndClose(Reply given) {
         closes = true;
         answer(given);
+    }
+
+    @Override
+    public void answerByPushes() {
+        isMute = true;
+        answer(Replies.OK);
     }
 
     @Override
@@ -178,6 +201,10 @@ final class PendingCommand implements Call {
 
     @Override
     public void submit(ClientOperation operation, Consumer<Outcome> then) {
+        if (operation instanceof ClientOperation.Put put) {
+            firstWritten = firstWritten == null ? put.key() : firstWritten;
+            lastWritten = put.key();
+        }
         connection.admit(this, operation, then);
     }
 

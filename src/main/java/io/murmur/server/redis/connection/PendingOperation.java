@@ -68,6 +68,10 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
     /// Takes the outcome. Called on any thread.
     @Override
     public void answered(Outcome reached, @Nullable OperationTrace way) {
+        if (operation instanceof ClientOperation.Put put && reached instanceof Outcome.Written written) {
+            // Here and not on the event loop, which drops the outcomes of a client that has left.
+            command.announce(put, written);
+        }
         outcome = completions.admitted(reached);
         trace = way;
         completions.add(this);

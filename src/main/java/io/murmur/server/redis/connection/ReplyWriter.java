@@ -1,5 +1,6 @@
 package io.murmur.server.redis.connection;
 
+import io.murmur.resp.ByteSink;
 import io.murmur.resp.Reply;
 import io.murmur.resp.ReplyEncoder;
 import io.murmur.resp.RespVersion;
@@ -80,15 +81,21 @@ final class ReplyWriter {
         extraBytes = 0;
     }
 
-    void write(Reply reply, RespVersion protocol) {
+    /// Takes bytes for the next flush.
+    ByteSink sink() {
         ByteBuf into = batch;
         if (into == null) {
             into = context.alloc().ioBuffer(FIRST_BYTES);
             batch = into;
         }
         sink.into(into);
-        ReplyEncoder.write(reply, protocol, sink);
-        if (into.readableBytes() >= BATCH_BYTES) {
+        return sink;
+    }
+
+    void write(Reply reply, RespVersion protocol) {
+        ReplyEncoder.write(reply, protocol, sink());
+        ByteBuf into = batch;
+        if (into != null && into.readableBytes() >= BATCH_BYTES) {
             forward(into);
         }
     }
@@ -123,7 +130,8 @@ final class ReplyWriter {
         }
     }
 
-    private void watch() {
+    /// Reports when the socket has taken the bytes that wait now.
+    void watch() {
         if (!watching && unsentBytes() > 0) {
             watching = true;
             var _ = context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {

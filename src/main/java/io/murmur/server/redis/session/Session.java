@@ -1,6 +1,9 @@
 package io.murmur.server.redis.session;
 
 import io.murmur.core.access.User;
+import io.murmur.pubsub.Broker;
+import io.murmur.pubsub.Subscriber;
+import io.murmur.pubsub.Topic;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.RespVersion;
@@ -36,6 +39,7 @@ public final class Session {
     private volatile @Nullable Transaction transaction;
     private boolean isRefusedAtExec;
     private boolean isIntroduced;
+    private volatile @Nullable Subscriber subscriber;
     private boolean isLeaving;
     private @Nullable Runnable leavingHook;
     private volatile @Nullable CausalSession causal;
@@ -69,6 +73,10 @@ public final class Session {
         endTransaction(false);
         watch(WatchedKeys.NONE);
         database = 0;
+        Subscriber known = subscriber;
+        if (known != null) {
+            known.reset();
+        }
     }
 
     /// Whether the connection has a user, be it the default one that needs no password.
@@ -110,7 +118,7 @@ public final class Session {
             usage = itsUsage;
         }
         user = now;
-        checked = now.isUnlimited() && itsUsage == null ? null : now;
+        checked = now.isUnlimited() && now.mayUseAllChannels() && itsUsage == null ? null : now;
         return true;
     }
 
@@ -122,6 +130,12 @@ public final class Session {
             link.drain();
         } else if (hasLoggedIn() || (now.isOn() && now.needsNoPassword())) {
             become(now, directory.usageOf(now.name()));
+            Subscriber known = subscriber;
+            if (known != null && !now.mayUseAllChannels()) {
+                known.unlessAll(
+                        topic -> user.mayUseChannel(topic.name().bytes(), topic.kind() == Topic.Kind.PATTERN),
+                        link::close);
+            }
         }
     }
 
@@ -318,6 +332,36 @@ public final class Session {
         return writes;
     }
 
+    /// The subscriptions of this connection; null if it never had any.
+    public @Nullable Subscriber subscriber() {
+        return subscriber;
+    }
+
+    /// The subscriptions of this connection, which `broker` keeps from the first call on.
+    public Subscriber subscriberAt(Broker broker) {
+        Subscriber known = subscriber;
+        if (known == null) {
+            known = broker.subscriber(link.outlet());
+            subscriber = known;
+        }
+        return known;
+    }
+
+    public boolean isSubscribed() {
+        Subscriber known = subscriber;
+        return known != null && known.isSubscribed();
+    }
+
+    /// Whether the connection takes only the commands of subscribers.
+    public boolean isInSubscriberMode() {
+        return isSubscribed() && protocol == RespVersion.RESP2;
+    }
+
+    private int subscriptions(Topic.Kind kind) {
+        Subscriber known = subscriber;
+        return known == null ? 0 : known.count(kind);
+    }
+
     /// Records the last command, for `CLIENT LIST`.
     public void noteCommand(String shownName, long nowMillis) {
         if (!Objects.equals(lastCommand, shownName)) {
@@ -329,9 +373,12 @@ public final class Session {
     /// The line of `CLIENT LIST`, without its line end.
     public String describe(long nowMillis) {
         Transaction open = transaction;
+        String flags = (isSubscribed() ? "P" : "") + (open == null ? "" : "x");
         return "id=" + id + " addr=" + remote + " laddr=" + local + " fd=0 name=" + name + " age="
                 + (nowMillis - createdMillis) / 1000 + " idle=" + (nowMillis - lastMillis) / 1000
-                + " flags=" + (open == null ? "N" : "x") + " db=" + database + " sub=0 psub=0 ssub=0 multi="
+                + " flags=" + (flags.isEmpty() ? "N" : flags) + " db=" + database + " sub="
+                + subscriptions(Topic.Kind.CHANNEL) + " psub=" + subscriptions(Topic.Kind.PATTERN) + " ssub="
+                + subscriptions(Topic.Kind.SHARD_CHANNEL) + " multi="
                 + (open == null ? -1 : open.queued()) + " watch="
                 + watched.keys().size() + " qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0"
                 + " rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events=r cmd=" + lastCommand

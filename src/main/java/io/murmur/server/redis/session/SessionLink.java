@@ -1,5 +1,7 @@
 package io.murmur.server.redis.session;
 
+import io.murmur.pubsub.Subscriber;
+
 /// Lets other connections close this one (`CLIENT KILL`). Thread-safe.
 public interface SessionLink {
 
@@ -8,4 +10,7 @@ public interface SessionLink {
 
     /// Reads no more commands, answers those received, then closes.
     void drain();
+
+    /// The connection as a subscriber needs it. Called on its event loop.
+    Subscriber.Outlet outlet();
 }

@@ -154,6 +154,7 @@ final class AclQueries {
             case TLS, LOGIN, PASSWORD -> "auth";
             case COMMAND -> "command";
             case KEY -> "key";
+            case CHANNEL -> "channel";
         };
     }
 }

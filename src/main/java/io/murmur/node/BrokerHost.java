@@ -1,0 +1,60 @@
+package io.murmur.node;
+
+import io.murmur.actor.Outbox;
+import io.murmur.core.bootstrap.message.Introduction;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.membership.MemberView;
+import io.murmur.core.membership.MembershipView;
+import io.murmur.core.operation.message.BrokerFrame;
+import io.murmur.pubsub.Broker;
+import io.murmur.pubsub.EventSetting;
+import io.murmur.storage.DataDirectory;
+import io.murmur.storage.StateFile;
+import java.util.concurrent.CompletableFuture;
+
+/// Gives the broker of this node its way to the other nodes, and its file in the data directory.
+final class BrokerHost implements Broker.Host {
+
+    private final Outbox outbox;
+    private final StateFile<EventSetting> file;
+
+    /// @param outbox for the broker only
+    BrokerHost(Outbox outbox, DataDirectory data) {
+        this.outbox = outbox;
+        this.file = new StateFile<>(
+                data.file("keyspace-events"),
+                new StateFile.Form<>(
+                        EventSetting.UNSET,
+                        EventSetting::encode,
+                        EventSetting::decode,
+                        "this node asks the others which keyspace events are published"));
+    }
+
+    /// Tells a broker what membership knows of the other nodes.
+    static void show(MembershipView view, NodeId self, Broker broker) {
+        for (MemberView member : view.members()) {
+            Introduction peer = member.peer();
+            if (peer != null && !member.node().equals(self)) {
+                broker.see(member.node(), peer.boot(), member.reachable());
+            }
+        }
+    }
+
+    @Override
+    public void send(NodeId to, BrokerFrame frame) {
+        outbox.send(to, frame);
+        outbox.flush();
+    }
+
+    @Override
+    public EventSetting stored() {
+        return file.read();
+    }
+
+    @Override
+    public CompletableFuture<?> store(EventSetting setting) {
+        CompletableFuture<Boolean> tried = new CompletableFuture<>();
+        file.keep(setting, () -> tried.complete(true));
+        return tried;
+    }
+}

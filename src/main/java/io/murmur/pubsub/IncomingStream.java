@@ -1,0 +1,82 @@
+package io.murmur.pubsub;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.core.machine.Value;
+import io.murmur.core.operation.message.BrokerFrame;
+import java.util.function.Consumer;
+
+/// The receiving end of an [OutgoingStream], and the subscriptions that it has told. Not thread-safe.
+final class IncomingStream {
+
+    /// More than the largest value that a node can be set to take.
+    private static final int UPDATE_BYTES_MAX = 513 << 20;
+
+    private final long boot;
+    private final long number;
+    private final TopicCounts counts = new TopicCounts();
+    private BytesWriter begun = new BytesWriter(0);
+    private boolean isListed;
+    private long segments;
+    private long updates;
+    private long applied;
+
+    /// @param boot of the sender's process
+    IncomingStream(long boot, long number) {
+        this.boot = boot;
+        this.number = number;
+    }
+
+    long number() {
+        return number;
+    }
+
+    TopicCounts counts() {
+        return counts;
+    }
+
+    /// Whether [#counts] has all topics of the sender.
+    boolean isListed() {
+        return isListed;
+    }
+
+    /// Takes a segment if it is the next one.
+    ///
+    /// @throws MalformedBytes when it is not valid
+    void take(long sequence, Value segment, Consumer<Update.Published> messages, Consumer<EventSetting> settings) {
+        if (sequence != segments) {
+            return;
+        }
+        segments++;
+        BytesReader in = new BytesReader(segment.bytes());
+        while (!in.isAtEnd()) {
+            in.slice(in.count(UPDATE_BYTES_MAX - begun.size())).writeTo(begun);
+            if (in.u8() == 0) {
+                continue;
+            }
+            byte[] whole = begun.toByteArray();
+            begun = new BytesWriter(0);
+            updates++;
+            switch (Update.decode(whole)) {
+                case Update.Subscribed(var topic, var count) -> counts.set(topic, count);
+                case Update.Listed() -> isListed = true;
+                case Update.Published message -> messages.accept(message);
+                case Update.EventsSet(var setting) -> settings.accept(setting);
+            }
+        }
+    }
+
+    /// How many updates have arrived.
+    long updates() {
+        return updates;
+    }
+
+    /// The first `count` updates have taken effect.
+    void applied(long count) {
+        applied = Math.max(applied, count);
+    }
+
+    BrokerFrame.Receipt receipt() {
+        return new BrokerFrame.Receipt(boot, number, segments, applied);
+    }
+}

@@ -1,0 +1,103 @@
+package io.murmur.pubsub;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.core.machine.Value;
+import io.murmur.core.operation.message.BrokerFrame;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Updates on their way to one node. They are cut into numbered segments, which are kept until they have arrived, and
+/// sent again from the first missing one (go-back-N). Not thread-safe.
+///
+/// A segment is a row of pieces: the bytes of an update or a part of them, then whether the update ends there.
+final class OutgoingStream {
+
+    private static final int SEGMENT_BYTES = 32 << 10;
+    /// Segments under way. More would delay the replication that shares the connection.
+    private static final int WINDOW = 16;
+    /// Estimated memory of a waiting update without its bytes.
+    private static final int WEIGHT = 32;
+
+    /// A part of the stream.
+    record Segment(long sequence, Value bytes) {}
+
+    private final long number;
+    private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Segment> underWay = new ArrayDeque<>();
+    /// How much of the first waiting update is in segments.
+    private int offset;
+    private long waitingBytes;
+    private long segments;
+    private long updates;
+    private long applied;
+
+    OutgoingStream(long number) {
+        this.number = number;
+    }
+
+    long number() {
+        return number;
+    }
+
+    void add(byte[] update) {
+        waiting.add(update);
+        waitingBytes += WEIGHT + update.length;
+        updates++;
+    }
+
+    long waitingBytes() {
+        return waitingBytes;
+    }
+
+    /// How many updates were added.
+    long updates() {
+        return updates;
+    }
+
+    /// How many updates have taken effect at the receiver.
+    long applied() {
+        return applied;
+    }
+
+    /// The next segment to send; null if nothing waits or the window is full.
+    @Nullable
+    Segment next() {
+        if (waiting.isEmpty() || underWay.size() >= WINDOW) {
+            return null;
+        }
+        BytesWriter out = new BytesWriter((int) Math.min(waitingBytes, SEGMENT_BYTES + WEIGHT));
+        while (!waiting.isEmpty() && out.size() < SEGMENT_BYTES) {
+            byte[] update = waiting.element();
+            int length = Math.min(update.length - offset, SEGMENT_BYTES - out.size());
+            boolean ends = offset + length == update.length;
+            out.varint(length).raw(update, offset, length).u8(ends ? 1 : 0);
+            offset = ends ? 0 : offset + length;
+            if (ends) {
+                waitingBytes -= WEIGHT + waiting.remove().length;
+            }
+        }
+        Segment segment = new Segment(segments++, Value.ofOwned(out.toByteArray()));
+        underWay.add(segment);
+        return segment;
+    }
+
+    /// The segments that were sent and are not known to have arrived.
+    List<Segment> underWay() {
+        return List.copyOf(underWay);
+    }
+
+    /// Takes a receipt, and returns whether it shows progress.
+    boolean acknowledge(BrokerFrame.Receipt receipt) {
+        if (receipt.stream() != number) {
+            return false;
+        }
+        boolean hasMoved = receipt.updates() > applied;
+        applied = Math.max(applied, receipt.updates());
+        while (!underWay.isEmpty() && underWay.element().sequence() < receipt.segments()) {
+            underWay.remove();
+            hasMoved = true;
+        }
+        return hasMoved;
+    }
+}

@@ -1,0 +1,172 @@
+package io.murmur.pubsub;
+
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.ReplyEncoder;
+import io.murmur.resp.RespVersion;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/// The subscriptions of one connection. Used on its event loop only, unless a method says otherwise.
+public final class Subscriber {
+
+    /// The connection of a subscriber. Called on its event loop.
+    public interface Outlet {
+
+        Loop loop();
+
+        /// Writes from the mailbox, if the socket has room.
+        void writePushes();
+
+        /// Closes the connection at once, and calls [Subscriber#close].
+        void cut(String reason);
+    }
+
+    private final Broker broker;
+    private final FanOut fanOut;
+    private final Outlet outlet;
+    private final Mailbox mailbox;
+    private final Set<Topic> topics = new LinkedHashSet<>(2);
+    private final Map<Topic.Kind, Integer> counts = new ConcurrentHashMap<>(2);
+    /// Whether messages that are still on their way to the mailbox are dropped.
+    private boolean isReset;
+    private boolean isClosed;
+
+    Subscriber(Broker broker, FanOut fanOut, Outlet outlet) {
+        this.broker = broker;
+        this.fanOut = fanOut;
+        this.outlet = outlet;
+        this.mailbox = new Mailbox(fanOut::account);
+    }
+
+    public Mailbox mailbox() {
+        return mailbox;
+    }
+
+    /// Its subscriptions of one kind. Thread-safe.
+    public int count(Topic.Kind kind) {
+        return counts.getOrDefault(kind, 0);
+    }
+
+    /// Whether it has any subscription. Thread-safe.
+    public boolean isSubscribed() {
+        return count(Topic.Kind.CHANNEL) + count(Topic.Kind.PATTERN) + count(Topic.Kind.SHARD_CHANNEL) > 0;
+    }
+
+    /// Subscribes. Nothing else may be changed until [#confirm] was called with the result.
+    ///
+    /// @return the confirmations, once all reachable nodes know
+    /// @throws RejectedExecutionException when the node has no room for the subscriptions; none is made then
+    public CompletionStage<List<Reply>> subscribe(List<Topic> named) {
+        List<Topic> added = named.stream()
+                .distinct()
+                .filter(topic -> !topics.contains(topic))
+                .toList();
+        CompletionStage<?> known = broker.change(
+                added,
+                1,
+                () -> fanOut.inOrder(() -> {
+                    fanOut.join(this, added);
+                    isReset = false;
+                    mailbox.hold();
+                }));
+        List<Reply> confirmations = new ArrayList<>();
+        for (Topic topic : named) {
+            counts.merge(topic.kind(), topics.add(topic) ? 1 : 0, Integer::sum);
+            confirmations.add(confirmation(
+                    topic.kind(), "subscribe", Reply.bulk(topic.name().bytes())));
+        }
+        return known.thenApply(_ -> confirmations);
+    }
+
+    /// The opposite of [#subscribe].
+    ///
+    /// @param named empty for all of this kind
+    public CompletionStage<List<Reply>> unsubscribe(Topic.Kind kind, List<Topic> named) {
+        List<Topic> meant = named.isEmpty()
+                ? topics.stream().filter(topic -> topic.kind() == kind).toList()
+                : named;
+        List<Topic> removed = new ArrayList<>();
+        List<Reply> confirmations = new ArrayList<>();
+        for (Topic topic : meant) {
+            if (topics.remove(topic)) {
+                removed.add(topic);
+                counts.merge(kind, -1, Integer::sum);
+            }
+            confirmations.add(
+                    confirmation(kind, "unsubscribe", Reply.bulk(topic.name().bytes())));
+        }
+        if (meant.isEmpty()) {
+            confirmations.add(confirmation(kind, "unsubscribe", Replies.NULL));
+        }
+        return leave(removed).thenApply(_ -> confirmations);
+    }
+
+    private CompletionStage<?> leave(List<Topic> removed) {
+        return broker.change(removed, -1, () -> fanOut.inOrder(() -> fanOut.leave(this, removed)));
+    }
+
+    private Reply confirmation(Topic.Kind kind, String word, Reply name) {
+        int left =
+                kind == Topic.Kind.SHARD_CHANNEL ? count(kind) : count(Topic.Kind.CHANNEL) + count(Topic.Kind.PATTERN);
+        return Reply.listing(kind.word(word), name, Reply.number(left));
+    }
+
+    /// Puts confirmations into the mailbox: after the last message of a topic that was left, and before the first of a
+    /// new one.
+    public void confirm(List<Reply> confirmations, RespVersion protocol) {
+        if (!isClosed) {
+            mailbox.confirm(confirmations.stream()
+                    .map(reply -> new Push(ReplyEncoder.encode(reply, protocol)))
+                    .toList());
+            wake();
+        }
+    }
+
+    /// Ends all subscriptions without confirmations. No further message enters the mailbox.
+    public void reset() {
+        isReset = true;
+        leave(List.copyOf(topics));
+        topics.clear();
+        counts.clear();
+    }
+
+    /// The connection is gone.
+    public void close() {
+        isClosed = true;
+        reset();
+        mailbox.discard();
+        fanOut.remove(this);
+    }
+
+    /// Asks for a call of [Outlet#writePushes], in turn with the other subscribers.
+    public void wake() {
+        fanOut.wake(this);
+    }
+
+    /// Runs `action` soon if the subscriber has a topic that is not `allowed`. Thread-safe.
+    public void unlessAll(Predicate<Topic> allowed, Runnable action) {
+        outlet.loop()
+                .schedule(
+                        () -> {
+                            if (!topics.stream().allMatch(allowed)) {
+                                action.run();
+                            }
+                        },
+                        0);
+    }
+
+    boolean takesMessages() {
+        return !isReset && !isClosed;
+    }
+
+    Outlet outlet() {
+        return outlet;
+    }
+}

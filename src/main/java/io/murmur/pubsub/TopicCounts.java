@@ -1,0 +1,68 @@
+package io.murmur.pubsub;
+
+import io.murmur.resp.GlobPattern;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// How many subscribers one node has for each topic. Not thread-safe.
+final class TopicCounts {
+
+    private final Map<Topic, Integer> counts = new LinkedHashMap<>();
+    private final Map<Topic, GlobPattern> patterns = new LinkedHashMap<>();
+
+    private final Map<Topic.Kind, Integer> sizes = new EnumMap<>(Topic.Kind.class);
+
+    /// How many topics of a kind have subscribers.
+    int size(Topic.Kind kind) {
+        return sizes.getOrDefault(kind, 0);
+    }
+
+    int of(Topic topic) {
+        return counts.getOrDefault(topic, 0);
+    }
+
+    void set(Topic topic, int count) {
+        sizes.merge(topic.kind(), Integer.signum(count) - Integer.signum(of(topic)), Integer::sum);
+        if (count == 0) {
+            counts.remove(topic);
+            patterns.remove(topic);
+        } else if (counts.put(topic, count) == null && topic.kind() == Topic.Kind.PATTERN) {
+            patterns.put(topic, new GlobPattern(topic.name().bytes()));
+        }
+    }
+
+    /// All topics that have subscribers.
+    Set<Topic> topics() {
+        return Collections.unmodifiableSet(counts.keySet());
+    }
+
+    /// The topics whose subscribers get the messages of `channel`: the channel itself, then patterns.
+    List<Topic> matching(Topic channel) {
+        List<Topic> found = new ArrayList<>();
+        if (counts.containsKey(channel)) {
+            found.add(channel);
+        }
+        if (channel.kind() == Topic.Kind.CHANNEL) {
+            patterns.forEach((topic, pattern) -> {
+                if (pattern.matches(channel.name().bytes())) {
+                    found.add(topic);
+                }
+            });
+        }
+        return found;
+    }
+
+    /// How often a message of `channel` is delivered.
+    long receivers(Topic channel) {
+        long sum = 0;
+        for (Topic topic : matching(channel)) {
+            sum += of(topic);
+        }
+        return sum;
+    }
+}

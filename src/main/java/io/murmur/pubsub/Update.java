@@ -1,0 +1,76 @@
+package io.murmur.pubsub;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Value;
+
+/// What one broker tells another through its stream.
+sealed interface Update {
+
+    int SUBSCRIBED = 1;
+    int LISTED = 2;
+    int PUBLISHED = 3;
+    int EVENTS_SET = 4;
+
+    /// The sender has `count` subscribers of a topic now.
+    record Subscribed(Topic topic, int count) implements Update {}
+
+    /// The sender has named all topics that it had when the stream began.
+    record Listed() implements Update {}
+
+    /// A message for the subscribers of the receiver.
+    record Published(Topic channel, Value payload) implements Update {}
+
+    /// The latest setting that the sender knows.
+    record EventsSet(EventSetting setting) implements Update {}
+
+    default byte[] encode() {
+        BytesWriter out = new BytesWriter(64);
+        switch (this) {
+            case Subscribed(var topic, var count) ->
+                write(topic, out.u8(SUBSCRIBED)).varint(count);
+            case Listed() -> out.u8(LISTED);
+            case Published(var channel, var payload) ->
+                write(channel, out.u8(PUBLISHED)).shared(payload.bytes());
+            case EventsSet(var setting) -> out.u8(EVENTS_SET).bytes(setting.encode());
+        }
+        return out.toByteArray();
+    }
+
+    /// Decodes an update.
+    ///
+    /// @throws MalformedBytes when the bytes are not valid
+    static Update decode(byte[] bytes) {
+        BytesReader in = new BytesReader(bytes);
+        int tag = in.u8();
+        Update update = switch (tag) {
+            case SUBSCRIBED -> new Subscribed(readTopic(in), in.count(Integer.MAX_VALUE));
+            case LISTED -> new Listed();
+            case PUBLISHED -> new Published(readTopic(in), Value.ofOwned(in.bytes()));
+            case EVENTS_SET -> new EventsSet(EventSetting.decode(in.bytes()));
+            default -> throw new MalformedBytes("no update of a broker has the number " + tag);
+        };
+        in.expectEnd();
+        return update;
+    }
+
+    private static BytesWriter write(Topic topic, BytesWriter out) {
+        int kind = switch (topic.kind()) {
+            case CHANNEL -> 0;
+            case PATTERN -> 1;
+            case SHARD_CHANNEL -> 2;
+        };
+        return out.u8(kind).bytes(topic.name().bytes());
+    }
+
+    private static Topic readTopic(BytesReader in) {
+        Topic.Kind kind = switch (in.u8()) {
+            case 0 -> Topic.Kind.CHANNEL;
+            case 1 -> Topic.Kind.PATTERN;
+            case 2 -> Topic.Kind.SHARD_CHANNEL;
+            default -> throw new MalformedBytes("a topic is of no known kind");
+        };
+        return new Topic(kind, Value.ofOwned(in.bytes()));
+    }
+}

@@ -1,0 +1,89 @@
+package io.murmur.server.redis.connection;
+
+import io.murmur.pubsub.Mailbox;
+import io.murmur.pubsub.Subscriber;
+import io.murmur.resp.RespVersion;
+import io.murmur.server.redis.session.Session;
+
+/// Writes the pushes of a subscriber between the replies of its connection. Runs on the event loop only.
+///
+/// A reply follows the pushes that were there when it was ready. Pushes are copied only while the socket takes them:
+/// in the mailbox all subscribers share one copy.
+final class PushWriter {
+
+    /// Written at a time, so that other connections have their turn.
+    private static final int PORTION_BYTES = 32 << 10;
+    private static final long NO_REPLY = -1;
+
+    private final Session session;
+    private final ReplyWriter writer;
+    /// That of the last reply. The session may have another one already, by a `HELLO` or `RESET` whose reply waits.
+    private RespVersion protocol = RespVersion.RESP2;
+    /// The position in the mailbox at which the next reply is due.
+    private long replyAt = NO_REPLY;
+
+    PushWriter(Session session, ReplyWriter writer) {
+        this.session = session;
+        this.writer = writer;
+    }
+
+    /// Writes a portion of the pushes that come before the next reply.
+    void write() {
+        Subscriber subscriber = session.subscriber();
+        if (subscriber != null && isDue(subscriber.mailbox())) {
+            Mailbox mailbox = subscriber.mailbox();
+            mailbox.writeTo(writer.sink(), protocol, limitOf(mailbox), PORTION_BYTES);
+        }
+    }
+
+    private boolean isDue(Mailbox mailbox) {
+        return mailbox.written() < limitOf(mailbox) && writer.unsentBytes() == 0;
+    }
+
+    private long limitOf(Mailbox mailbox) {
+        return replyAt == NO_REPLY ? mailbox.end() : replyAt;
+    }
+
+    /// Whether the next reply, which is ready, may be written now.
+    boolean admitsReply() {
+        Subscriber subscriber = session.subscriber();
+        if (subscriber == null) {
+            return true;
+        }
+        replyAt = limitOf(subscriber.mailbox());
+        return subscriber.mailbox().written() >= replyAt;
+    }
+
+    void replied(RespVersion in) {
+        protocol = in;
+        replyAt = NO_REPLY;
+    }
+
+    /// Asks for another turn if pushes wait: at once if the socket has room, or else when it has.
+    void proceed() {
+        Subscriber subscriber = session.subscriber();
+        if (subscriber == null) {
+            return;
+        }
+        if (isDue(subscriber.mailbox())) {
+            subscriber.wake();
+        } else {
+            writer.watch();
+        }
+    }
+
+    /// The socket has taken what it had no room for.
+    void sent() {
+        Subscriber subscriber = session.subscriber();
+        if (subscriber != null) {
+            subscriber.wake();
+        }
+    }
+
+    void close() {
+        Subscriber subscriber = session.subscriber();
+        if (subscriber != null) {
+            subscriber.close();
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.murmur.server.redis.pubsub;
+
+import io.murmur.core.machine.Key;
+import io.murmur.core.operation.message.ClientOperation;
+import io.murmur.core.operation.message.Outcome;
+import io.murmur.core.value.change.Lifetime;
+import io.murmur.core.value.change.Mutation;
+import io.murmur.core.value.change.TypeChange;
+import io.murmur.core.value.type.collection.AddToElement;
+import io.murmur.pubsub.Broker;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.Locale;
+
+/// Publishes the keyspace events of commands in `active` and `passive` namespaces, from the node that took the command.
+public final class KeyEvents {
+
+    private final Broker broker;
+
+    public KeyEvents(Broker broker) {
+        this.broker = broker;
+    }
+
+    /// One write of a command was acknowledged.
+    public void written(Request request, ClientOperation.Put put, Outcome.Written outcome) {
+        if (!broker.events().publishesAny()) {
+            return;
+        }
+        Key key = put.key();
+        boolean hasChanged = outcome.number() > 0;
+        switch (nameOf(request)) {
+            case "incr", "decr", "incrby", "decrby" -> broker.keyEvent('$', "incrby", key);
+            case "hset", "hmset" -> broker.keyEvent('h', "hset", key);
+            case "hincrby" -> broker.keyEvent('h', "hincrby", key);
+            case "hdel" -> publishIf(hasChanged, 'h', "hdel", key);
+            case "sadd" -> publishIf(hasChanged, 's', "sadd", key);
+            case "srem" -> publishIf(hasChanged, 's', "srem", key);
+            case "zadd", "zincrby" ->
+                broker.keyEvent('z', put.mutation() instanceof AddToElement ? "zincr" : "zadd", key);
+            case "zrem" -> publishIf(hasChanged, 'z', "zrem", key);
+            case "pfadd" -> publishIf(hasChanged, '$', "pfadd", key);
+            case "pfmerge" -> broker.keyEvent('$', "pfadd", key);
+            case "flushall", "flushdb", "persist", "rename", "move", "copy", "restore", "restore-asking" -> {
+                // A flush has no events. The others may write several times or in vain, so they have theirs when they
+                // are answered.
+            }
+            default -> wholeKeyWritten(key, put.mutation(), outcome.existed());
+        }
+    }
+
+    private void wholeKeyWritten(Key key, Mutation mutation, boolean existed) {
+        switch (mutation) {
+            case Mutation.Set(_, long end) -> {
+                broker.keyEvent('$', "set", key);
+                publishIf(end > 0, 'g', "expire", key);
+            }
+            case Mutation.Delete() -> publishIf(existed, 'g', "del", key);
+            case Mutation.Expire(long end) ->
+                publishIf(existed, 'g', end == Lifetime.ENDLESS ? "persist" : "expire", key);
+            case TypeChange _ -> {}
+        }
+    }
+
+    /// A command that has written was answered without an error.
+    ///
+    /// @param first the key of its first write: the target of a command that copies
+    /// @param last the key of its last write: the source of a command that moves
+    public void answered(Request request, Reply reply, Key first, Key last) {
+        if (!broker.wantsEvents('g')) {
+            return;
+        }
+        String name = nameOf(request);
+        switch (name) {
+            case "rename", "move" -> {
+                broker.keyEvent('g', name + "_from", last);
+                broker.keyEvent('g', name + "_to", first);
+            }
+            case "persist" -> publishIf(!reply.equals(Replies.ZERO), 'g', name, first);
+            case "copy" -> broker.keyEvent('g', "copy_to", first);
+            case "restore", "restore-asking" -> broker.keyEvent('g', "restore", first);
+            default -> {}
+        }
+    }
+
+    private void publishIf(boolean hasHappened, char kind, String event, Key key) {
+        if (hasHappened) {
+            broker.keyEvent(kind, event, key);
+        }
+    }
+
+    private static String nameOf(Request request) {
+        return request.text(request.is(0, "KV.DELAYS") ? 1 : 0).toLowerCase(Locale.ROOT);
+    }
+}

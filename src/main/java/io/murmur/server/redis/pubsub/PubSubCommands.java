@@ -1,0 +1,126 @@
+package io.murmur.server.redis.pubsub;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Value;
+import io.murmur.pubsub.Broker;
+import io.murmur.pubsub.Subscriber;
+import io.murmur.pubsub.Topic;
+import io.murmur.resp.GlobPattern;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.cluster.ServerMode;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandHandler;
+import io.murmur.server.redis.command.CommandRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/// `SUBSCRIBE`, `PUBLISH`, `PUBSUB` and their forms for patterns and shard channels.
+public final class PubSubCommands {
+
+    /// The channel of a key's events is longer than the key by `__keyspace@15__:`.
+    private static final int PREFIX_BYTES = 16;
+
+    private final Broker broker;
+    private final int nameBytesMax;
+    /// Clients of Redis Cluster send `PUBSUB` to every node and add the answers up, so there a node tells of itself
+    /// only.
+    private final boolean countsEverywhere;
+
+    public PubSubCommands(Broker broker, ServerMode mode, int keyBytesMax) {
+        this.broker = broker;
+        this.nameBytesMax = keyBytesMax + PREFIX_BYTES;
+        this.countsEverywhere = mode == ServerMode.STANDALONE;
+    }
+
+    /// Registers them.
+    public void writeInto(CommandRegistry registry) {
+        registry.serveAfterEarlier("SUBSCRIBE", call -> subscribe(call, Topic.Kind.CHANNEL))
+                .serveAfterEarlier("UNSUBSCRIBE", call -> unsubscribe(call, Topic.Kind.CHANNEL))
+                .serveAfterEarlier("PSUBSCRIBE", call -> subscribe(call, Topic.Kind.PATTERN))
+                .serveAfterEarlier("PUNSUBSCRIBE", call -> unsubscribe(call, Topic.Kind.PATTERN))
+                .serveAfterEarlier("SSUBSCRIBE", call -> subscribe(call, Topic.Kind.SHARD_CHANNEL))
+                .serveAfterEarlier("SUNSUBSCRIBE", call -> unsubscribe(call, Topic.Kind.SHARD_CHANNEL))
+                .serveAfterEarlier("PUBLISH", call -> publish(call, Topic.Kind.CHANNEL))
+                .serveAfterEarlier("SPUBLISH", call -> publish(call, Topic.Kind.SHARD_CHANNEL))
+                .serveAfterEarlier("PUBSUB CHANNELS", query(request -> channels(request, Topic.Kind.CHANNEL)))
+                .serveAfterEarlier(
+                        "PUBSUB SHARDCHANNELS", query(request -> channels(request, Topic.Kind.SHARD_CHANNEL)))
+                .serveAfterEarlier("PUBSUB NUMSUB", query(request -> subscribers(request, Topic.Kind.CHANNEL)))
+                .serveAfterEarlier(
+                        "PUBSUB SHARDNUMSUB", query(request -> subscribers(request, Topic.Kind.SHARD_CHANNEL)))
+                .serveAfterEarlier("PUBSUB NUMPAT", query(_ -> patterns()));
+    }
+
+    private void subscribe(Call call, Topic.Kind kind) {
+        Subscriber subscriber = call.session().subscriberAt(broker);
+        confirm(call, subscriber, subscriber.subscribe(topics(call.request(), 1, kind)));
+    }
+
+    private void unsubscribe(Call call, Topic.Kind kind) {
+        Subscriber subscriber = call.session().subscriberAt(broker);
+        confirm(call, subscriber, subscriber.unsubscribe(kind, topics(call.request(), 1, kind)));
+    }
+
+    private static void confirm(Call call, Subscriber subscriber, CompletionStage<List<Reply>> change) {
+        call.await(change, confirmations -> {
+            subscriber.confirm(confirmations, call.session().protocol());
+            call.answerByPushes();
+        });
+    }
+
+    private void publish(Call call, Topic.Kind kind) {
+        Request request = call.request();
+        call.await(broker.publish(topic(request, 1, kind), request.at(2)), count -> call.answer(Reply.number(count)));
+    }
+
+    private CommandHandler query(Function<Request, Reply> answer) {
+        return call -> call.await(broker.informed(), _ -> call.answer(answer.apply(call.request())));
+    }
+
+    private Reply channels(Request request, Topic.Kind kind) {
+        if (request.size() > 3) {
+            return Reply.error(
+                    "unknown subcommand or wrong number of arguments for '" + request.text(1) + "'. Try PUBSUB HELP.");
+        }
+        GlobPattern pattern = new GlobPattern(request.size() == 3 ? name(request, 2) : new byte[] {'*'});
+        return new Reply.Listing(broker.topics(kind, countsEverywhere).stream()
+                .map(topic -> topic.name().bytes())
+                .filter(pattern::matches)
+                .map(Reply::bulk)
+                .toList());
+    }
+
+    private Reply subscribers(Request request, Topic.Kind kind) {
+        List<Reply> pairs = new ArrayList<>();
+        for (Topic topic : topics(request, 2, kind)) {
+            pairs.add(Reply.bulk(topic.name().bytes()));
+            pairs.add(Reply.number(broker.subscribers(topic, countsEverywhere)));
+        }
+        return new Reply.Listing(pairs);
+    }
+
+    private Reply patterns() {
+        return Reply.number(broker.topics(Topic.Kind.PATTERN, countsEverywhere).size());
+    }
+
+    private List<Topic> topics(Request request, int from, Topic.Kind kind) {
+        return IntStream.range(from, request.size())
+                .mapToObj(at -> topic(request, at, kind))
+                .toList();
+    }
+
+    private Topic topic(Request request, int at, Topic.Kind kind) {
+        return new Topic(kind, Value.ofOwned(name(request, at)));
+    }
+
+    private byte[] name(Request request, int at) {
+        if (request.at(at).length > nameBytesMax) {
+            throw new MalformedBytes("a channel or pattern may have " + nameBytesMax + " bytes at most");
+        }
+        return request.at(at);
+    }
+}

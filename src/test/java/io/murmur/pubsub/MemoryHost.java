@@ -1,0 +1,38 @@
+package io.murmur.pubsub;
+
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.operation.message.BrokerFrame;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/// The node of a broker in tests. It stores in memory.
+public final class MemoryHost implements Broker.Host {
+
+    private final BiConsumer<NodeId, BrokerFrame> network;
+    private EventSetting stored = EventSetting.UNSET;
+
+    MemoryHost(BiConsumer<NodeId, BrokerFrame> network) {
+        this.network = network;
+    }
+
+    /// A broker that knows no other node.
+    public static Broker alone(BrokerSettings settings) {
+        return new Broker(settings, 1, (_, _) -> {}, new MemoryHost((_, _) -> {}));
+    }
+
+    @Override
+    public void send(NodeId to, BrokerFrame frame) {
+        network.accept(to, frame);
+    }
+
+    @Override
+    public EventSetting stored() {
+        return stored;
+    }
+
+    @Override
+    public CompletableFuture<?> store(EventSetting setting) {
+        stored = EventSetting.decode(setting.encode());
+        return CompletableFuture.completedFuture(true);
+    }
+}
