@@ -6,11 +6,11 @@ import io.murmur.resp.Reply;
 import java.io.IOException;
 
 /// Finds the node that leads the default namespace whenever it can.
-final class Leader {
+public final class Leader {
 
     private Leader() {}
 
-    static int of(Fleet fleet) throws IOException {
+    public static int of(Fleet fleet) throws IOException {
         Reply slots;
         try (RespClient client = new RespClient(fleet.address(0), RecordingClient.TIMEOUT_MILLIS)) {
             client.send("CLUSTER", "SLOTS");

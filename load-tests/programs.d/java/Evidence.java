@@ -1,0 +1,97 @@
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+
+/// What the Java programs share. load-tests/README.md explains the notes.
+final class Evidence {
+    static final int PORT = Integer.parseInt(System.getenv("PORT"));
+    private static final Path FILE = Path.of(System.getenv("EVIDENCE"));
+
+    interface Check {
+        void run(String round) throws Exception;
+    }
+
+    static {
+        // Threads of the libraries would keep a failed program alive.
+        Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
+            failure.printStackTrace();
+            System.err.println(failure);
+            Runtime.getRuntime().halt(1);
+        });
+    }
+
+    static void note(String line) {
+        try {
+            Files.writeString(FILE, line.replace('\n', ' ') + "\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static void noteVersion(String library, Class<?> member) {
+        String jar = member.getProtectionDomain().getCodeSource().getLocation().getPath();
+        note("version " + library + " " + jar.replaceAll(".*-|\\.jar$", ""));
+    }
+
+    static void expect(String what, Object wanted, Object found) {
+        if (!Objects.equals(wanted, found)) {
+            throw new AssertionError(what + ": " + found + " instead of " + wanted);
+        }
+    }
+
+    static void await(String what, BooleanSupplier condition) {
+        for (int tries = 0; !condition.getAsBoolean(); tries++) {
+            if (tries == 600) {
+                throw new AssertionError("waited in vain for " + what);
+            }
+            pause(100);
+        }
+    }
+
+    /// The work under a lock. It outlasts the pause between turns, so that the lock is held when a node dies.
+    static void hold(String lock, int turn) {
+        note("enter " + lock);
+        pause(turn % 10 == 0 ? 1_000 : 100);
+        note("leave " + lock);
+        note("done " + turn);
+    }
+
+    /// Checks the features, lets a thread for each client take turns until it is told to stop, and checks again.
+    static void run(Check check, List<IntConsumer> clients) throws Exception {
+        check.run("before");
+        note("ready");
+        var turns = new AtomicInteger();
+        for (Thread thread : clients.stream().map(each -> Thread.ofPlatform().start(() -> repeat(each, turns))).toList()) {
+            thread.join();
+        }
+        check.run("after");
+        note("finished");
+        Thread.currentThread().join();
+    }
+
+    private static void repeat(IntConsumer client, AtomicInteger turns) {
+        while (!Files.exists(Path.of(FILE + ".stop"))) {
+            try {
+                client.accept(turns.incrementAndGet());
+            } catch (RuntimeException e) {
+                note("error " + e);
+            }
+            pause(50);
+        }
+    }
+
+    static void pause(int millis) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+// What the Node.js programs share. load-tests/README.md explains the notes.
+import { AssertionError } from "node:assert";
+import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+
+export const connection = { host: "127.0.0.1", port: Number(process.env.PORT) };
+export const note = (...words) => appendFileSync(process.env.EVIDENCE, words.join(" ") + "\n");
+export const noteError = (error) => note("error", JSON.stringify(error.message));
+export const version = (name) =>
+  JSON.parse(readFileSync(new URL(`node_modules/${name}/package.json`, import.meta.url))).version;
+
+export async function waitFor(what, condition) {
+  for (let tries = 0; !(await condition()); tries++) {
+    if (tries === 600) throw new Error(`waited in vain for ${what}`);
+    await sleep(100);
+  }
+}
+
+// Checks the features, takes turns until it is told to stop, and checks them again.
+export async function run(check, takeTurn) {
+  await check("before");
+  note("ready");
+  for (let turn = 0; !existsSync(process.env.EVIDENCE + ".stop"); turn++) {
+    try {
+      await takeTurn(turn);
+    } catch (error) {
+      if (error instanceof AssertionError) throw error;
+      noteError(error);
+    }
+    await sleep(50);
+  }
+  await check("after");
+  note("finished");
+}

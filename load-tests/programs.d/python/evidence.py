@@ -1,0 +1,63 @@
+"""What the Python programs share. load-tests/README.md explains the notes."""
+
+import itertools
+import os
+import signal
+import subprocess
+import sys
+import threading
+import time
+
+URL = f"redis://127.0.0.1:{os.environ['PORT']}"
+EVIDENCE = os.environ["EVIDENCE"]
+
+
+def note(*words):
+    with open(EVIDENCE, "a") as file:
+        file.write(" ".join(map(str, words)) + "\n")
+
+
+def noted(*words):
+    with open(EVIDENCE) as file:
+        return file.read().splitlines().count(" ".join(words))
+
+
+def expect(what, wanted, found):
+    if wanted != found:
+        raise AssertionError(f"{what}: {found!r} instead of {wanted!r}")
+
+
+def wait_for(what, condition):
+    for _ in range(600):
+        if condition():
+            return
+        time.sleep(0.1)
+    raise AssertionError(f"waited in vain for {what}")
+
+
+def supervise(*arguments):
+    """Runs a worker, and again when it ends, as systemd would."""
+
+    def keep_running():
+        while True:
+            note("error the worker ended with code", subprocess.call([sys.executable, *arguments]))
+            time.sleep(0.5)
+
+    threading.Thread(target=keep_running, daemon=True).start()
+
+
+def run(check, take_turn, errors, pause=0.05):
+    """Checks the features, takes turns until it is told to stop, and checks them again."""
+    check("before")
+    note("ready")
+    for turn in itertools.count():
+        if os.path.exists(EVIDENCE + ".stop"):
+            break
+        try:
+            take_turn(turn)
+        except errors as error:
+            note("error", repr(error))
+        time.sleep(pause)
+    check("after")
+    note("finished")
+    signal.pause()

@@ -1,0 +1,34 @@
+# What the Ruby programs share. load-tests/README.md explains the notes.
+URL = "redis://127.0.0.1:#{ENV.fetch("PORT")}/0"
+EVIDENCE = ENV.fetch("EVIDENCE")
+
+def note(*words) = File.write(EVIDENCE, "#{words.join(" ")}\n", mode: "a")
+
+def noted(*words) = File.readlines(EVIDENCE, chomp: true).count(words.join(" "))
+
+def expect(what, wanted, found)
+  raise "#{what}: #{found.inspect} instead of #{wanted.inspect}" unless wanted == found
+end
+
+def await(what)
+  600.times { yield ? return : sleep(0.1) }
+  raise "waited in vain for #{what}"
+end
+
+# Checks the features, takes turns until it is told to stop, and checks them again.
+def run(check)
+  check.call("before")
+  note "ready"
+  (1..).each do |turn|
+    break if File.exist?("#{EVIDENCE}.stop")
+    begin
+      yield turn
+    rescue Redis::BaseError => e
+      note "error", e.inspect
+    end
+    sleep 0.05
+  end
+  check.call("after")
+  note "finished"
+  sleep
+end

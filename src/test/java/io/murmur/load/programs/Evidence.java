@@ -1,0 +1,89 @@
+package io.murmur.load.programs;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+
+/// The notes about one program, in the order in which they were appended to its file. `load-tests/README.md` lists
+/// them.
+record Evidence(List<String> lines) {
+    private static final int EXAMPLES_MAX = 10;
+
+    /// What follows `word` in the notes that begin with it.
+    List<String> of(String word) {
+        return lines.stream()
+                .filter(line -> line.equals(word) || line.startsWith(word + " "))
+                .map(line -> line.substring(word.length()).strip())
+                .toList();
+    }
+
+    int count(String word) {
+        return of(word).size();
+    }
+
+    Evidence sinceLastKill() {
+        return new Evidence(lines.subList(lines.lastIndexOf("killed") + 1, lines.size()));
+    }
+
+    /// Work that was accepted and is not done.
+    List<String> missing() {
+        Set<String> done = new HashSet<>(of("done"));
+        return of("accepted").stream().filter(id -> !done.contains(id)).toList();
+    }
+
+    /// How often work was done again.
+    int repeats() {
+        return count("done") - new HashSet<>(of("done")).size();
+    }
+
+    /// Whether more is missing than the library allows.
+    boolean lacksWork(Program.Delivery delivery) {
+        int allowed = switch (delivery) {
+            case DIRECT, RESERVED -> 0;
+            case POPPED -> count("cut pop");
+            case PUBLISHED -> count("killed") == 0 ? 0 : count("accepted") / 4;
+        };
+        return missing().size() > allowed;
+    }
+
+    /// The broken promises. Only a cut connection excuses a repeat or an error: the library cannot know then whether
+    /// its command was carried out.
+    List<String> violations(Program.Delivery delivery) {
+        List<String> found = new ArrayList<>();
+        if (count("done") == 0) {
+            found.add("nothing was done");
+        }
+        if (lacksWork(delivery)) {
+            found.add("accepted and never done: "
+                    + missing().stream().limit(EXAMPLES_MAX).toList());
+        }
+        if (repeats() > count("cut")) {
+            found.add(repeats() + " repeats, but only " + count("cut") + " cut connections");
+        }
+        if (count("error") > 0 && count("cut") == 0) {
+            found.add("an error though no connection was cut: " + of("error").getFirst());
+        }
+        if (count("cut") > 0 && count("killed") == 0) {
+            found.add("a node that was not killed has closed a connection");
+        }
+        firstSharedLock().ifPresent(found::add);
+        return found;
+    }
+
+    private Optional<String> firstSharedLock() {
+        Set<String> held = new HashSet<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            String lock = line.substring(line.indexOf(' ') + 1);
+            if (line.startsWith("leave ")) {
+                held.remove(lock);
+            } else if (line.startsWith("enter ") && !held.add(lock)) {
+                return Optional.of("two held the lock " + lock + " in line " + (i + 1));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,51 @@
+package io.murmur.load.programs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.load.programs.Program.Delivery;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class EvidenceTest {
+    private static List<String> judge(Delivery delivery, String notes) {
+        return new Evidence(List.of(notes.split(", "))).violations(delivery);
+    }
+
+    @Test
+    void onlyACutPopExcusesALostJob() {
+        String notes = "done 1, accepted 1, accepted 2, killed, ";
+        List<String> lost = List.of("accepted and never done: [2]");
+        assertEquals(lost, judge(Delivery.POPPED, notes + "cut"));
+        assertEquals(lost, judge(Delivery.RESERVED, notes + "cut pop"));
+        assertEquals(List.of(), judge(Delivery.POPPED, notes + "cut pop"));
+    }
+
+    @Test
+    void onlyAKillExcusesAMissedMessage() {
+        String notes = "accepted 1, accepted 2, accepted 3, accepted 4, done 1, done 2, done 4";
+        assertEquals(List.of("accepted and never done: [3]"), judge(Delivery.PUBLISHED, notes));
+        assertEquals(List.of(), judge(Delivery.PUBLISHED, notes + ", killed"));
+    }
+
+    @Test
+    void aCutConnectionExcusesOneRepeat() {
+        assertEquals(List.of(), judge(Delivery.RESERVED, "done 1, killed, cut, error lost, done 1"));
+        assertEquals(
+                List.of("2 repeats, but only 1 cut connections"),
+                judge(Delivery.RESERVED, "done 1, killed, cut, done 1, done 1"));
+    }
+
+    @Test
+    void nothingExcusesTwoHoldersOfALock() {
+        String notes = "enter a, enter b, leave a, done 1, killed, cut, enter a";
+        assertEquals(List.of(), judge(Delivery.DIRECT, notes));
+        assertEquals(List.of("two held the lock b in line 8"), judge(Delivery.DIRECT, notes + ", enter b"));
+    }
+
+    @Test
+    void aProgramThatOnlyMeetsErrorsFails() {
+        assertEquals(
+                List.of("nothing was done", "an error though no connection was cut: ERR"),
+                judge(Delivery.DIRECT, "ready, error ERR, finished"));
+    }
+}

@@ -1,0 +1,48 @@
+package io.murmur.load.programs;
+
+import java.util.Locale;
+
+
+/// The programs, and what their libraries promise.
+enum Program {
+    SIDEKIQ(Delivery.POPPED),
+    BULLMQ(Delivery.RESERVED),
+    CELERY(Delivery.POPPED),
+    RQ(Delivery.POPPED),
+    LARAVEL(Delivery.RESERVED),
+    RAILS_CACHE(Delivery.DIRECT),
+    DJANGO(Delivery.DIRECT),
+    SPRING_SESSION(Delivery.PUBLISHED),
+    SOCKET_IO(Delivery.PUBLISHED),
+    SHEDLOCK(Delivery.DIRECT),
+    REDISSON(Delivery.DIRECT),
+    RATE_LIMITER(Delivery.DIRECT);
+
+    /// How work reaches the one who does it.
+    enum Delivery {
+        /// The program does the work itself.
+        DIRECT,
+        /// A job stays at the server until it is done, so none may be lost.
+        RESERVED,
+        /// A blocking pop removes the job. The job is lost if the connection breaks before the worker has the answer.
+        POPPED,
+        /// A message is not stored. Subscribers miss what is under way when a node dies.
+        PUBLISHED
+    }
+
+    private final Delivery delivery;
+
+    Program(Delivery delivery) {
+        this.delivery = delivery;
+    }
+
+    Delivery delivery() {
+        return delivery;
+    }
+
+    /// The name on the command line and in the start script.
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,200 @@
+package io.murmur.load.programs;
+
+import io.murmur.load.drill.DrillOptions;
+import io.murmur.load.raft.Leader;
+import io.murmur.load.target.Fleet;
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Pause;
+import io.murmur.load.target.Ports;
+import io.murmur.load.target.Readiness;
+import io.murmur.load.target.RespClient;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+
+/// The command `load-tests/programs`. Exit code 0: all chosen programs have run and passed; 1: some have not; 2: wrong
+/// options.
+@Command(
+        name = "load-tests/programs",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Runs queues, caches, sessions and locks with their real libraries on three nodes, all at once.")
+public final class Programs implements Callable<Integer> {
+    private static final int INSTALL_SECONDS = 600;
+    private static final int CHECK_SECONDS = 120;
+    private static final int PROGRESS_SECONDS = 60;
+    private static final int STEADY_MILLIS = 2_000;
+    private static final int TIMEOUT_MILLIS = 6_000;
+    /// More turns than a program has under way when a node is killed.
+    private static final int TURNS = 10;
+
+    @Parameters(paramLabel = "NAME", description = "Of ${COMPLETION-CANDIDATES}; all by default.")
+    private List<Program> names = new ArrayList<>();
+
+    @Option(
+            names = "--kill",
+            description = "Kill nodes with SIGKILL and start them again, every other time the leader.")
+    private boolean isKilling;
+
+    @Option(names = "--times", description = "How often --kill does so (default: ${DEFAULT-VALUE}).")
+    private int times = 8;
+
+    @Option(names = "--spare", description = "Connect the programs to one follower, which is never killed.")
+    private boolean isSparing;
+
+    @Option(names = "--redis", description = "Use one redis-server instead of Murmur.")
+    private boolean isRedis;
+
+    @Mixin
+    private DrillOptions options = new DrillOptions("target/programs-data", "load-tests/results/programs.txt");
+
+    private final List<RunningProgram> programs = new ArrayList<>();
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new Programs()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        int kills = options.checked(this::kills);
+        Path folder = options.newFolder();
+        List<InetSocketAddress> plain =
+                Ports.free(3).stream().map(Ports::loopback).toList();
+        try (Fleet fleet = isRedis ? new SingleRedis(folder.resolve("redis")) : murmur(folder, plain)) {
+            List<Integer> nodes = start(fleet);
+            List<Integer> connected = isSparing ? List.of(nodes.removeLast()) : nodes;
+            startPrograms(
+                    isRedis
+                            ? List.of(fleet.address(0))
+                            : connected.stream().map(plain::get).toList(),
+                    folder);
+            for (int kill = 0; kill < kills; kill++) {
+                int place = isRedis || kill % 2 == 0 ? 0 : 1 + kill / 2 % (nodes.size() - 1);
+                System.err.printf("Kill %d of %d: %s%n", kill + 1, kills, place == 0 ? "the leader" : "a follower");
+                killAndRestart(fleet, nodes.get(place));
+            }
+            finishPrograms();
+            // A node that has ended by itself must not go unnoticed.
+            awaitNodes(fleet);
+            return report(kills) ? 0 : 1;
+        } finally {
+            for (RunningProgram program : programs) {
+                program.close();
+            }
+        }
+    }
+
+    private int kills() {
+        if (times < 1) {
+            throw new IllegalArgumentException("--times must be at least 1");
+        }
+        if (isSparing && isRedis) {
+            throw new IllegalArgumentException("--redis has no follower for --spare");
+        }
+        return isKilling ? times : 0;
+    }
+
+    private Fleet murmur(Path folder, List<InetSocketAddress> plain) throws IOException {
+        var fleet = new MurmurFleet(
+                options.program(),
+                folder.resolve("murmur"),
+                MurmurFleet.SHORT_LIVED,
+                "murmur.namespaces.default { protocol = raft }\n");
+        for (int node = 0; node < fleet.size(); node++) {
+            fleet.configure(node, "murmur.ports.single = " + plain.get(node).getPort() + "\n");
+        }
+        return fleet;
+    }
+
+    /// Starts all nodes and returns them. The first one leads whenever it runs.
+    private List<Integer> start(Fleet fleet) throws IOException {
+        List<Integer> nodes = new ArrayList<>();
+        for (int node = 0; node < fleet.size(); node++) {
+            fleet.start(node);
+            nodes.add(node);
+        }
+        awaitNodes(fleet);
+        Collections.swap(nodes, 0, isRedis ? 0 : Leader.of(fleet));
+        return nodes;
+    }
+
+    private static void awaitNodes(Fleet fleet) throws IOException {
+        for (int node = 0; node < fleet.size(); node++) {
+            InetSocketAddress address = fleet.address(node);
+            try {
+                Readiness.await("node " + node, PROGRESS_SECONDS, List.of(), () -> takesWrites(address));
+            } catch (IOException e) {
+                throw new IOException(e.getMessage() + "\n" + fleet.lastWords(node), e);
+            }
+        }
+    }
+
+    private static boolean takesWrites(InetSocketAddress node) throws IOException {
+        try (RespClient client = new RespClient(node, TIMEOUT_MILLIS)) {
+            return "OK".equals(client.call("SET", "ready", "yes"));
+        }
+    }
+
+    /// Starts one after the other, since those of one language share an installation.
+    private void startPrograms(List<InetSocketAddress> nodes, Path folder) throws IOException {
+        for (Program name : names.isEmpty() ? EnumSet.allOf(Program.class) : EnumSet.copyOf(names)) {
+            System.err.println("Starting " + name);
+            programs.add(new RunningProgram(name, nodes, folder));
+            programs.getLast().await("version", 1, INSTALL_SECONDS);
+        }
+        awaitAll("ready", 1, CHECK_SECONDS);
+        awaitAll("done", TURNS, PROGRESS_SECONDS);
+    }
+
+    /// A node of Murmur stays down until every program has gone on without it.
+    private void killAndRestart(Fleet fleet, int node) throws IOException {
+        fleet.kill(node);
+        programs.forEach(program -> program.note("killed"));
+        if (isRedis) {
+            fleet.start(node);
+        }
+        awaitAll("done", TURNS, PROGRESS_SECONDS);
+        if (!isRedis) {
+            fleet.start(node);
+        }
+        awaitNodes(fleet);
+        Pause.millis(STEADY_MILLIS);
+    }
+
+    private void finishPrograms() throws IOException {
+        for (RunningProgram program : programs) {
+            program.stopTurns();
+        }
+        awaitAll("finished", 1, CHECK_SECONDS);
+        programs.forEach(program -> program.awaitWork(CHECK_SECONDS));
+    }
+
+    private void awaitAll(String word, int count, int seconds) throws IOException {
+        for (RunningProgram program : programs) {
+            program.await(word, count, seconds);
+        }
+    }
+
+    private boolean report(int kills) throws IOException {
+        List<String> lines = new ArrayList<>();
+        lines.add((isRedis ? "redis-server, " : "Murmur, ") + kills + " kills" + (isSparing ? " of other nodes" : ""));
+        lines.add(RunningProgram.HEAD);
+        boolean allPassed = true;
+        for (RunningProgram program : programs) {
+            allPassed &= program.report(lines::add);
+        }
+        options.tell(lines);
+        return allPassed;
+    }
+}

@@ -1,0 +1,142 @@
+package io.murmur.load.programs;
+
+import io.murmur.load.target.Pause;
+import io.murmur.load.target.ServerProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+
+/// The processes of one program, its load balancer and its notes. After its first failure nobody waits for it.
+final class RunningProgram implements AutoCloseable {
+    private static final String COLUMNS = "%-15s %-8s %6s %7s %8s %4s %6s  %s";
+    static final String HEAD =
+            COLUMNS.formatted("program", "result", "done", "missing", "repeated", "cut", "errors", "library");
+
+    /// The exit code of the start script if something must be installed first.
+    private static final int NOT_INSTALLED = 69;
+    private static final int STEP_MILLIS = 100;
+    private static final int REFUSALS_MAX = 5;
+
+    private final Program program;
+    private final Path notes;
+    private final Path log;
+    private final Balancer balancer;
+    private final ServerProcess process;
+    private final List<String> failures = new ArrayList<>();
+    private boolean isInstalled = true;
+
+    RunningProgram(Program program, List<InetSocketAddress> nodes, Path folder) throws IOException {
+        this.program = program;
+        notes = Files.createFile(folder.resolve(program + ".notes").toAbsolutePath());
+        log = folder.resolve(program + ".log");
+        balancer = new Balancer(nodes, this::note);
+        // A process group of its own lets close() find workers whose parent has failed.
+        process = ServerProcess.start(
+                List.of("setsid", "load-tests/programs.d/start", program.toString()),
+                Map.of("PORT", Integer.toString(balancer.port()), "EVIDENCE", notes.toString()),
+                log);
+    }
+
+    void note(String line) {
+        try {
+            Files.writeString(notes, line + "\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Evidence evidence() {
+        try {
+            return new Evidence(Files.readAllLines(notes, StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Waits until the program has made a note `times` since the last kill. It fails if it does not.
+    void await(String word, int times, int seconds) throws IOException {
+        if (!failures.isEmpty()
+                || holdsWithin(seconds, evidence -> evidence.sinceLastKill().count(word) >= times)) {
+            return;
+        }
+        String reason = process.isAlive() ? "no note `" + word + "` for " + seconds + " s" : "the program has ended";
+        isInstalled = end() != NOT_INSTALLED;
+        failures.add((isInstalled ? reason + "; the end of " + log + ":\n" : "") + process.lastWords());
+    }
+
+    /// Tells the program to take no more turns. Its workers go on.
+    void stopTurns() throws IOException {
+        Files.createFile(Path.of(notes + ".stop"));
+    }
+
+    /// Gives the workers time for what was accepted.
+    void awaitWork(int seconds) {
+        holdsWithin(seconds, evidence -> !evidence.lacksWork(program.delivery()));
+    }
+
+    private boolean holdsWithin(int seconds, Predicate<Evidence> condition) {
+        long limitNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (!condition.test(evidence())) {
+            if (!process.isAlive() || System.nanoTime() > limitNanos) {
+                return false;
+            }
+            Pause.millis(STEP_MILLIS);
+        }
+        return true;
+    }
+
+    /// Prints the row of the program, then its failures and the errors that it was answered.
+    ///
+    /// @return whether it has passed
+    boolean report(Consumer<String> out) {
+        Evidence evidence = evidence();
+        List<String> wrong = failures.isEmpty() ? evidence.violations(program.delivery()) : failures;
+        String result = wrong.isEmpty() ? "passed" : "FAILED";
+        out.accept(COLUMNS.formatted(
+                program,
+                isInstalled ? result : "NOT RUN",
+                evidence.count("done"),
+                evidence.missing().size(),
+                evidence.repeats(),
+                evidence.count("cut"),
+                evidence.count("error"),
+                String.join("", evidence.of("version"))));
+        wrong.forEach(text -> out.accept(text.indent(4).stripTrailing()));
+        // Libraries expect two errors: for a script that they have yet to send, and for a greeting of a newer Redis.
+        evidence.of("refused").stream()
+                .filter(error ->
+                        !error.startsWith("NOSCRIPT") && !error.matches("(?i).*(SETINFO|MAINT_NOTIFICATIONS).*"))
+                .distinct()
+                .limit(REFUSALS_MAX)
+                .forEach(error -> out.accept("    was answered: " + error));
+        return wrong.isEmpty();
+    }
+
+    private int end() throws IOException {
+        process.kill();
+        new ProcessBuilder("sh", "-c", "kill -KILL -" + process.pid())
+                .start()
+                .onExit()
+                .join();
+        return process.stop();
+    }
+
+    @Override
+    public void close() throws IOException {
+        balancer.close();
+        if (failures.isEmpty()) {
+            end();
+        }
+    }
+}
