@@ -103,6 +103,7 @@ final class DevIT {
             assertEquals(
                     "k", Tools.output(cli, "-p", port(300 + node), "--scan").strip());
         }
+        assertExamplesWork(cli);
 
         Matcher line = SECOND_NODE.matcher(text("dev"));
         assertTrue(line.find(), () -> text("dev"));
@@ -110,10 +111,15 @@ final class DevIT {
         awaitLine("dev", "murmur-2 ended with exit code 137 (killed)");
         assertEquals(
                 "OK", Tools.output(cli, "-p", port(3), "SET", "k", "without 2").strip());
+        assertEquals(
+                "1",
+                Tools.output(cli, "-p", port(3), "SADD", "active:cart", "milk").strip());
 
         Process again = start("again", MURMUR, "dev", "--node", "2", "--data", data);
         awaitLine("again", "murmur-2 is ready.");
         assertEquals("without 2", Tools.output(cli, "-p", port(2), "GET", "k").strip());
+        assertEquals(
+                "2", Tools.output(cli, "-p", port(2), "SCARD", "active:cart").strip());
         String status = Tools.output(Tools.MURMUR, "status", "--address", HOST + ":" + (basePort + 101));
         assertTrue(status.contains("murmur-2"), status);
         String verified = Tools.output(Tools.MURMUR, "verify", "--address", HOST + ":" + (basePort + 101));
@@ -126,6 +132,16 @@ final class DevIT {
         stop(dev);
         assertTrue(text("dev").contains("Stopped."), text("dev"));
         assertRestartsWithDataAndStopsAtCtrlC(cli, data, base);
+    }
+
+    /// Runs the commands that `dev` suggests, one for each namespace.
+    private void assertExamplesWork(Path cli) throws Exception {
+        for (String namespace : List.of("raft", "active")) {
+            Matcher example =
+                    Pattern.compile(namespace + " +redis-cli (.*?) +#").matcher(text("dev"));
+            assertTrue(example.find(), () -> text("dev"));
+            assertEquals("1", Tools.output(cli, example.group(1).split(" ")).strip());
+        }
     }
 
     /// A terminal sends Ctrl-C to `dev` and to its nodes at the same time.

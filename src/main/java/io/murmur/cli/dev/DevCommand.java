@@ -79,7 +79,12 @@ public final class DevCommand implements Callable<Integer> {
                             + " 100 + N for HTTP and PORT + 200 + N for the other nodes; " + BASE_PORT + " by default.")
     private int basePort = BASE_PORT;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "Further settings, for all nodes.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "Further settings, for all nodes. If they configure any namespace, the default one is active unless"
+                            + " they say otherwise, as on a real node; else it is raft in a new cluster.")
     private @Nullable Path shared;
 
     @Spec
@@ -144,7 +149,7 @@ public final class DevCommand implements Callable<Integer> {
                 nodes,
                 "Stop what listens there (another 'bin/murmur dev'?), or choose other ports, for example --base-port"
                         + " 8000.");
-        folder.write(nodes, shared);
+        folder.write(nodes, shared, surroundings.environment());
         for (DevNode node : nodes) {
             check(node);
         }
@@ -211,10 +216,7 @@ public final class DevCommand implements Callable<Integer> {
                 """.formatted(
                         first.redis(),
                         addresses(nodes, DevNode.Ports::redis),
-                        folder.hasLed() && first.single() != 0
-                                ? "  raft      redis-cli -p %d set raft:door open nx: only one client wins%n"
-                                        .formatted(first.single())
-                                : "",
+                        first.single() == 0 ? "" : folder.namespaces().examples(first.single()),
                         folder.root(),
                         nodes.stream().map(node -> node.log().toString()).collect(Collectors.joining(", ")));
     }

@@ -1,10 +1,12 @@
 package io.murmur.cli.dev;
 
 import com.typesafe.config.ConfigUtil;
+import io.murmur.node.configuration.BadSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +21,6 @@ record DevDirectory(Path root) {
     static final int NODES_MAX = 9;
 
     private static final int REPLICAS = 3;
-
-    /// A namespace in which one replica leads, to try it. Clusters that were formed before it existed do without.
-    private static final String LED = "murmur.namespaces.raft { protocol = raft }\n";
 
     DevDirectory {
         root = root.toAbsolutePath().normalize();
@@ -46,20 +45,21 @@ record DevDirectory(Path root) {
     /// Writes the configuration of each node.
     ///
     /// @param shared a file with settings for all nodes, or null
-    void write(List<DevNode> nodes, @Nullable Path shared) throws IOException {
+    void write(List<DevNode> nodes, @Nullable Path shared, Map<String, String> environment)
+            throws IOException, BadSettings {
+        DevNamespaces namespaces = size() == 0 ? DevNamespaces.forNewCluster(shared, environment) : namespaces();
         Files.createDirectories(root);
         String members = nodes.stream()
                 .map(node -> quoted(
                         node.name() + "=" + DevNode.HOST + ":" + node.ports().internal()))
                 .collect(Collectors.joining(", "));
-        String led = hasLed() ? LED : "";
         String include = shared == null
                 ? ""
                 : "include required(file(" + quoted(shared.toAbsolutePath().toString()) + "))\n";
         for (DevNode node : nodes) {
             Files.writeString(
                     node.config(),
-                    led
+                    namespaces.settings()
                             + include
                             + """
                             # Written by murmur dev at each start. For settings of your own: --config FILE.
@@ -82,9 +82,9 @@ record DevDirectory(Path root) {
         }
     }
 
-    /// Whether the cluster has the namespace `raft`, or will have it.
-    boolean hasLed() throws IOException {
-        return size() == 0 || Files.readString(configOf(1)).startsWith(LED);
+    /// The namespaces of the cluster that is in this folder.
+    DevNamespaces namespaces() throws IOException {
+        return DevNamespaces.in(Files.readString(configOf(1)));
     }
 
     private static String quoted(String text) {

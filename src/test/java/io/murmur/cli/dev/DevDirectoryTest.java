@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.murmur.core.machine.Key;
 import io.murmur.node.settings.NodeSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The files that `murmur dev` writes for its nodes and reads from them.
 final class DevDirectoryTest {
@@ -30,7 +34,7 @@ final class DevDirectoryTest {
 
     @Test
     void writesConfigurationsOfOneCluster() throws Exception {
-        folder.write(nodes(3), null);
+        folder.write(nodes(3), null, Map.of());
         assertEquals(3, folder.size());
         NodeSettings second = NodeSettings.load(nodes(3).get(1).config(), Map.of());
         assertEquals("murmur-2=127.0.0.1:7202", second.place().address().toString());
@@ -45,9 +49,9 @@ final class DevDirectoryTest {
 
     @Test
     void usesAtMostThreeReplicas() throws Exception {
-        folder.write(nodes(1), null);
+        folder.write(nodes(1), null, Map.of());
         assertEquals(1, replicas());
-        folder.write(nodes(5), null);
+        folder.write(nodes(5), null, Map.of());
         assertEquals(3, replicas());
         assertEquals(5, folder.size());
     }
@@ -62,8 +66,51 @@ final class DevDirectoryTest {
     @Test
     void appliesSharedSettingsToAllNodes() throws Exception {
         Path shared = Files.writeString(temporary.resolve("shared.conf"), "murmur.storage.lanes = 2");
-        folder.write(nodes(2), shared);
+        folder.write(nodes(2), shared, Map.of());
         assertEquals(2, NodeSettings.load(nodes(2).getLast().config(), Map.of()).lanes());
+    }
+
+    @Test
+    void givesNewClusterRaftByDefaultAndKeepsIt() throws Exception {
+        assertEquals("[RAFT, RAFT, ACTIVE]", protocols("murmur.storage.lanes = 2", Map.of()));
+        assertEquals("[RAFT, RAFT, ACTIVE]", protocols("murmur.storage.lanes = 1", Map.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "default.protocol = active",
+                "default.read-quorum = 1",
+                "carts.conflict = last-writer",
+                "carts {}"
+            })
+    void leavesDefaultActiveIfFileConfiguresNamespaces(String setting) throws Exception {
+        assertEquals("[ACTIVE, RAFT, ACTIVE]", protocols("murmur.namespaces." + setting, Map.of()));
+        assertEquals("[ACTIVE, RAFT, ACTIVE]", protocols("murmur.storage.lanes = 1", Map.of()));
+    }
+
+    @Test
+    void leavesDefaultActiveIfEnvironmentConfiguresNamespaces() throws Exception {
+        assertEquals(
+                "[ACTIVE, RAFT, ACTIVE]",
+                protocols("murmur.storage.lanes = 1", Map.of("MURMUR_NAMESPACES_DEFAULT_READ_QUORUM", "1")));
+    }
+
+    @Test
+    void addsNoNamespaceToClusterOfEarlierRelease() throws Exception {
+        Files.createDirectories(folder.root());
+        Files.writeString(nodes(1).getFirst().config(), "# Written by murmur dev at each start.\n");
+        assertEquals("[ACTIVE, ACTIVE, ACTIVE]", protocols("murmur.storage.lanes = 1", Map.of()));
+    }
+
+    /// The protocols of keys that begin with `carts:`, `raft:` and `active:` after a start with these settings.
+    private String protocols(String shared, Map<String, String> environment) throws Exception {
+        folder.write(nodes(3), Files.writeString(temporary.resolve("shared.conf"), shared), environment);
+        NodeSettings settings = NodeSettings.load(nodes(1).getFirst().config(), environment);
+        return Stream.of("carts:1", "raft:1", "active:1")
+                .map(key -> settings.namespaces().of(Key.of(key)).protocol())
+                .toList()
+                .toString();
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-
 /// A TCP load balancer for one program: each connection goes to the next node that takes it. It changes and repeats
 /// nothing. It notes error replies, which libraries may hide, and the connections that a killed node had.
 final class Balancer implements AutoCloseable {

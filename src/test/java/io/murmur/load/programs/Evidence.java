@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-
 /// The notes about one program, in the order in which they were appended to its file. `load-tests/README.md` lists
 /// them.
 record Evidence(List<String> lines) {

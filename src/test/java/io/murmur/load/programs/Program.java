@@ -2,7 +2,6 @@ package io.murmur.load.programs;
 
 import java.util.Locale;
 
-
 /// The programs, and what their libraries promise.
 enum Program {
     SIDEKIQ(Delivery.POPPED),

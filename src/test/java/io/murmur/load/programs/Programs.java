@@ -22,7 +22,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-
 /// The command `load-tests/programs`. Exit code 0: all chosen programs have run and passed; 1: some have not; 2: wrong
 /// options.
 @Command(

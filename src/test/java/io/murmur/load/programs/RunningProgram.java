@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-
 /// The processes of one program, its load balancer and its notes. After its first failure nobody waits for it.
 final class RunningProgram implements AutoCloseable {
     private static final String COLUMNS = "%-15s %-8s %6s %7s %8s %4s %6s  %s";

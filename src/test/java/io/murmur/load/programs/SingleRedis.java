@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-
 /// One `redis-server` that syncs every write. It shows what the libraries do with the server they were written for.
 final class SingleRedis implements Fleet {
     private final int port = Ports.free(1).getFirst();
