@@ -12,6 +12,9 @@ public final class LogState {
     private @Nullable NodeId vote;
     private Membership membership;
 
+    /// Whether the last entry of a replay was left out. Then so are those that follow it.
+    private boolean isReplaced;
+
     private LogState(Membership membership) {
         this.membership = membership;
     }
@@ -60,11 +63,15 @@ public final class LogState {
         }
     }
 
+    /// A replay may bring entries of a deposed leader that the settled rows have replaced. None of them may stay
+    /// behind the rows: with an older last term this replica would vote for who lacks committed entries.
     private void put(LogEntry entry) {
-        if (entry.index() > entries.baseIndex()) {
-            if (entry.index() <= entries.lastIndex()) {
-                entries.cutFrom(entry.index());
-            }
+        long from = Math.max(entry.index(), entries.baseIndex() + 1);
+        if (from <= entries.lastIndex()) {
+            entries.cutFrom(from);
+        }
+        isReplaced = entry.term() < entries.lastTerm() || (isReplaced && entry.index() > entries.lastIndex() + 1);
+        if (entry.index() == from && !isReplaced) {
             entries.append(entry);
         }
     }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.core.machine.Value;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LogStateTest {
@@ -26,5 +28,28 @@ class LogStateTest {
         state.apply(new RaftRecord.Filled(50, 3, 2));
         assertTrue(state.isMember());
         assertEquals(50, state.entries().baseIndex());
+    }
+
+    private void replay(long index, long term) {
+        state.apply(new RaftRecord.Entries(List.of(new LogEntry(index, term, Value.EMPTY))));
+    }
+
+    @Test
+    void replayCutsWhatASettledEntryHasCut() {
+        replay(45, 4);
+        replay(46, 4);
+        replay(45, 3);
+        assertEquals(45, state.entries().lastIndex());
+    }
+
+    /// The rows were fetched, and the process ended before its log said so.
+    @Test
+    void replayLeavesNoOlderTermBehindTheRows() {
+        replay(45, 2);
+        replay(46, 2);
+        replay(47, 4);
+        assertEquals(45, state.entries().lastIndex());
+        replay(46, 5);
+        assertEquals(5, state.entries().lastTerm());
     }
 }
