@@ -36,11 +36,16 @@ record OnceCommand(NameTable<Command> commands) implements Command {
         if (command == null || asked.is(0, NAME)) {
             throw new MalformedBytes(asked.text(0) + " cannot be carried out once");
         }
-        if (call.request().at(1).length == 0) {
+        return run(call.request().at(1), command, new Call(asked, call.keys(), call.client(), call.valueBytesMax()));
+    }
+
+    /// Runs a command unless it has run under this id.
+    static Reply run(byte[] id, Command command, Call call) {
+        if (id.length == 0) {
             throw new MalformedBytes("the operation id is empty");
         }
-        Key key = HiddenKeys.answer(call.request().at(1));
-        byte[] mark = markOf(asked, call.database());
+        Key key = HiddenKeys.answer(id);
+        byte[] mark = markOf(call.request(), call.database());
         Item known = call.keys().find(key);
         if (known != null && known.content() instanceof Content.Text(var answer)) {
             BytesReader stored = new BytesReader(answer.bytes());
@@ -49,9 +54,9 @@ record OnceCommand(NameTable<Command> commands) implements Command {
             }
             return ReplyFormat.read(stored);
         }
-        Reply reply = command.run(new Call(asked, call.keys(), call.client(), call.valueBytesMax()));
-        if (call.keys().takeBlocked() != null) {
-            // Nobody waits here, and a command that has found nothing may be tried again under its id.
+        Reply reply = command.run(call);
+        if (reply instanceof Reply.Failure && call.keys().changedBytes() == 0) {
+            // A script that was missing may be sent under the same id.
             return reply;
         }
         BytesWriter answer = new BytesWriter(64).bytes(mark);

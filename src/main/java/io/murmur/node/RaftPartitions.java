@@ -15,6 +15,7 @@ import io.murmur.core.operation.message.PartitionFrame;
 import io.murmur.link.LinkThread;
 import io.murmur.log.LogSettings;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.shard.Audits;
@@ -77,6 +78,9 @@ final class RaftPartitions implements AutoCloseable {
     private static final long IN_FLIGHT_BYTES = 4L << 20;
     private static final long CLOSE_SECONDS = 10;
 
+    /// Commands that write without being flagged so.
+    private static final List<String> MAY_WRITE = List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE");
+
     private final PartitionPlan plan;
     private final BooleanSupplier isConfirmed;
     private final LinkThread thread;
@@ -104,7 +108,8 @@ final class RaftPartitions implements AutoCloseable {
     /// How this node sees the others.
     ///
     /// @param outbox for the thread of the shard only
-    record Surroundings(Outbox outbox, Predicate<NodeId> isHeard, LongSupplier wallMillis, Consumer<String> fatal) {}
+    record Surroundings(
+            Outbox outbox, Broker broker, Predicate<NodeId> isHeard, LongSupplier wallMillis, Consumer<String> fatal) {}
 
     /// Reads what is on the disk, and takes part from then on.
     void open(NodeSettings settings, DataDirectory data, Surroundings around) throws IOException {
@@ -113,12 +118,14 @@ final class RaftPartitions implements AutoCloseable {
         // Partitions that were here and are gone had votes that nobody remembers.
         boolean isFirstStart = mark.read() == null;
         NodeDisk disk = new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart);
+        CommandTable table = Users.readCommands();
         ShardSupplies supplies = new ShardSupplies(
                 data.identity().node(),
                 plan.members(),
                 disk,
                 linksOf(around),
                 commands,
+                new RaftContext(plan, around.broker(), table),
                 loop,
                 background,
                 readers,
@@ -137,7 +144,7 @@ final class RaftPartitions implements AutoCloseable {
             mark.write(new byte[] {FORMAT});
         }
         RowScrub reading = new RowScrub(settings.scrub());
-        CommandTable table = Users.readCommands();
+
         loop.execute(() -> opened.watchDisk(reading, data::room, command -> isWrite(table.find(command.at(0)))));
         scrub = reading;
         shard = opened;
@@ -145,7 +152,7 @@ final class RaftPartitions implements AutoCloseable {
     }
 
     private static boolean isWrite(@Nullable CommandFacts facts) {
-        return facts != null && facts.flags().contains("write");
+        return facts != null && (facts.flags().contains("write") || MAY_WRITE.contains(facts.name()));
     }
 
     private ShardSettings settingsOf(NodeSettings settings, DataDirectory data) {

@@ -291,7 +291,7 @@ final class ServingNode implements AutoCloseable {
                     settings,
                     opened.dataDirectory(),
                     new RaftPartitions.Surroundings(
-                            outbox, tracker::isHeard, () -> clock.now().wallMillis(), fatal));
+                            outbox, broker, tracker::isHeard, () -> clock.now().wallMillis(), fatal));
         }
     }
 

@@ -7,6 +7,7 @@ import io.murmur.consensus.partition.Served;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.resp.Reply;
 
 /// A partition as the clients of this node use it, wherever its replicas are.
@@ -63,5 +64,15 @@ final class CalledPartition implements CallerStep, Ticking {
     @Override
     public void giveUp(long id, boolean mayHaveRun) {
         shard.clients().gaveUp(id, mayHaveRun);
+    }
+
+    @Override
+    public boolean isAwaited(long id) {
+        return shard.clients().isAwaited(id);
+    }
+
+    @Override
+    public void deliver(Notice notice) {
+        shard.context().deliver(notice);
     }
 }

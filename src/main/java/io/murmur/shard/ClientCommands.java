@@ -31,6 +31,11 @@ public final class ClientCommands implements ShardClients {
 
         /// There was no room for the command. Nothing has happened, and nothing will.
         void overloaded();
+
+        /// Whether the client of a blocking command is still there. Asked again and again.
+        default boolean isAwaited() {
+            return true;
+        }
     }
 
     /// Sends a command to the leader of its partition.
@@ -98,7 +103,8 @@ public final class ClientCommands implements ShardClients {
         }
         long weight = 0;
         for (Request command : call.commands()) {
-            weight += command.weight();
+            // Who may wait for ever must not take the room of those who would serve him.
+            weight += call.mayBlock() ? 0 : command.weight();
         }
         arrived.add(new Arrived(
                 partition, call, weight, timeoutMillis, System.nanoTime() + timeoutMillis * NANOS_PER_MILLI, receiver));
@@ -177,6 +183,12 @@ public final class ClientCommands implements ShardClients {
         if (receiver != null) {
             receiver.gaveUp(mayHaveRun);
         }
+    }
+
+    @Override
+    public boolean isAwaited(long id) {
+        Waiting one = waiting.get(id);
+        return one != null && one.receiver().isAwaited();
     }
 
     private @Nullable Receiver end(long id) {

@@ -11,6 +11,7 @@ import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.storage.partition.StoredRows;
+import java.util.HashSet;
 import java.util.Set;
 
 /// A replica of a shard, and how it reaches the shard.
@@ -27,6 +28,11 @@ final class HostedPartition implements PartitionStep {
     /// How many records the replica had written when those of the last turn were appended.
     private long appended;
     private long settledIndex;
+
+    /// What is being read from disk. Commands ask again whenever anything has arrived.
+    private final Set<WantedRows> loading = new HashSet<>();
+
+    private boolean hasLoaded;
 
     HostedPartition(int number, Shard shard, PartitionReplica replica, RecentRows rows, EntryPlaces places) {
         this.number = number;
@@ -59,16 +65,26 @@ final class HostedPartition implements PartitionStep {
     }
 
     void endBatch() {
+        if (hasLoaded) {
+            hasLoaded = false;
+            replica.loaded(this);
+            if (!replica.isHolding()) {
+                rows.forgetLoaded();
+            }
+        }
         replica.endBatch(this);
     }
 
     boolean needsTicks() {
-        return replica.needsTicks(this);
+        return replica.needsTicks(this) || rows.hasManyEnded();
     }
 
     void tick() {
         shard.touch(this);
         replica.tick(this);
+        if (rows.hasManyEnded() && shard.mayExpire()) {
+            expire();
+        }
     }
 
     void recover(Set<NodeId> left) {
@@ -137,14 +153,19 @@ final class HostedPartition implements PartitionStep {
 
     @Override
     public void load(WantedRows wanted) {
-        RecentRows.Reading reading = rows.read(wanted);
-        shard.read(reading, () -> {
-            rows.loaded(reading);
-            shard.touch(this);
-            replica.loaded(this);
-            if (!replica.isHolding()) {
-                rows.forgetLoaded();
-            }
-        });
+        if (loading.add(wanted)) {
+            RecentRows.Reading reading = rows.read(wanted);
+            shard.read(reading, () -> {
+                loading.remove(wanted);
+                rows.loaded(reading);
+                hasLoaded = true;
+                shard.touch(this);
+            });
+        }
+    }
+
+    @Override
+    public void announce(PartitionMessage.Announced announced) {
+        shard.context().nodes().forEach(node -> send(node, announced));
     }
 }

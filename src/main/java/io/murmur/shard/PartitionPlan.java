@@ -29,11 +29,13 @@ public final class PartitionPlan {
 
     private final Namespaces namespaces;
     private final Partitions homes;
+    private final List<NodeId> nodes;
     private final SortedMap<Integer, List<NodeId>> members = new TreeMap<>();
 
     public PartitionPlan(Namespaces namespaces, PartitionMap map) {
         this.namespaces = namespaces;
         this.homes = map.partitions();
+        this.nodes = map.nodes();
         // Clients of Redis Cluster are sent to the first replica in this order, so that one should lead.
         List<List<NodeId>> contacts =
                 namespaces.all().stream().anyMatch(Namespace::isLed) ? ContactOrder.of(map) : List.of();
@@ -123,5 +125,10 @@ public final class PartitionPlan {
     /// The replicas of each partition. The one that leads whenever it can is the first.
     public SortedMap<Integer, List<NodeId>> members() {
         return Collections.unmodifiableSortedMap(members);
+    }
+
+    /// All nodes, also those without a replica of these partitions.
+    public List<NodeId> nodes() {
+        return nodes;
     }
 }

@@ -23,6 +23,9 @@ final class RecentRows implements Rows {
 
     private static final NavigableMap<Key, @Nullable Row> NONE = Collections.emptyNavigableMap();
 
+    /// With so many ended rows the next ones are looked for soon.
+    private static final int MANY_ENDED = 50;
+
     private final int partition;
     private final StoredRows stored;
     /// Changed rows, null for deleted ones.
@@ -36,6 +39,8 @@ final class RecentRows implements Rows {
     private int settlings;
     /// No row ends earlier.
     private long quietUntil;
+
+    private boolean hasManyEnded;
 
     RecentRows(int partition, StoredRows stored) {
         this.partition = partition;
@@ -142,6 +147,7 @@ final class RecentRows implements Rows {
     @Override
     public List<Key> endedBy(long wallMillis, int limit) {
         List<Key> ended = new ArrayList<>();
+        hasManyEnded = false;
         if (wallMillis < quietUntil) {
             return ended;
         }
@@ -156,18 +162,24 @@ final class RecentRows implements Rows {
                 }
             }
         }
-        StoredRows.Ended found = stored.endedBy(partition, wallMillis, limit - ended.size(), this::judge);
+        StoredRows.Ended found = stored.endedBy(partition, quietUntil, wallMillis, limit - ended.size(), this::judge);
         ended.addAll(found.keys());
+        hasManyEnded = ended.size() >= MANY_ENDED || found.hasMore();
         quietUntil = Math.min(next, found.next());
         return ended;
     }
 
+    /// Whether the last [#endedBy] has probably left some.
+    boolean hasManyEnded() {
+        return hasManyEnded;
+    }
+
     private StoredRows.End judge(Key key, long end) {
-        if (changed.containsKey(key) || settling.containsKey(key)) {
-            return StoredRows.End.CHANGING;
+        Row row = find(key);
+        if (row == null || row.item().expiresAt() != end) {
+            return StoredRows.End.GONE;
         }
-        Row row = stored.find(partition, key);
-        return row != null && row.item().expiresAt() == end ? StoredRows.End.DUE : StoredRows.End.GONE;
+        return isRecent(key) ? StoredRows.End.CHANGING : StoredRows.End.DUE;
     }
 
     @Override

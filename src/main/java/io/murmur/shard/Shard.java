@@ -17,7 +17,6 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.engine.Engine;
 import io.murmur.log.Log;
-import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.storage.Room;
 import io.murmur.storage.partition.RowFiles;
@@ -66,9 +65,6 @@ public final class Shard implements AutoCloseable {
     /// of young objects, and fill the heap.
     private static final long SETTLE_BYTES = 1 << 20;
 
-    private static final Reply DISK_FULL =
-            new Reply.Failure("DISKFULL", "too few replicas of the key have room for a write; not executed");
-
     /// A message for a partition.
     ///
     /// @param bytes about how much it may add to the log
@@ -77,6 +73,7 @@ public final class Shard implements AutoCloseable {
     private final ShardSupplies supplies;
     private final Path folder;
     private final ShardSettings settings;
+    private final Engine engine;
     /// The number of this start, see [Caller].
     private final long start;
     final DiskWatch disk;
@@ -124,6 +121,7 @@ public final class Shard implements AutoCloseable {
         this.now = currentTime();
         this.folder = folder;
         this.settings = settings;
+        this.engine = new Engine(settings.valueBytesMax(), supplies.context().extension());
         this.disk = new DiskWatch(this, supplies, () -> new DamageRepair(this, supplies, folder, this::hasRoomForCopy));
         StoredShard found = openFiles(supplies.disk());
         this.files = CompletableFuture.completedFuture(found);
@@ -175,8 +173,12 @@ public final class Shard implements AutoCloseable {
         run(() -> disk.begin(scrub, room, isWrite, stored));
     }
 
+    boolean mayExpire() {
+        return disk.takesPart() && log.hasRoom();
+    }
+
     private void expire() {
-        if (disk.takesPart() && log.hasRoom()) {
+        if (mayExpire()) {
             partitions.values().forEach(one -> touch(one).expire());
         }
     }
@@ -191,10 +193,13 @@ public final class Shard implements AutoCloseable {
         RaftReplica raft = new RaftReplica(supplies.self(), members, one.log(), settings.raft(), random.split());
         PartitionReplica replica = new PartitionReplica(
                 raft,
-                new Engine(settings.valueBytesMax()),
+                engine,
                 rows,
                 one.settled(),
-                new PartitionSettings(settings.changeBytesMax(), settings.raft().safeguards()),
+                new PartitionSettings(
+                        settings.changeBytesMax(),
+                        supplies.context().surroundingsOf(number),
+                        settings.raft().safeguards()),
                 random.split());
         return new HostedPartition(number, this, replica, rows, one.places());
     }
@@ -226,7 +231,7 @@ public final class Shard implements AutoCloseable {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
         if (disk.refuses(call.commands(), membersOf(partition))) {
-            supplies.clients().answered(call.id(), DISK_FULL, new Served(supplies.self(), 0));
+            supplies.clients().answered(call.id(), ShardClients.DISK_FULL, new Served(supplies.self(), 0));
         } else if (reachesMajority(partition)) {
             run(() -> {
                 one.call(call, timeoutMillis);
@@ -573,6 +578,10 @@ public final class Shard implements AutoCloseable {
 
     boolean isReachable(NodeId node) {
         return supplies.links().isReachable(node) && disk.states.of(node).takesPart();
+    }
+
+    ShardContext context() {
+        return supplies.context();
     }
 
     ShardClients clients() {

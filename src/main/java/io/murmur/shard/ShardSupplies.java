@@ -23,6 +23,7 @@ public record ShardSupplies(
         NodeDisk disk,
         ShardLinks links,
         ShardClients clients,
+        ShardContext context,
         ScheduledExecutorService loop,
         Executor background,
         Executor readers,

@@ -13,6 +13,9 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.repair.scrub.ScrubSettings;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.log.LogSettings;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -156,6 +159,7 @@ final class ThreeShards implements AutoCloseable {
                 new NodeDisk(incarnation, isWhole),
                 node,
                 node,
+                new Plain(),
                 node.loop,
                 node.background,
                 node.background,
@@ -376,5 +380,26 @@ final class ThreeShards implements AutoCloseable {
             node.background.close();
             node.loop.shutdownNow();
         }
+    }
+
+    /// No scripts and no subscribers.
+    private static final class Plain implements ShardContext {
+        @Override
+        public Engine.Extension extension() {
+            return (_, _) -> {};
+        }
+
+        @Override
+        public Surroundings surroundingsOf(int partition) {
+            return Surroundings.ALONE;
+        }
+
+        @Override
+        public List<NodeId> nodes() {
+            return List.of();
+        }
+
+        @Override
+        public void deliver(Notice notice) {}
     }
 }

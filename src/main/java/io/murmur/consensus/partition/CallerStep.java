@@ -3,6 +3,7 @@ package io.murmur.consensus.partition;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.resp.Reply;
 
 /// What a [PartitionCaller] sees and does in one step.
@@ -22,4 +23,10 @@ public interface CallerStep {
     ///
     /// @param mayHaveRun whether it may take effect, now or later
     void giveUp(long id, boolean mayHaveRun);
+
+    /// Whether the client of a blocking command is still there.
+    boolean isAwaited(long id);
+
+    /// Tells the subscribers of this node.
+    void deliver(Notice notice);
 }

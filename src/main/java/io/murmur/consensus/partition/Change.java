@@ -5,6 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,10 +17,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param wallMillis the time at which the batch ran. No later batch runs at an earlier one
 /// @param items the new items, null for deleted keys
-record Change(long wallMillis, SortedMap<Key, @Nullable Item> items, List<Result> results) {
+/// @param notices for subscribers. They are in the log so that the next leader tells them if this one cannot
+record Change(long wallMillis, SortedMap<Key, @Nullable Item> items, List<Result> results, List<Notice> notices) {
 
     /// The payload of the first entry of a leader.
-    static final Change NOTHING = new Change(0, Collections.emptySortedMap(), List.of());
+    static final Change NOTHING = new Change(0, Collections.emptySortedMap(), List.of(), List.of());
 
     Value encoded() {
         BytesWriter out = new BytesWriter(256).i64(wallMillis).varint(items.size());
@@ -33,6 +35,9 @@ record Change(long wallMillis, SortedMap<Key, @Nullable Item> items, List<Result
         });
         out.varint(results.size());
         results.forEach(result -> result.writeTo(out));
+        if (!notices.isEmpty()) {
+            Notice.write(notices, out);
+        }
         return Value.ofOwned(out.toByteArray());
     }
 
@@ -63,7 +68,8 @@ record Change(long wallMillis, SortedMap<Key, @Nullable Item> items, List<Result
         for (int i = 0; i < answered; i++) {
             results.add(Result.readFrom(in));
         }
+        List<Notice> notices = in.isAtEnd() ? List.of() : Notice.read(in);
         in.expectEnd();
-        return new Change(wallMillis, items, results);
+        return new Change(wallMillis, items, results, notices);
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.consensus.partition;
 
 import io.murmur.core.machine.Key;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -41,9 +42,8 @@ public final class KeyPages {
                 return answer(0, true, isList, keys, counts);
             }
             for (KeyedRow one : page) {
-                // Other databases are for what no client sees.
-                boolean isShown =
-                        one.row().item().expiresAt() > wallMillis && one.key().database() < Key.DATABASES;
+
+                boolean isShown = one.row().item().expiresAt() > wallMillis && !HiddenKeys.isHidden(one.key());
                 if (isShown && isList && one.key().database() == database) {
                     keys.add(Reply.bulk(one.key().bytes()));
                 } else if (isShown) {

@@ -15,8 +15,13 @@ import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -24,9 +29,9 @@ import io.murmur.resp.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the commands of a partition while its replica leads, for one term. Not thread-safe.
@@ -42,7 +47,46 @@ final class LeaderTerm {
     /// A node with so many bytes of answers on their way to it gets no more, or large values that many ask for at
     /// once would fill the memory of both nodes.
     private static final long UNCONFIRMED_BYTES = 8 << 20;
+    /// A command that has waited for so many rows reads the others at once. It begins anew after each wait.
+    private static final int LOADS_MAX = 16;
+
+    /// With so many changed rows a round of expiry ends: one row may stand for many pages.
+    private static final int EXPIRED_ROWS_MAX = 2_000;
+
+    /// Older notices are dropped. After a start, entries are committed again that were announced long ago.
+    private static final long NOTICE_MILLIS = 10_000;
+
     private static final long NANOS_PER_MICRO = 1_000;
+
+    /// A command that waits for the disk, or behind one that does.
+    ///
+    /// @param loads for how many different rows it has waited
+    private record Held(Submit submit, @Nullable WantedRows wanted, int loads) {}
+
+    /// The newest state, for commands.
+    private final class NewestKeys implements StoredKeys {
+        private final boolean readsDisk;
+
+        private NewestKeys(boolean readsDisk) {
+            this.readsDisk = readsDisk;
+        }
+
+        @Override
+        public @Nullable Item find(Key key) {
+            Newest changed = newest.get(key);
+            if (changed != null) {
+                seenIndex = Math.max(seenIndex, changed.index());
+                return changed.item();
+            }
+            Row row = readsDisk ? rows.find(key) : rows.findInMemory(key);
+            return row == null ? null : row.item();
+        }
+
+        @Override
+        public boolean mayHavePages() {
+            return hasPages;
+        }
+    }
 
     /// What a key holds according to entries that may not be committed yet; without an item if they delete it.
     private record Newest(@Nullable Item item, long index) {}
@@ -62,7 +106,10 @@ final class LeaderTerm {
     private final SeenCommands seen;
     private final long term;
     private final RowSupply supply;
+    private final RandomGenerator random;
+    private final WaitingLines lines;
     private long wallMillis;
+    private boolean hasPages;
 
     private final LookupTable<Key, Newest> newest = new LookupTable<>();
     private final LookupTable<Long, Change> uncommitted = new LookupTable<>();
@@ -74,13 +121,14 @@ final class LeaderTerm {
     // The open batch.
     private SortedMap<Key, @Nullable Item> changes = new TreeMap<>();
     private List<Result> answers = new ArrayList<>();
+    private List<Notice> notices = new ArrayList<>();
     private final List<Waiting> newReads = new ArrayList<>();
     private long batchBytes;
     /// The last entry that the command at work has seen.
     private long seenIndex;
 
     /// Commands that wait for rows from disk, in the order in which they arrived.
-    private final List<Submit> held = new ArrayList<>();
+    private final List<Held> held = new ArrayList<>();
 
     /// @param rows the committed rows
     /// @param state what belongs to them
@@ -91,7 +139,10 @@ final class LeaderTerm {
             Rows rows,
             SettledState state,
             PartitionSettings settings,
-            SeenCommands seen) {
+            SeenCommands seen,
+            RandomGenerator random) {
+        this.random = random;
+        this.lines = new WaitingLines(engine);
         this.raft = raft;
         this.engine = engine;
         this.rows = rows;
@@ -104,6 +155,7 @@ final class LeaderTerm {
         this.newestResults = state.results();
         this.deleted = new DeletedKeys(raft.lastIndex());
         layLogOverRows(state.index());
+        this.hasPages = new NewestKeys(true).find(HiddenKeys.LAST_PAGE) != null;
     }
 
     long term() {
@@ -112,26 +164,32 @@ final class LeaderTerm {
 
     /// The commands of a node's clients.
     void submit(Submit submit, PartitionStep step) {
-        if (!held.isEmpty() && submit.after() != 0) {
+        submit(new Held(submit, null, 0), step);
+    }
+
+    private void submit(Held one, PartitionStep step) {
+        if (!held.isEmpty() && one.submit().after() != 0) {
             // The one before it on its connection may be among those that wait for the disk.
-            held.add(submit);
+            held.add(one);
         } else {
-            runOrHold(submit, step);
+            runOrHold(one, step);
         }
     }
 
-    private void runOrHold(Submit submit, PartitionStep step) {
+    private void runOrHold(Held one, PartitionStep step) {
+        Submit submit = one.submit();
         if (submit.commands().getFirst().is(0, WATCH)) {
             // A later change of the key needs another version than what the open batch has put there.
             endBatch(step);
         }
         try {
-            run(submit, step);
+            run(submit, one.loads() >= LOADS_MAX, step);
             if (submit.commands().getFirst().is(0, WATCH)) {
                 endBatch(step);
             }
         } catch (RowOnDisk missing) {
-            held.add(submit);
+            held.add(new Held(
+                    submit, missing.wanted(), one.loads() + (missing.wanted().equals(one.wanted()) ? 0 : 1)));
             step.load(missing.wanted());
         }
     }
@@ -144,14 +202,12 @@ final class LeaderTerm {
     /// A row is there that a command has waited for.
     void loaded(PartitionStep step) {
         supply.loaded();
-        List<Submit> waiting = List.copyOf(held);
+        List<Held> waiting = List.copyOf(held);
         held.clear();
-        for (Submit submit : waiting) {
-            submit(submit, step);
-        }
+        waiting.forEach(one -> submit(one, step));
     }
 
-    private void run(Submit submit, PartitionStep step) {
+    private void run(Submit submit, boolean readsDisk, PartitionStep step) {
         Name name = submit.name();
         ResultMemory.Known known = newestResults.find(name.caller(), name.number());
         if (known != null) {
@@ -172,22 +228,24 @@ final class LeaderTerm {
             return;
         }
         seenIndex = 0;
-        long now = now(step);
-        Workspace keys = new Workspace(this::find, now);
+        Workspace keys = open(readsDisk, settings.changeBytesMax(), step);
         Reply reply;
         try {
             reply = answer(submit, keys);
+            keys.requireRoom(Replies.weightOf(reply));
         } catch (CommandDefect defect) {
-            keys = new Workspace(this::find, now);
+            keys = open(false, 0, step);
             reply = Reply.error("internal error, nothing was done: " + defect.getMessage());
+        } catch (Aborted aborted) {
+            keys = open(false, 0, step);
+            reply = aborted.reply();
         }
-        long weight = weightOf(keys) + Replies.weightOf(reply);
-        if (weight > settings.changeBytesMax()) {
-            keys = new Workspace(this::find, now);
-            reply = tooLarge();
-            weight = 0;
+        if (submit.waiter() != null) {
+            Blocked blocked = keys.takeBlocked();
+            lines.attempted(name.caller().node(), submit.waiter(), blocked, submit.client(), step.now());
+            reply = blocked == null ? reply : BlockedCalls.replyTo(blocked);
         }
-        if (keys.changes().isEmpty() && !submit.mayHaveRun()) {
+        if (keys.changedBytes() == 0 && !submit.mayHaveRun()) {
             seen.ran(name, term, reply, false);
             newReads.add(new Waiting(name, reply, seenIndex, 0, step.now().nanos()));
         } else if (seen.unloggedBytes(name.caller(), submit.after(), term) > EARLIER_ANSWERS_BYTES) {
@@ -195,28 +253,11 @@ final class LeaderTerm {
             step.send(name.caller().node(), new Declined(name, false, raft.leader()));
         } else {
             log(submit, reply, keys, step.now().nanos());
-            batchBytes += weight;
+            batchBytes += keys.changedBytes() + Replies.weightOf(reply);
             if (batchBytes > BATCH_BYTES) {
                 endBatch(step);
             }
         }
-    }
-
-    private static long weightOf(Workspace keys) {
-        long weight = 0;
-        for (Map.Entry<Key, @Nullable Item> change : keys.changes().entrySet()) {
-            Item item = change.getValue();
-            weight += change.getKey().length() + (item == null ? 0 : item.weight());
-        }
-        return weight;
-    }
-
-    private Reply tooLarge() {
-        return new Reply.Failure(
-                "TOOLARGE",
-                "in a namespace with protocol = raft one command or transaction may change, and answer"
-                        + " with, " + settings.changeBytesMax()
-                        + " bytes; nothing was done");
     }
 
     /// Whether the command before it on its connection has run.
@@ -236,23 +277,18 @@ final class LeaderTerm {
                 || seen.unconfirmedBytes(submit.name().caller()) <= UNCONFIRMED_BYTES;
     }
 
-    private @Nullable Item find(Key key) {
-        Newest changed = newest.get(key);
-        if (changed != null) {
-            seenIndex = Math.max(seenIndex, changed.index());
-            return changed.item();
-        }
-        Row row = rows.findInMemory(key);
-        return row == null ? null : row.item();
-    }
-
-    private @Nullable Item findAnywhere(Key key) {
-        Newest changed = newest.get(key);
-        Row row = changed == null ? rows.find(key) : null;
-        return changed != null ? changed.item() : row == null ? null : row.item();
+    private Workspace open(boolean readsDisk, long bytesMax, PartitionStep step) {
+        return new Workspace(new NewestKeys(readsDisk), now(step), settings.surroundings(), random, bytesMax);
     }
 
     private Reply answer(Submit submit, Workspace keys) {
+        Blocked behind = submit.waiter() == null
+                ? null
+                : lines.behindOthers(submit.name().caller().node(), submit.waiter());
+        if (behind != null) {
+            keys.block(behind);
+            return Replies.NO_LISTING;
+        }
         for (Watched watched : submit.watched()) {
             if (hasChanged(watched, keys)) {
                 return Replies.NO_LISTING;
@@ -265,24 +301,35 @@ final class LeaderTerm {
             return KeyPages.answer(submit.commands().getFirst(), rows, keys.wallMillis());
         }
         if (!submit.isTransaction()) {
-            return engine.run(submit.commands().getFirst(), keys, Client.in(submit.database()));
+            return carryOut(submit.commands().getFirst(), keys, submit.client());
         }
         List<Reply> replies = new ArrayList<>(submit.commands().size());
+        long bytes = 0;
         for (Request command : submit.commands()) {
-            replies.add(engine.run(command, keys, Client.in(submit.database())));
+            replies.add(carryOut(command, keys, submit.client()));
+            bytes += Replies.weightOf(replies.getLast());
+            keys.requireRoom(bytes);
         }
         return new Reply.Listing(replies);
+    }
+
+    /// A node of a later version may send a command that this one does not know.
+    private Reply carryOut(Request command, Workspace keys, Client client) {
+        if (!engine.knows(command.at(0))) {
+            throw new Aborted("NOTSUPPORTED", "the leader does not know " + command.text(0) + "; nothing was done");
+        }
+        return engine.run(command, keys, client);
     }
 
     private Reply versions(Submit submit, Workspace keys) {
         Request command = submit.commands().getFirst();
         for (int i = 1; i < command.size(); i++) {
             // This deletes a key that has expired, which is no change after the WATCH.
-            keys.has(Key.in(submit.database(), command.at(i)));
+            keys.has(Key.in(submit.client().database(), command.at(i)));
         }
         List<Reply> versions = new ArrayList<>(command.size() - 1);
         for (int i = 1; i < command.size(); i++) {
-            versions.add(Reply.number(versionOf(Key.in(submit.database(), command.at(i)), keys)));
+            versions.add(Reply.number(versionOf(Key.in(submit.client().database(), command.at(i)), keys)));
         }
         return new Reply.Listing(versions);
     }
@@ -312,8 +359,10 @@ final class LeaderTerm {
 
     /// Deletes keys that have expired.
     void expire(List<Key> ended, PartitionStep step) {
-        Workspace keys = new Workspace(this::findAnywhere, now(step));
-        ended.forEach(keys::has);
+        Workspace keys = open(true, Long.MAX_VALUE, step);
+        for (int i = 0; i < ended.size() && keys.changes().size() < EXPIRED_ROWS_MAX; i++) {
+            keys.has(ended.get(i));
+        }
         change(keys, raft.lastIndex() + 1);
         endBatch(step);
     }
@@ -322,10 +371,13 @@ final class LeaderTerm {
         keys.changes().forEach((key, item) -> {
             changes.put(key, item);
             newest.put(key, new Newest(item, index));
-            if (item == null) {
+            lines.note(key);
+            hasPages |= key.equals(HiddenKeys.LAST_PAGE);
+            if (item == null && !HiddenKeys.isHidden(key)) {
                 deleted.add(key, index);
             }
         });
+        notices.addAll(keys.notices());
     }
 
     private void log(Submit submit, Reply reply, Workspace keys, long nowNanos) {
@@ -352,7 +404,8 @@ final class LeaderTerm {
     void endBatch(PartitionStep step) {
         if (!changes.isEmpty() || !answers.isEmpty()) {
             wallMillis = Math.max(wallMillis, step.now().wallMillis());
-            Change change = new Change(wallMillis, changes, answers);
+            Change change = new Change(wallMillis, changes, answers, notices);
+            notices = new ArrayList<>();
             uncommitted.put(raft.append(change.encoded(), step), change);
             changes = new TreeMap<>();
             answers = new ArrayList<>();
@@ -364,7 +417,13 @@ final class LeaderTerm {
                     read -> reads.add(new Waiting(read.name(), read.reply(), read.index(), round, read.sinceNanos())));
             newReads.clear();
         }
+        lines.wake(() -> open(true, settings.changeBytesMax(), step), step);
         raft.flush(step);
+    }
+
+    /// Whether [#endBatch] has something to do when time has passed.
+    boolean needsTicks() {
+        return lines.needsTicks();
     }
 
     /// Another replica asks for rows.
@@ -383,10 +442,14 @@ final class LeaderTerm {
         supply.note(key);
     }
 
-    /// What an entry changes that is committed now.
-    Change takeCommitted(LogEntry entry) {
+    /// What an entry changes that is committed now. Subscribers are told.
+    Change takeCommitted(LogEntry entry, PartitionStep step) {
         Change known = uncommitted.remove(entry.index());
-        return known != null ? known : Change.of(entry.payload());
+        Change change = known != null ? known : Change.of(entry.payload());
+        if (!change.notices().isEmpty() && (entry.term() == term || now(step) - change.wallMillis() < NOTICE_MILLIS)) {
+            step.announce(new PartitionMessage.Announced(entry.index(), entry.term(), change.notices()));
+        }
+        return change;
     }
 
     /// Gives the answers, and the rows for other replicas, whose time has come.
@@ -420,8 +483,11 @@ final class LeaderTerm {
         }
         newReads.forEach(one -> step.send(one.name().caller().node(), new Declined(one.name(), true, raft.leader())));
         newReads.clear();
-        held.forEach(one -> step.send(one.name().caller().node(), new Declined(one.name(), false, raft.leader())));
+        held.stream()
+                .map(one -> one.submit().name())
+                .forEach(name -> step.send(name.caller().node(), new Declined(name, false, raft.leader())));
         held.clear();
+        lines.wakeAll(step);
     }
 
     /// A new leader works on all that its log has, committed or not.

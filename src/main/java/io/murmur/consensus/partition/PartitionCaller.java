@@ -7,11 +7,14 @@ import io.murmur.consensus.partition.PartitionMessage.Submit;
 import io.murmur.consensus.partition.PartitionMessage.Watched;
 import io.murmur.core.machine.LookupTable;
 import io.murmur.core.machine.NodeId;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Brings the commands of a node's clients to the leader of a partition, and sends them again until they are
@@ -25,14 +28,16 @@ public final class PartitionCaller {
     ///
     /// @param id by which its answer is given
     /// @param connection on which it came
+    /// @param mayBlock whether its client waits if the command finds nothing, see [BlockedCalls]
     /// @param watched keys that must not have changed since a `WATCH`; else the answer is nil, and nothing changes
     /// @param commands one command, or those between `MULTI` and `EXEC`. `WATCH` is answered with the versions of
     ///     its keys
     public record Call(
             long id,
             long connection,
-            int database,
+            Client client,
             boolean isTransaction,
+            boolean mayBlock,
             List<Watched> watched,
             List<Request> commands) {
 
@@ -41,15 +46,36 @@ public final class PartitionCaller {
             commands = List.copyOf(commands);
         }
 
+        /// One that does not block, of a client that may do everything.
+        public Call(
+                long id,
+                long connection,
+                int database,
+                boolean isTransaction,
+                List<Watched> watched,
+                List<Request> commands) {
+            this(id, connection, Client.in(database), isTransaction, false, watched, commands);
+        }
+
+        /// The same call of a client that waits.
+        public Call blocking() {
+            return new Call(id, connection, client, isTransaction, true, watched, commands);
+        }
+
+        Call with(Request command) {
+            return new Call(id, connection, client, isTransaction, mayBlock, watched, List.of(command));
+        }
+
         /// The same call with another id.
         public Call numbered(long number) {
-            return new Call(number, connection, database, isTransaction, watched, commands);
+            return new Call(number, connection, client, isTransaction, mayBlock, watched, commands);
         }
     }
 
     /// A call without an answer. Those of one connection are linked.
     private static final class Open {
         private final Call call;
+        private final PartitionMessage.@Nullable Waiter waiter;
         private final long number;
         private final long untilNanos;
         private @Nullable Open previous;
@@ -61,14 +87,18 @@ public final class PartitionCaller {
         private @Nullable Reply reply;
         private @Nullable Served served;
 
-        private Open(Call call, long number, long untilNanos) {
+        private Open(Call call, PartitionMessage.@Nullable Waiter waiter, long number, long untilNanos) {
+            this.waiter = waiter;
             this.call = call;
             this.number = number;
             this.untilNanos = untilNanos;
         }
     }
 
+    private record Entry(long term, long index) {}
+
     private static final int VAIN_MAX = 5;
+    private static final int ANNOUNCED_MAX = 128;
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long NANOS_PER_MILLI = 1_000_000;
     /// After so many times its patience a caller sends a command again to a leader that answers others.
@@ -79,6 +109,12 @@ public final class PartitionCaller {
     private final CallerSettings settings;
     private final TreeMap<Long, Open> open = new TreeMap<>();
     private final LookupTable<Long, Open> lastOfConnection = new LookupTable<>();
+    private final BlockedCalls blocked = new BlockedCalls(this::begin);
+
+    /// The last entries whose notices were delivered.
+    private final TreeSet<Entry> announced =
+            new TreeSet<>(Comparator.comparingLong(Entry::term).thenComparingLong(Entry::index));
+
     private NodeId target;
     private long lastNumber;
     private boolean isDeclined;
@@ -98,15 +134,23 @@ public final class PartitionCaller {
 
     /// Whether it wants to be told that time passes.
     public boolean needsTicks() {
-        return !open.isEmpty();
+        return !open.isEmpty() || !blocked.isEmpty();
     }
 
     public void submit(Call call, int timeoutMillis, CallerStep step) {
+        if (call.mayBlock()) {
+            blocked.begin(call, timeoutMillis, step);
+        } else {
+            begin(call, null, timeoutMillis, step);
+        }
+    }
+
+    private void begin(Call call, PartitionMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
         if (open.isEmpty()) {
             heardNanos = step.now().nanos();
             againNanos = heardNanos;
         }
-        Open one = new Open(call, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis));
+        Open one = new Open(call, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis));
         Open previous = lastOfConnection.put(call.connection(), one);
         if (previous != null) {
             previous.next = one;
@@ -134,8 +178,9 @@ public final class PartitionCaller {
                         open.firstKey(),
                         one.previous == null ? 0 : one.previous.number,
                         one.mayHaveRun,
-                        call.database(),
+                        call.client(),
                         call.isTransaction(),
+                        one.waiter,
                         call.watched(),
                         call.commands()));
     }
@@ -145,6 +190,8 @@ public final class PartitionCaller {
             heardNanos = step.now().nanos();
         }
         switch (message) {
+            case PartitionMessage.Woken(var waiter) -> blocked.wake(waiter, step);
+            case PartitionMessage.Announced entry -> deliver(entry, step);
             case PartitionMessage.Found(var leader) -> {
                 if (!leader.equals(target) && step.isReachable(leader) && isSilent(step)) {
                     turnTo(leader, step);
@@ -166,6 +213,16 @@ public final class PartitionCaller {
                     decline(from, leader, step);
                 }
             }
+        }
+    }
+
+    /// A new leader repeats what it does not know to be announced. An entry that is too old to tell is dropped.
+    private void deliver(PartitionMessage.Announced entry, CallerStep step) {
+        Entry name = new Entry(entry.term(), entry.index());
+        if (announced.add(name)
+                && (announced.size() <= ANNOUNCED_MAX
+                        || !announced.removeFirst().equals(name))) {
+            entry.notices().forEach(step::deliver);
         }
     }
 
@@ -195,8 +252,13 @@ public final class PartitionCaller {
     private void answerInOrder(Open first, CallerStep step) {
         Open one = first;
         while (one != null && one.previous == null && one.reply != null && one.served != null) {
-            step.answer(one.call.id(), one.reply, one.served);
-            one = remove(one);
+            Open next = remove(one);
+            if (one.waiter == null) {
+                step.answer(one.call.id(), one.reply, one.served);
+            } else {
+                blocked.answered(one.call.id(), one.reply, one.served, one.mayHaveRun, step);
+            }
+            one = next;
         }
     }
 
@@ -230,6 +292,7 @@ public final class PartitionCaller {
     public void tick(CallerStep step) {
         for (Open one : new ArrayList<>(open.values())) {
             if (step.now().hasReached(one.untilNanos)) {
+                blocked.end(one.call.id());
                 step.giveUp(one.call.id(), one.mayHaveRun || one.isSent);
                 Open next = remove(one);
                 if (next != null) {
@@ -248,6 +311,7 @@ public final class PartitionCaller {
         } else if (isDeclined && step.now().hasReached(againNanos)) {
             sendOpen(step);
         }
+        blocked.tick(target, step);
     }
 
     private long patienceNanos() {

@@ -16,7 +16,10 @@ import io.murmur.consensus.partition.PartitionMessage.Submit;
 import io.murmur.consensus.partition.PartitionMessage.Watched;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.resp.ReplyFormat;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -36,24 +39,24 @@ public final class PartitionFormat {
     private static final int SEEK = 6;
     private static final int FOUND = 7;
     private static final int OF_AUDIT = 8;
+    private static final int WOKEN = 9;
+    private static final int ANNOUNCED = 10;
 
     private static final int MAY_HAVE_RUN = 1;
     private static final int IS_TRANSACTION = 2;
+    private static final int IS_RESP3 = 4;
+    private static final int HAS_USER = 8;
+    private static final int HAS_WAITER = 16;
     private static final int HAS_LEADER = 2;
 
     private PartitionFormat() {}
 
     public static void write(PartitionMessage message, BytesWriter out) {
         switch (message) {
-            case Submit submit -> {
-                writeName(SUBMIT, submit.name(), out);
-                out.varint(submit.name().number() - submit.floor()).varint(submit.after());
-                out.u8((submit.mayHaveRun() ? MAY_HAVE_RUN : 0) | (submit.isTransaction() ? IS_TRANSACTION : 0));
-                out.varint(submit.database()).varint(submit.commands().size());
-                submit.commands().forEach(command -> write(command, out));
-                out.varint(submit.watched().size());
-                submit.watched().forEach(one -> out.bytes(one.key().bytes()).varint(one.version()));
-            }
+            case Submit submit -> writeSubmit(submit, out);
+            case PartitionMessage.Woken(var waiter) -> out.u8(WOKEN).varint(waiter);
+            case PartitionMessage.Announced(var index, var term, var notices) ->
+                Notice.write(notices, out.u8(ANNOUNCED).varint(index).varint(term));
             case Answered(var name, var reply, var micros) -> {
                 writeName(ANSWERED, name, out);
                 ReplyFormat.write(reply, out);
@@ -78,6 +81,31 @@ public final class PartitionFormat {
             case Found(var leader) -> out.u8(FOUND).i64(leader.bits());
             case PartitionMessage.OfAudit audit -> AuditFormat.write(audit, out.u8(OF_AUDIT));
         }
+    }
+
+    private static void writeSubmit(Submit submit, BytesWriter out) {
+        Client client = submit.client();
+        PartitionMessage.Waiter waiter = submit.waiter();
+        boolean hasUser = !client.userRules().isEmpty();
+        writeName(SUBMIT, submit.name(), out);
+        out.varint(submit.name().number() - submit.floor()).varint(submit.after());
+        out.u8((submit.mayHaveRun() ? MAY_HAVE_RUN : 0)
+                | (submit.isTransaction() ? IS_TRANSACTION : 0)
+                | (client.isResp3() ? IS_RESP3 : 0)
+                | (hasUser ? HAS_USER : 0)
+                | (waiter != null ? HAS_WAITER : 0));
+        out.varint(client.database());
+        if (hasUser) {
+            out.bytes(Value.of(client.userName()).bytes())
+                    .bytes(Value.of(client.userRules()).bytes());
+        }
+        if (waiter != null) {
+            out.varint(waiter.id()).varint(waiter.waitedMillis());
+        }
+        out.varint(submit.commands().size());
+        submit.commands().forEach(command -> write(command, out));
+        out.varint(submit.watched().size());
+        submit.watched().forEach(one -> out.bytes(one.key().bytes()).varint(one.version()));
     }
 
     static void writeKey(@Nullable Key key, BytesWriter out) {
@@ -177,6 +205,8 @@ public final class PartitionFormat {
         return switch (kind) {
             case ASK_ROWS -> new AskRows(in.varint(), in.u8() != 0, in.i64(), in.varint(), in.varint());
             case PAGE -> readPage(in);
+            case WOKEN -> new PartitionMessage.Woken(in.varint());
+            case ANNOUNCED -> new PartitionMessage.Announced(in.varint(), in.varint(), Notice.read(in));
             case SEEK -> new Seek();
             case FOUND -> new Found(new NodeId(in.i64()));
             case OF_AUDIT -> AuditFormat.read(in);
@@ -203,6 +233,12 @@ public final class PartitionFormat {
         long after = in.varint();
         int flags = in.u8();
         int database = in.count(Integer.MAX_VALUE);
+        String userName =
+                (flags & HAS_USER) == 0 ? "" : Value.ofOwned(in.bytes()).toString();
+        String userRules =
+                (flags & HAS_USER) == 0 ? "" : Value.ofOwned(in.bytes()).toString();
+        PartitionMessage.Waiter waiter =
+                (flags & HAS_WAITER) == 0 ? null : new PartitionMessage.Waiter(in.varint(), in.varint());
         int count = in.count(in.remaining());
         List<Request> commands = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -221,8 +257,9 @@ public final class PartitionFormat {
                 floor,
                 after,
                 (flags & MAY_HAVE_RUN) != 0,
-                database,
+                new Client(database, (flags & IS_RESP3) != 0, userName, userRules),
                 (flags & IS_TRANSACTION) != 0,
+                waiter,
                 watched,
                 commands);
     }

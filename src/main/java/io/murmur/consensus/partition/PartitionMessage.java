@@ -4,6 +4,8 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Value;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.Collections;
@@ -25,11 +27,18 @@ public sealed interface PartitionMessage extends Message {
     /// @param version as `WATCH` was answered
     record Watched(Key key, long version) {}
 
+    /// The client of a blocking command.
+    ///
+    /// @param id the same for all attempts
+    /// @param waitedMillis since the first attempt. Who has waited longest is woken first
+    record Waiter(long id, long waitedMillis) {}
+
     /// Asks the leader to run commands.
     ///
     /// @param floor the caller waits for no answer below this number
     /// @param after the number of the previous command of the same connection; 0 if that was answered
     /// @param mayHaveRun whether an earlier attempt was left unanswered
+    /// @param waiter who is to be woken if the command blocks; null if nobody waits
     /// @param watched keys on whose versions the commands depend
     /// @param commands one command, or those between `MULTI` and `EXEC`
     record Submit(
@@ -37,8 +46,9 @@ public sealed interface PartitionMessage extends Message {
             long floor,
             long after,
             boolean mayHaveRun,
-            int database,
+            Client client,
             boolean isTransaction,
+            @Nullable Waiter waiter,
             List<Watched> watched,
             List<Request> commands)
             implements PartitionMessage {
@@ -62,6 +72,16 @@ public sealed interface PartitionMessage extends Message {
     /// @param mayHaveRun whether this attempt may have run or still run
     /// @param leader whom to ask; null if the replica does not know
     record Declined(Name name, boolean mayHaveRun, @Nullable NodeId leader) implements ToCaller {}
+
+    /// A blocking command should be tried again.
+    record Woken(long waiter) implements ToCaller {}
+
+    /// What a committed entry has for subscribers. All nodes get it, perhaps from two leaders.
+    record Announced(long index, long term, List<Notice> notices) implements ToCaller {
+        public Announced {
+            notices = List.copyOf(notices);
+        }
+    }
 
     /// Asks a replica who leads, since the leader leaves commands unanswered.
     record Seek() implements PartitionMessage {}

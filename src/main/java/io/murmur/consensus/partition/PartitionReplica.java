@@ -119,7 +119,7 @@ public final class PartitionReplica {
     }
 
     public boolean needsTicks(PartitionStep step) {
-        return raft.needsTicks(step) || raft.needsRows();
+        return raft.needsTicks(step) || raft.needsRows() || (led != null && led.needsTicks());
     }
 
     public void tick(PartitionStep step) {
@@ -235,24 +235,24 @@ public final class PartitionReplica {
             led = null;
         }
         if (led == null && raft.isLeader()) {
-            led = new LeaderTerm(raft, engine, rows, state(), settings, seen);
+            led = new LeaderTerm(raft, engine, rows, state(), settings, seen, random);
         }
         // Fetched rows may be those of an earlier entry than the log here knows to be committed.
         while (!hasFetched() && applied < raft.commitIndex()) {
-            apply(raft.entry(applied + 1));
+            apply(raft.entry(applied + 1), step);
         }
         if (led != null) {
             led.answer(applied, wallMillis, results, step);
         }
     }
 
-    private void apply(LogEntry entry) {
+    private void apply(LogEntry entry, PartitionStep step) {
         // Rows that are here already may go back with this entry, and be missed when the fetch goes on later.
         if (fetch != null && !fetch.isWhole()) {
             fetch = null;
         }
         long index = entry.index();
-        Change change = led == null ? Change.of(entry.payload()) : led.takeCommitted(entry);
+        Change change = led == null ? Change.of(entry.payload()) : led.takeCommitted(entry, step);
         change.items().forEach((key, item) -> {
             if (item == null) {
                 rows.remove(key);

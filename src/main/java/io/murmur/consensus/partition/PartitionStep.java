@@ -7,4 +7,7 @@ public interface PartitionStep extends RaftStep {
 
     /// Has rows read from disk; [PartitionReplica#loaded] says when they are there.
     void load(WantedRows wanted);
+
+    /// Sends a message to all nodes, this one included.
+    void announce(PartitionMessage.Announced announced);
 }

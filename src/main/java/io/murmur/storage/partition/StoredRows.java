@@ -9,6 +9,7 @@ import io.murmur.consensus.partition.Rows;
 import io.murmur.consensus.partition.SettledState;
 import io.murmur.consensus.partition.WantedRows;
 import io.murmur.core.machine.Key;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.storage.rocks.NativeLibrary;
 import java.io.IOException;
@@ -163,13 +164,14 @@ public final class StoredRows implements AutoCloseable {
         return writes.get();
     }
 
-    /// How many rows a partition has. Beyond `limit` it is an estimate: rows stand in the order of a hash, so the
-    /// first ones tell by how far they reach how many there are.
+    /// How many keys a partition has. Beyond `limit` rows it is an estimate: rows stand in the order of a hash, so
+    /// the first ones tell by how far they reach how many there are.
     ///
     /// @param bytesMax how much to read at the most, as values may be large
     public long count(int partition, int limit, long bytesMax) {
         ByteBuffer none = ByteBuffer.allocateDirect(0);
         long count = 0;
+        long keys = 0;
         long bytes = 0;
         try (RocksIterator rows = rocks.newIterator(reading)) {
             for (rows.seek(prefix(partition, ROW).toByteArray()); isIn(rows, partition, ROW); rows.next()) {
@@ -177,12 +179,13 @@ public final class StoredRows implements AutoCloseable {
                 bytes += rows.value(none);
                 if (count == limit || (count > 1 && bytes > bytesMax)) {
                     long hash = new BytesReader(rows.key()).skip(PREFIX_BYTES).i64();
-                    return Math.round((count - 1) / ((hash >>> 1) * 0x1p-63));
+                    return Math.round(keys / ((hash >>> 1) * 0x1p-63));
                 }
+                keys += HiddenKeys.isHidden(keyIn(rows.key())) ? 0 : 1;
             }
             check(rows);
         }
-        return count;
+        return keys;
     }
 
     /// Whether so much was written that it should be flushed.
@@ -369,16 +372,19 @@ public final class StoredRows implements AutoCloseable {
 
     /// Keys that have expired by `wallMillis`, the longest ended first.
     ///
+    /// @param fromMillis no end is earlier. What was deleted before it would take long to step over
+    /// @param limit at how many ends to look
     /// @param judge compares them with the rows. What is left of replaced rows is removed
-    public Ended endedBy(int partition, long wallMillis, int limit, EndJudge judge) {
+    public Ended endedBy(int partition, long fromMillis, long wallMillis, int limit, EndJudge judge) {
         List<Key> found = new ArrayList<>();
         long next = Item.NEVER;
+        int looks = 0;
         try (RocksIterator ends = rocks.newIterator(reading)) {
-            ends.seek(prefix(partition, END).toByteArray());
+            ends.seek(prefix(partition, END).i64(Math.max(0, fromMillis)).toByteArray());
             while (isIn(ends, partition, END)) {
                 byte[] place = ends.key();
                 long end = new BytesReader(place).skip(PREFIX_BYTES).i64();
-                if (end > wallMillis || found.size() >= limit) {
+                if (end > wallMillis || looks++ >= limit) {
                     next = Math.min(next, end);
                     break;
                 }
@@ -397,13 +403,14 @@ public final class StoredRows implements AutoCloseable {
         } catch (RocksDBException failed) {
             throw new UncheckedIOException(new IOException("rows cannot be written: " + failed.getMessage(), failed));
         }
-        return new Ended(found, next);
+        return new Ended(found, next, looks > limit);
     }
 
     /// Keys that have expired.
     ///
     /// @param next the earliest end that may be there, also of `keys` until they are deleted
-    public record Ended(List<Key> keys, long next) {}
+    /// @param hasMore whether it has not looked at all ends that are over
+    public record Ended(List<Key> keys, long next, boolean hasMore) {}
 
     /// What a stored end is worth.
     public enum End {

@@ -11,6 +11,8 @@ import io.murmur.consensus.partition.PartitionMessage.Watched;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -254,5 +256,18 @@ class PartitionReplicaTest {
         a.submitLast(1, 20, 2, "GET", "large");
         TestPartition.settle(a, b, c);
         assertNotNull(a.answer(1, 20));
+    }
+
+    @Test
+    void nextLeaderAnnouncesWhatTheLastOneCouldNot() {
+        a.lead(b, c);
+        a.submit(1, 1, "PUBLISH", "news", "done");
+        a.deliver(b);
+        b.sync();
+        assertEquals(List.of(), a.announced, "it is not committed");
+        b.lead(c);
+        assertEquals(
+                List.of(List.of(new Notice.Published(Value.of("news"), Value.of("done"), false))),
+                b.announced.stream().map(PartitionMessage.Announced::notices).toList());
     }
 }

@@ -16,6 +16,8 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -43,6 +45,7 @@ final class TestPartition implements PartitionStep {
     private final List<Sent> sent = new ArrayList<>();
     private final List<Key> loading = new ArrayList<>();
     private final List<Answered> answers = new ArrayList<>();
+    final List<PartitionMessage.Announced> announced = new ArrayList<>();
     private int unsynced;
 
     private TestPartition(NodeId node, List<NodeId> members, Safeguards safeguards) {
@@ -55,7 +58,7 @@ final class TestPartition implements PartitionStep {
                 new Engine(1 << 20),
                 rows,
                 state,
-                new PartitionSettings(1 << 24, safeguards),
+                new PartitionSettings(1 << 24, Surroundings.ALONE, safeguards),
                 new SplittableRandom(1));
     }
 
@@ -126,7 +129,8 @@ final class TestPartition implements PartitionStep {
 
     private void send(Name name, long floor, boolean isTransaction, List<Watched> watched, List<Request> commands) {
         boolean mayHaveRun = name.attempt() > 1;
-        replica.submit(new Submit(name, floor, 0, mayHaveRun, 0, isTransaction, watched, commands), this);
+        replica.submit(
+                new Submit(name, floor, 0, mayHaveRun, Client.in(0), isTransaction, null, watched, commands), this);
         replica.endBatch(this);
     }
 
@@ -246,5 +250,10 @@ final class TestPartition implements PartitionStep {
         loading.clear();
         replica.loaded(this);
         replica.endBatch(this);
+    }
+
+    @Override
+    public void announce(PartitionMessage.Announced entry) {
+        announced.add(entry);
     }
 }

@@ -23,6 +23,8 @@ import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.resp.Reply;
 import io.murmur.sim.World;
 import java.util.List;
@@ -93,7 +95,7 @@ final class RaftNode implements PartitionStep, CallerStep {
                 ENGINE,
                 table,
                 disk.settled(),
-                new PartitionSettings(1 << 24, simulation.safeguards()),
+                new PartitionSettings(1 << 24, Surroundings.ALONE, simulation.safeguards()),
                 random.split());
         caller = new PartitionCaller(new Caller(members.get(place), start), members, CALLER);
         simulation.network().started(place, start);
@@ -272,5 +274,20 @@ final class RaftNode implements PartitionStep, CallerStep {
                 whenAwake(() -> replica().loaded(this));
             }
         });
+    }
+
+    @Override
+    public void announce(PartitionMessage.Announced announced) {
+        members.forEach(member -> send(member, announced));
+    }
+
+    @Override
+    public boolean isAwaited(long id) {
+        return true;
+    }
+
+    @Override
+    public void deliver(Notice notice) {
+        simulation.heard(place + "." + start, notice);
     }
 }

@@ -10,6 +10,7 @@ import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.linear.LinearizabilityChecker;
 import io.murmur.linear.Operation;
@@ -60,6 +61,7 @@ public final class RaftSimulation {
     private final Safeguards safeguards;
     private final SplittableRandom random;
     private final RaftNetwork network;
+    private final RaftQueue queue;
     private final List<RaftNode> nodes = new ArrayList<>();
     private final List<RaftClient> clients = new ArrayList<>();
     private final List<Operation> history = new ArrayList<>();
@@ -84,6 +86,7 @@ public final class RaftSimulation {
         for (int place = 0; place < options.nodes(); place++) {
             nodes.add(new RaftNode(this, place, members));
         }
+        this.queue = new RaftQueue(this, seed);
     }
 
     /// Runs `seed`.
@@ -98,6 +101,10 @@ public final class RaftSimulation {
                 clients.add(new RaftClient(this));
             }
             List<RaftCounter> counters = List.of(new RaftCounter(this), new RaftCounter(this));
+            // Odd seeds have no queue, so those that once found a bug run as they did then.
+            if (seed % 2 == 0) {
+                queue.act();
+            }
             settleAgain();
             scheduleFaults();
             world.runUntil(FAULTS_NANOS);
@@ -111,6 +118,7 @@ public final class RaftSimulation {
             compareRows();
             judgeHistory();
             judge(counters);
+            queue.judge(nodes.getFirst().rows(), violations::add);
         } catch (InvariantViolation broken) {
             violations.add(broken.toString());
         }
@@ -303,5 +311,9 @@ public final class RaftSimulation {
         if (client != null) {
             client.gaveUp(id, mayHaveRun);
         }
+    }
+
+    void heard(String process, Notice notice) {
+        queue.heard(process, notice);
     }
 }

@@ -1,9 +1,12 @@
 package io.murmur.server.redis.keyspace;
 
 import io.murmur.core.machine.Key;
+import io.murmur.core.namespace.Namespace;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.value.KeyType;
+import io.murmur.core.value.StoredObject;
+import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -16,7 +19,9 @@ import io.murmur.server.redis.data.DataSupplies;
 import io.murmur.server.redis.data.FailureReplies;
 import io.murmur.server.redis.data.ReadCommands;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +44,9 @@ final class Scan implements KeyWalk.Visitor {
     private final KeyWalk walk;
     private final List<Key> found = new ArrayList<>();
     private @Nullable GlobPattern pattern;
-    private @Nullable KeyType type;
+    private @Nullable String type;
     private int count = COUNT_DEFAULT;
-    private boolean isTypeServed = true;
+
     private int listed;
 
     Scan(Call call, DataSupplies supplies, ShownClusterCache cluster) {
@@ -73,24 +78,30 @@ final class Scan implements KeyWalk.Visitor {
         } else if (request.is(at, "COUNT")) {
             count = Math.min(COUNT_MAX, request.number(at + 1, 1, Integer.MAX_VALUE));
         } else if (request.is(at, "TYPE")) {
-            type = typeAt(request, at + 1);
-            isTypeServed = type != null;
+            type = request.text(at + 1).toLowerCase(Locale.ROOT);
         } else {
             throw Arguments.syntaxError();
         }
     }
 
-    private static @Nullable KeyType typeAt(Request request, int at) {
-        for (KeyType known : KeyType.values()) {
-            if (request.is(at, ReadCommands.wordOf(known))) {
-                return known;
-            }
-        }
-        return null;
+    private String typeOf(Key key, StoredObject object) {
+        // A leader tells the name of the type in place of the value.
+        return supplies.namespaces().of(key).isLed() && !object.siblings().isEmpty()
+                ? String.valueOf(object.siblings().getFirst().value())
+                : ReadCommands.wordOf(supplies.typeOf(key, object));
+    }
+
+    private boolean isServed(String name) {
+        boolean hasLeaders = supplies.namespaces().all().stream().anyMatch(Namespace::isLed);
+        return Arrays.stream(KeyType.values()).map(ReadCommands::wordOf).anyMatch(name::equals)
+                || (hasLeaders
+                        && Arrays.stream(CollectionType.values())
+                                .map(CollectionType::shown)
+                                .anyMatch(name::equals));
     }
 
     void begin() {
-        if (isTypeServed) {
+        if (type == null || isServed(type)) {
             walk.goOn();
         } else {
             call.answer(page(ScanCursor.END));
@@ -119,7 +130,7 @@ final class Scan implements KeyWalk.Visitor {
     @Override
     public void stopped() {
         found.removeIf(key -> walk.isAhead(key, supplies.namespaces()));
-        KeyType wanted = type;
+        String wanted = type;
         if (wanted == null) {
             call.answer(page(walk.cursor()));
         } else {
@@ -141,12 +152,12 @@ final class Scan implements KeyWalk.Visitor {
     /// Reads the keys of a page to find their types, and keeps those with the requested type.
     private final class Sorting {
 
-        private final KeyType wanted;
+        private final String wanted;
         private final TreeSet<Key> others = new TreeSet<>();
         private int waiting = found.size();
         private @Nullable Outcome failed;
 
-        Sorting(KeyType wanted) {
+        Sorting(String wanted) {
             this.wanted = wanted;
         }
 
@@ -160,7 +171,7 @@ final class Scan implements KeyWalk.Visitor {
         private void add(Key key, Outcome outcome) {
             if (!(outcome instanceof Outcome.Read(var object))) {
                 failed = outcome;
-            } else if (supplies.typeOf(key, object) != wanted) {
+            } else if (!typeOf(key, object).equals(wanted)) {
                 others.add(key);
             }
             waiting--;

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.raft;
 
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.consensus.partition.PartitionCaller;
 import io.murmur.consensus.partition.PartitionMessage.Watched;
 import io.murmur.consensus.partition.Served;
@@ -11,10 +12,13 @@ import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.trace.Span;
 import io.murmur.core.trace.Stage;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandState;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
@@ -27,10 +31,13 @@ import io.murmur.server.redis.session.Transaction;
 import io.murmur.server.redis.session.WatchedKeys;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.ShardClients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Sends commands on keys of `raft` namespaces to the leader of their partition.
@@ -55,6 +62,8 @@ public final class RaftCommands implements CommandRoute {
     static final String ONCE = "KV.ONCE";
     private static final int ONCE_COMMAND_AT = 2;
     private static final String WATCH = "WATCH";
+    private static final List<String> CHOOSING_KEYS =
+            List.of("EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "SORT", "SORT_RO");
     /// Stands for any answer.
     private static final Outcome ANSWERED = new Outcome.Counted(0);
 
@@ -78,16 +87,16 @@ public final class RaftCommands implements CommandRoute {
 
     @Override
     public CommandRegistry.@Nullable Entry entryOf(CommandFacts facts, Request request, Session session) {
-        boolean isKnown = engine.knows(request.at(0));
+        boolean isKnown = facts.state() == CommandState.RAFT || engine.knows(request.at(0));
         if (facts.name().equals(ONCE)) {
             // Its keys are those of another command, so a transaction could not tell where they are.
             return session.transaction() != null ? refusal(facts, NOT_ONCE) : null;
         }
-        if (!facts.keys().hasAny()) {
-            return isKnown && session.transaction() != null ? queued(facts, WatchedKeys.ANY) : null;
-        }
         List<Key> keys = new ArrayList<>();
-        facts.keys().in(request).forEach(at -> keys.add(arguments.key(request, at, session.database())));
+        placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, session.database())));
+        if (keys.isEmpty()) {
+            return isKnown ? withoutKeys(facts, session) : null;
+        }
         int partition = PartitionPlan.NONE;
         Reply fault = null;
         for (int i = 0; i < keys.size(); i++) {
@@ -109,9 +118,54 @@ public final class RaftCommands implements CommandRoute {
             int watched = partition;
             return new CommandRegistry.Entry(facts, facts.shownName(), call -> watch(call, watched, keys), true, false);
         } else if (!isKnown) {
-            return refusal(facts, notServed(facts));
+            return facts.isServed() ? refusal(facts, notServed(facts)) : null;
         }
         return session.transaction() != null ? queued(facts, partition) : plain(facts, partition);
+    }
+
+    private static List<Integer> placesOfKeys(CommandFacts facts, Request request) {
+        try {
+            // Sharded channels stand where keys do, and belong to no namespace.
+            return facts.group().equals("pubsub") ? List.of() : facts.keys().in(request);
+        } catch (MalformedBytes miscounted) {
+            // The command itself says better what is wrong.
+            return List.of();
+        }
+    }
+
+    private CommandRegistry.@Nullable Entry withoutKeys(CommandFacts facts, Session session) {
+        if (session.transaction() != null) {
+            return queued(facts, WatchedKeys.ANY);
+        } else if (facts.state() != CommandState.RAFT) {
+            return null;
+        } else if (facts.isSubcommand()) {
+            return new CommandRegistry.Entry(facts, facts.shownName(), this::sendToAll, true, false);
+        }
+        return facts.keys().hasAny() ? plain(facts, plan.members().firstKey()) : null;
+    }
+
+    /// `SCRIPT`: each partition has scripts of its own.
+    private void sendToAll(Call call) {
+        List<Reply> replies = new ArrayList<>();
+        for (int partition : plan.members().keySet()) {
+            // Like reads they may run beside each other, and be repeated.
+            send(call, partition, true, callOf(call, false, List.of(), List.of(call.request())), reply -> {
+                replies.add(reply);
+                if (replies.size() == plan.members().size()) {
+                    call.answer(replies.stream().reduce(reply, RaftCommands::ofBoth));
+                }
+            });
+        }
+    }
+
+    /// An error of either counts, and a script exists if both have it.
+    private static Reply ofBoth(Reply one, Reply other) {
+        if (one instanceof Reply.Listing(var first) && other instanceof Reply.Listing(var second)) {
+            return new Reply.Listing(IntStream.range(0, first.size())
+                    .mapToObj(at -> ofBoth(first.get(at), second.get(at)))
+                    .toList());
+        }
+        return other instanceof Reply.Failure || other.equals(Replies.ZERO) ? other : one;
     }
 
     /// The rules of Redis Cluster, so that what works does not depend on how many partitions there are.
@@ -131,10 +185,7 @@ public final class RaftCommands implements CommandRoute {
     private static Reply notServed(CommandFacts facts) {
         return new Reply.Failure(
                 "NOTSUPPORTED",
-                facts.name() + " is not served in namespaces with protocol = raft, "
-                        + (facts.name().startsWith("KV.")
-                                ? "which have no concurrent values. Use GET, SET and DEL."
-                                : facts.isServed() ? "not yet. Use a key of another namespace." : "not yet."));
+                facts.name() + " is not served in namespaces with protocol = raft. Use a key of another namespace.");
     }
 
     private static CommandRegistry.Entry refusal(CommandFacts facts, Reply reply) {
@@ -149,10 +200,18 @@ public final class RaftCommands implements CommandRoute {
 
     private CommandRegistry.Entry plain(CommandFacts facts, int partition) {
         boolean isRead = facts.flags().contains("readonly");
-        return entry(
-                facts,
-                call -> send(
-                        call, partition, isRead, callOf(call, false, List.of(), List.of(call.sent())), call::answer));
+        boolean mayBlock = facts.flags().contains("blocking");
+        CommandHandler handler = call -> {
+            PartitionCaller.Call sent = callOf(call, false, List.of(), List.of(call.sent()));
+            // Within another command nobody waits, as in a transaction.
+            send(
+                    call,
+                    partition,
+                    isRead,
+                    mayBlock && !(call instanceof InnerCall) ? sent.blocking() : sent,
+                    call::answer);
+        };
+        return new CommandRegistry.Entry(facts, facts.shownName(), new Led(handler), mayBlock, false);
     }
 
     private static CommandRegistry.Entry entry(CommandFacts facts, CommandHandler handler) {
@@ -183,7 +242,18 @@ public final class RaftCommands implements CommandRoute {
     private static PartitionCaller.Call callOf(
             Call call, boolean isTransaction, List<Watched> watched, List<Request> requests) {
         Session session = call.session();
-        return new PartitionCaller.Call(0, session.id(), session.database(), isTransaction, watched, requests);
+        User user = session.checked();
+        boolean isResp3 = session.protocol() == RespVersion.RESP3;
+        Client client = user != null
+                        && (choosesKeys(call.request()) || requests.stream().anyMatch(RaftCommands::choosesKeys))
+                ? new Client(session.database(), isResp3, user.name(), user.text())
+                : new Client(session.database(), isResp3, "", "");
+        return new PartitionCaller.Call(0, session.id(), client, isTransaction, false, watched, requests);
+    }
+
+    /// Whether permissions have to be checked while the command runs.
+    private static boolean choosesKeys(Request request) {
+        return CHOOSING_KEYS.stream().anyMatch(name -> request.is(0, name));
     }
 
     private void watch(Call call, int partition, List<Key> keys) {
@@ -252,12 +322,20 @@ public final class RaftCommands implements CommandRoute {
         session.order().submit(partition, isRead, () -> {
             long began = System.nanoTime();
             meter.begun();
+            AtomicBoolean hasLeft = new AtomicBoolean();
+            if (sent.mayBlock()) {
+                session.whenLeaving(() -> hasLeft.set(true));
+            }
             CompletableFuture<Answer> answer = new CompletableFuture<>();
             commands.submit(partition, sent, timeoutMillis, new ClientCommands.Receiver() {
                 @Override
                 public void answered(Reply reply, Served served) {
-                    long nanos = System.nanoTime() - began;
-                    meter.ended(isRead, ANSWERED, nanos);
+                    // How long a client has chosen to wait says nothing of the cluster.
+                    long nanos = sent.mayBlock() ? served.nanos() : System.nanoTime() - began;
+                    meter.ended(
+                            isRead,
+                            reply.equals(ShardClients.DISK_FULL) ? new Outcome.Failed(Failure.DISK_FULL) : ANSWERED,
+                            nanos);
                     List<Span> path = wayTo(served, nanos);
                     meter.spent(isRead, path);
                     answer.complete(new Answer(reply, path));
@@ -271,6 +349,11 @@ public final class RaftCommands implements CommandRoute {
                 @Override
                 public void overloaded() {
                     fail(Failure.OVERLOADED);
+                }
+
+                @Override
+                public boolean isAwaited() {
+                    return !hasLeft.get();
                 }
 
                 private void fail(Failure failure) {

@@ -26,6 +26,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.ShardClients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,8 +34,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Lets commands that go through all keys, such as `SCAN`, `DBSIZE` and `FLUSHALL`, find those of `raft` namespaces
-/// too. It lists and counts them with the partition of the map that is their home, and shows what a key holds as
-/// other namespaces do. Thread-safe.
+/// too. It lists and counts them with the partition of the map that is their home, and shows a key as a string
+/// that holds the name of its type: none of these commands needs more. Thread-safe.
 public final class RaftOperations implements ClientOperations {
 
     /// Stands for the one event that a key of a `raft` namespace shows.
@@ -133,7 +134,7 @@ public final class RaftOperations implements ClientOperations {
         int database = key.database();
         if (operation instanceof ClientOperation.Get) {
             List<Request> both = List.of(
-                    Request.ofBytes(Value.of("GET").bytes(), key.name()),
+                    Request.ofBytes(Value.of("TYPE").bytes(), key.name()),
                     Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()));
             ask(
                     partition,
@@ -163,12 +164,11 @@ public final class RaftOperations implements ClientOperations {
         }
     }
 
-    private static StoredObject shown(Reply value, long end) {
-        if (!(value instanceof Reply.Bulk bulk)) {
+    private static StoredObject shown(Reply type, long end) {
+        if (!(type instanceof Reply.Simple(var name)) || name.equals("none")) {
             return StoredObject.ABSENT;
         }
-        Sibling sibling = new Sibling(
-                SHOWN, 0, new OperationId(0, 0), Value.ofOwned(bulk.bytes()), end < 0 ? null : Expiry.at(end));
+        Sibling sibling = new Sibling(SHOWN, 0, new OperationId(0, 0), Value.of(name), end < 0 ? null : Expiry.at(end));
         return StoredObject.of(VersionVector.of(SHOWN), List.of(sibling));
     }
 
@@ -194,7 +194,7 @@ public final class RaftOperations implements ClientOperations {
         commands.submit(partition, call, timeout, new ClientCommands.Receiver() {
             @Override
             public void answered(Reply reply, Served served) {
-                taker.take(reply, Failure.TRY_AGAIN);
+                taker.take(reply, reply.equals(ShardClients.DISK_FULL) ? Failure.DISK_FULL : Failure.TRY_AGAIN);
             }
 
             @Override

@@ -102,8 +102,8 @@ final class RaftCommandsTest {
         assertTrue(refused.contains("-EXECABORT") && refused.contains("protocol = raft"), refused);
         String spread = transact("SET spread:a 1", "SET spread:b 1");
         assertTrue(spread.contains("-EXECABORT") && spread.contains("CROSSSLOT"), spread);
-        String unknown = transact("SET raft:a 1", "HSET raft:h f v");
-        assertTrue(unknown.contains("-EXECABORT") && unknown.contains("HSET is not served"), unknown);
+        String unknown = transact("SET raft:a 1", "HTTL raft:h FIELDS 1 f");
+        assertTrue(unknown.contains("-EXECABORT") && unknown.contains("HTTL is not served"), unknown);
         assertEquals("0", client.ask("EXISTS", "raft:a"));
         assertEquals("0", client.ask("EXISTS", "plain"));
         assertEquals("[OK, QUEUED, QUEUED, [OK, 2]]", transact("SET spread:{x}:a 1", "INCR spread:{x}:a"));
@@ -116,8 +116,7 @@ final class RaftCommandsTest {
         assertTrue(client.ask("MGET", "raft:a", "plain").startsWith("-CROSSSLOT some of the keys"));
         assertTrue(client.ask("MGET", "spread:a", "spread:b").startsWith("-CROSSSLOT Keys in request"));
         assertTrue(client.ask("MOVE", "spread:a", "1").startsWith("-CROSSSLOT"));
-        assertTrue(client.ask("KV.GET", "raft:a").contains("Use GET"));
-        assertTrue(client.ask("OBJECT", "ENCODING", "raft:a").startsWith("-NOTSUPPORTED"));
+
         assertEquals("OK", client.ask("SET", "raft:a", "1"));
         assertEquals("1", client.ask("MOVE", "raft:a", "1"));
         assertEquals("-ERR syntax error", client.ask("SET", "raft:a", "1", "BAD"));
@@ -272,5 +271,79 @@ final class RaftCommandsTest {
         client.ask("SET", "raft:a", "1", "PXAT", "1");
         client.ask("WATCH", "raft:a");
         assertEquals("[OK, QUEUED, [nil]]", transact("GET raft:a"));
+    }
+
+    @Test
+    void findsCollectionsByTypeAndFlushesThem() throws IOException {
+        client.ask("RPUSH", "raft:list", "x".repeat(2_000), "y".repeat(2_000));
+        client.ask("HSET", "spread:hash", "f", "v");
+        client.ask("SET", "raft:text", "list");
+        assertEquals(Set.of("raft:list"), scan(" TYPE list"));
+        assertEquals(Set.of("spread:hash"), scan(" TYPE HASH"));
+        assertEquals("3", client.ask("DBSIZE"), "pages are no keys");
+        assertEquals("OK", client.ask("FLUSHALL"));
+        assertEquals("0", client.ask("DBSIZE"));
+    }
+
+    @Test
+    void servesBlockedClientBeforeItsNextCommand() throws IOException {
+        client.send("BLPOP raft:a raft:b 0\r\nLLEN raft:b\r\n");
+        assertEquals("nil", other.ask("BLPOP", "raft:b", "0.01"));
+        other.ask("RPUSH", "raft:b", "first", "second");
+        assertEquals("[\"raft:b\", \"first\"]", client.read());
+        assertEquals("1", client.read());
+        assertEquals("[OK, QUEUED, [nil]]", transact("BLPOP raft:a 0"));
+    }
+
+    @Test
+    void runsScriptsInEveryPartition() throws IOException {
+        String sha = client.ask("SCRIPT", "LOAD", "return redis.call('INCR', KEYS[1] .. ARGV[1])")
+                .replace("\"", "");
+        assertEquals("[1, 0]", other.ask("SCRIPT", "EXISTS", sha, "0".repeat(40)));
+        for (String key : List.of("raft:a", "spread:{a}", "spread:{b}", "spread:{c}")) {
+            assertEquals("1", other.ask("EVALSHA", sha, "1", key, "-undeclared"));
+        }
+        assertTrue(
+                client.ask("EVAL", "return redis.call('SET', 'plain', 1)", "0").startsWith("-CROSSSLOT"));
+        assertTrue(client.ask("EVAL", "return 1", "1", "plain").startsWith("-NOTSUPPORTED"));
+        assertEquals("-ERR Number of keys can't be negative", client.ask("EVAL", "return 1", "-1"));
+        assertTrue(client.ask("EVAL", "redis.call('SET', 'raft:half', 1) while true do end", "0")
+                .startsWith("-"));
+        assertEquals("0", client.ask("EXISTS", "raft:half"));
+        assertEquals("OK", client.ask("SCRIPT", "FLUSH"));
+        assertTrue(other.ask("EVALSHA", sha, "1", "spread:{a}", "").startsWith("-NOSCRIPT"));
+    }
+
+    @Test
+    void keepsScriptsToWhatTheirUserMayDo() throws IOException {
+        assertEquals("OK", other.ask("ACL", "SETUSER", "ann", "on", "nopass", "+@all", "~raft:ann*"));
+        client.ask("AUTH", "ann", "any");
+        String script = "return redis.call('INCR', ARGV[1])";
+        assertEquals("1", client.ask("EVAL", script, "0", "raft:ann"));
+        assertTrue(client.ask("EVAL", script, "0", "raft:bob").startsWith("-"));
+        assertTrue(client.ask("KV.ONCE", "id", "EVAL", script, "0", "raft:bob").startsWith("-"));
+        assertTrue(transact("EVAL \"" + script + "\" 0 raft:bob").contains("[-"));
+        assertTrue(client.ask("SORT", "raft:ann-list", "STORE", "raft:bob").startsWith("-NOPERM"));
+        assertEquals("0", other.ask("EXISTS", "raft:bob"));
+    }
+
+    @Test
+    void publishesWhatIsCommitted() throws IOException {
+        client.ask("CONFIG", "SET", "notify-keyspace-events", "Ex");
+        other.ask("PSUBSCRIBE", "*");
+        assertEquals("[OK, QUEUED, QUEUED, [OK, 1]]", transact("SET raft:a 1 PX 1", "PUBLISH news done"));
+        assertEquals("[\"pmessage\", \"*\", \"news\", \"done\"]", other.read());
+        assertEquals("[\"pmessage\", \"*\", \"__keyevent@0__:expired\", \"raft:a\"]", other.read());
+    }
+
+    @Test
+    void refusesWriteWhoseContextIsOutdated() throws IOException {
+        String context = client.ask("KV.SET", "raft:a", "1").replace("\"", "");
+        assertEquals(
+                "[\"values\", [\"1\"], \"context\", \"" + context + "\"]", other.ask("KV.GET", "raft:a", "R", "2"));
+        String next = other.ask("KV.SET", "raft:a", "2", "CONTEXT", context, "ID", "7", "FIRST");
+        assertEquals(next, other.ask("KV.SET", "raft:a", "2", "CONTEXT", context, "ID", "7"));
+        assertTrue(client.ask("KV.DEL", "raft:a", "CONTEXT", context).startsWith("-CONFLICT"));
+        assertEquals("\"2\"", client.ask("GET", "raft:a"));
     }
 }

@@ -1,0 +1,94 @@
+package io.murmur.engine;
+
+import io.murmur.bytes.TokenFormat;
+import io.murmur.bytes.XxHash64;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.CommandError;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// `KV.GET`, `KV.SET` and `KV.DEL` where a leader decides. There are no concurrent values, so a write whose context is
+/// outdated cannot stand beside the value that it has not seen: it is refused. A context is a hash of key and value.
+final class ContextCommands {
+    private static final TokenFormat FORMAT = new TokenFormat(3, "the context", "KV.GET");
+
+    private ContextCommands() {}
+
+    static void addTo(NameTable<Command> commands) {
+        commands.put("KV.GET", ContextCommands::get);
+        commands.put("KV.SET", call -> write(call, 3));
+        commands.put("KV.DEL", call -> write(call, 2));
+    }
+
+    private static long hashOf(Call call) {
+        Key key = call.key(1);
+        Value value = call.text(key);
+        return value == null ? key.hash() : XxHash64.hash(value.bytes(), 0, value.length(), key.hash());
+    }
+
+    private static Reply contextOf(Call call) {
+        return Reply.bulk(FORMAT.finish(FORMAT.begin().i64(hashOf(call))));
+    }
+
+    /// Whatever `R` asks for, the newest value is enough.
+    private static Reply get(Call call) {
+        Request request = call.request();
+        boolean hasLevel = request.size() == 4 || (request.size() == 5 && request.is(4, "WEAK"));
+        if (request.size() != 2 && !(hasLevel && request.is(2, "R") && request.number(3) > 0)) {
+            throw Call.syntaxError();
+        }
+        Value value = call.text(call.key(1));
+        return Reply.pairs(
+                Reply.bulk("values"),
+                value == null ? Replies.EMPTY : Reply.listing(Reply.bulk(value.bytes())),
+                Reply.bulk("context"),
+                contextOf(call));
+    }
+
+    private static Reply write(Call call, int optionsAt) {
+        Request request = call.request();
+        int contextAt = 0;
+        int idAt = 0;
+        for (int i = optionsAt; i < request.size(); i++) {
+            if (request.is(i, "W")) {
+                throw new CommandError(
+                        "NOTSUPPORTED",
+                        "with protocol = raft each write waits for a majority; not executed. Leave W out.");
+            } else if (request.is(i, "CONTEXT") && contextAt == 0 && i + 1 < request.size()) {
+                contextAt = ++i;
+            } else if (request.is(i, "ID") && idAt == 0 && i + 1 < request.size()) {
+                idAt = ++i;
+            } else if (!request.is(i, "FIRST") || idAt == 0) {
+                throw Call.syntaxError();
+            }
+        }
+        Long seen = contextAt == 0 ? null : FORMAT.read(request.at(contextAt)).i64();
+        // Without its options, since a repetition lacks FIRST.
+        Request plain = Request.ofBytes(
+                IntStream.range(0, optionsAt).mapToObj(request::at).toArray(byte[][]::new));
+        Call inner = new Call(plain, call.keys(), call.client(), call.valueBytesMax());
+        return idAt == 0 ? replace(inner, seen) : OnceCommand.run(request.at(idAt), one -> replace(one, seen), inner);
+    }
+
+    private static Reply replace(Call call, @Nullable Long seen) {
+        if (seen != null && seen != hashOf(call)) {
+            throw new CommandError(
+                    "CONFLICT",
+                    "the key holds another value than the context says; not executed. Read it again with KV.GET.");
+        }
+        if (call.request().size() > 2) {
+            call.set(call.key(1), call.request().at(2), Item.NEVER);
+        } else {
+            call.delete(call.key(1));
+        }
+        return contextOf(call);
+    }
+}

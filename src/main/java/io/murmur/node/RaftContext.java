@@ -1,0 +1,54 @@
+package io.murmur.node;
+
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.NodeId;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.pubsub.Broker;
+import io.murmur.resp.CommandTable;
+import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.ShardContext;
+import java.util.List;
+
+/// Connects the commands of `raft` namespaces with scripts, subscribers and the places of keys.
+public record RaftContext(PartitionPlan plan, Broker broker, CommandTable table) implements ShardContext {
+    @Override
+    public Engine.Extension extension() {
+        return (_, _) -> {};
+    }
+
+    @Override
+    public Surroundings surroundingsOf(int partition) {
+        return new Surroundings() {
+            @Override
+            public boolean holds(Key key) {
+                return plan.partitionOf(key) == partition;
+            }
+
+            @Override
+            public boolean wantsEvents(char kind) {
+                return broker.wantsEvents(kind);
+            }
+
+            @Override
+            public long receivers(byte[] channel, boolean isSharded) {
+                return broker.receivers(channel, isSharded);
+            }
+        };
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+        return plan.nodes();
+    }
+
+    @Override
+    public void deliver(Notice notice) {
+        switch (notice) {
+            case Notice.Published(var channel, var payload, var isSharded) ->
+                broker.deliverHere(channel.bytes(), payload.bytes(), isSharded);
+            case Notice.KeyEvent(var kind, var event, var key) -> broker.keyEventHere(kind, event, key);
+        }
+    }
+}
