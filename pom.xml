@@ -21,6 +21,7 @@
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.0</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
+    <luaj.version>3.0.1</luaj.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <archunit.version>1.5.0</archunit.version>
@@ -146,6 +147,12 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>${picocli.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Only its compiler is used, which needs no module but java.base. -->
+      <groupId>org.luaj</groupId>
+      <artifactId>luaj-jse</artifactId>
+      <version>${luaj.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -392,6 +399,15 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- Its command line tools and its engine for javax.script are left out. -->
+                  <artifact>org.luaj:luaj-jse</artifact>
+                  <excludes>
+                    <exclude>lua*.class</exclude>
+                    <exclude>META-INF/services/**</exclude>
+                    <exclude>org/luaj/vm2/script/**</exclude>
                   </excludes>
                 </filter>
                 <filter>

@@ -1,0 +1,167 @@
+package io.murmur.script;
+
+import static io.murmur.script.lua.Values.NIL;
+
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.script.lua.Budget;
+import io.murmur.script.lua.Numbers;
+import io.murmur.script.lua.Table;
+import io.murmur.script.lua.Values;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Replies as values of Lua, and values as replies, by the rules of Redis. `isResp3` is what the script has chosen with
+/// `redis.setresp`.
+final class Conversions {
+    /// With the levels that a transaction adds, this is what nodes accept from each other.
+    static final int DEPTH_MAX = 14;
+    /// A longer status or error is cut.
+    private static final int LINE_BYTES_MAX = 64 << 10;
+    private static final int ELEMENT_STEPS = 8;
+
+    private final Budget budget;
+
+    Conversions(Budget budget) {
+        this.budget = budget;
+    }
+
+    Object toValue(Reply reply, boolean isResp3) {
+        budget.work(ELEMENT_STEPS);
+        return switch (reply) {
+            case Reply.Bulk bulk -> {
+                budget.allocate(bulk.bytes().length);
+                yield Values.text(bulk.bytes());
+            }
+            case Reply.Whole(var number) -> (double) number;
+            case Reply.Simple(var text) -> wrap("ok", encode(text));
+            case Reply.Failure(var code, var sentence) -> wrap("err", encode(code + " " + sentence));
+            case Reply.Null _, Reply.NoListing _ -> isResp3 ? NIL : false;
+            case Reply.Real real -> isResp3 ? wrap("double", real.value()) : encode(real.text());
+            case Reply.Truth(var truth) -> isResp3 ? Boolean.valueOf(truth) : Double.valueOf(truth ? 1 : 0);
+            case Reply.Verbatim(var text) -> isResp3 ? verbatim(text) : encode(text);
+            case Reply.Listing(var elements) -> list(elements, isResp3);
+            case Reply.Unordered(var elements) -> isResp3 ? wrap("set", keyed(elements, false)) : list(elements, false);
+            case Reply.Pairs(var elements) -> isResp3 ? wrap("map", keyed(elements, true)) : list(elements, false);
+        };
+    }
+
+    /// A table with one field.
+    Table wrap(String field, Object value) {
+        Table table = new Table(budget, 0, 1);
+        table.put(field, value);
+        return table;
+    }
+
+    private String encode(String text) {
+        return budget.counted(Values.text(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private Table verbatim(String text) {
+        Table fields = wrap("format", "txt");
+        fields.put("string", encode(text));
+        return wrap("verbatim_string", fields);
+    }
+
+    private Table list(List<Reply> elements, boolean isResp3) {
+        Table table = new Table(budget, elements.size(), 0);
+        for (int i = 0; i < elements.size(); i++) {
+            table.put(i + 1, toValue(elements.get(i), isResp3));
+        }
+        return table;
+    }
+
+    private Table keyed(List<Reply> elements, boolean hasValues) {
+        Table table = new Table(budget);
+        for (int i = 0; i < elements.size(); i += hasValues ? 2 : 1) {
+            table.put(toValue(elements.get(i), true), hasValues ? toValue(elements.get(i + 1), true) : true);
+        }
+        return table;
+    }
+
+    Reply toReply(Object value, boolean isResp3) {
+        return toReply(value, isResp3, 0);
+    }
+
+    private Reply toReply(Object value, boolean isResp3, int depth) {
+        budget.retain(value instanceof String text ? text.length() : 0);
+        return switch (value) {
+            case String text -> Reply.bulk(Values.bytes(text));
+            case Double number -> Reply.number(Numbers.toLong(number));
+            case Boolean truth when isResp3 -> new Reply.Truth(truth);
+            case Boolean truth when truth -> Reply.number(1);
+            case Table table -> {
+                Reply scalar = scalarIn(table);
+                yield scalar == null ? aggregate(table, isResp3, depth + 1) : scalar;
+            }
+            default -> Replies.NULL;
+        };
+    }
+
+    private @Nullable Reply scalarIn(Table table) {
+        if (table.get("err") instanceof String message) {
+            return toFailure(message, "");
+        }
+        if (table.get("ok") instanceof String status) {
+            return new Reply.Simple(line(status));
+        }
+        if (table.get("double") instanceof Double number) {
+            return number.isNaN() ? Reply.bulk("nan") : new Reply.Real(number);
+        }
+        if (table.get("big_number") instanceof String digits) {
+            return Reply.bulk(line(digits));
+        }
+        if (table.get("verbatim_string") instanceof Table fields
+                && fields.get("format") instanceof String
+                && fields.get("string") instanceof String text) {
+            return new Reply.Verbatim(decode(text));
+        }
+        return null;
+    }
+
+    private Reply aggregate(Table table, boolean isResp3, int depth) {
+        if (depth > DEPTH_MAX) {
+            throw new Aborted(
+                    "TOOLARGE", "the reply of a script is nested more than " + DEPTH_MAX + " deep; nothing was done");
+        }
+        List<Reply> elements = new ArrayList<>();
+        if (table.get("map") instanceof Table map) {
+            for (int at = map.seek(0); at >= 0; at = map.seek(at + 1)) {
+                elements.add(toReply(map.keyAt(at), isResp3, depth));
+                elements.add(toReply(map.valueAt(at), isResp3, depth));
+            }
+            return new Reply.Pairs(elements);
+        }
+        if (table.get("set") instanceof Table set) {
+            for (int at = set.seek(0); at >= 0; at = set.seek(at + 1)) {
+                elements.add(toReply(set.keyAt(at), isResp3, depth));
+            }
+            return new Reply.Unordered(elements);
+        }
+        for (int i = 1; !Values.isNil(table.get(i)); i++) {
+            elements.add(toReply(table.get(i), isResp3, depth));
+        }
+        return new Reply.Listing(elements);
+    }
+
+    /// An error whose code is the first word of `message`.
+    Reply toFailure(String message, String suffix) {
+        String text = line(message) + suffix;
+        int space = text.indexOf(' ');
+        return space < 0
+                ? new Reply.Failure(text, "")
+                : new Reply.Failure(text.substring(0, space), text.substring(space + 1));
+    }
+
+    private String line(String text) {
+        return decode(text.substring(0, Math.min(text.length(), LINE_BYTES_MAX)));
+    }
+
+    private String decode(String text) {
+        budget.retain((long) Character.BYTES * text.length());
+        return new String(Values.bytes(text), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,158 @@
+package io.murmur.script;
+
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.script.lua.Arguments;
+import io.murmur.script.lua.Numbers;
+import io.murmur.script.lua.ScriptError;
+import io.murmur.script.lua.Table;
+import io.murmur.script.lua.Values;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The library `redis`.
+final class RedisLibrary {
+    private static final List<String> LOG_LEVELS = List.of("LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING");
+    private static final List<String> REPLICATION_MODES = List.of("REPL_NONE", "REPL_AOF", "REPL_REPLICA", "REPL_ALL");
+    /// A number in a command keeps all its bits.
+    private static final int ARGUMENT_DIGITS = 17;
+    private static final int ARGUMENT_STEPS = 20;
+    private static final int DIGEST_STEPS = 40;
+    private static final String NO_COMMAND = "Please specify at least one argument for this redis lib call";
+    private static final String NOT_A_WORD = "Lua redis lib command arguments must be strings or integers";
+
+    private final Supplier<ScriptClient> client;
+    private final Conversions conversions;
+
+    /// @param client that of the running script
+    RedisLibrary(Supplier<ScriptClient> client, Conversions conversions) {
+        this.client = client;
+        this.conversions = conversions;
+    }
+
+    void addTo(Table library) {
+        library.function("call", in -> call(in, true));
+        library.function("pcall", in -> call(in, false));
+        library.function("acl_check_cmd", this::isAllowed);
+        library.function("sha1hex", this::digest);
+        library.function("error_reply", in -> reply(in, true));
+        library.function("status_reply", in -> reply(in, false));
+        library.procedure("setresp", this::setProtocol);
+        library.procedure("log", this::log);
+        library.procedure("set_repl", this::setReplication);
+        library.function("replicate_commands", _ -> true);
+        library.function("breakpoint", _ -> false);
+        library.procedure("debug", _ -> Values.of());
+        LOG_LEVELS.forEach(name -> library.define(name, (double) LOG_LEVELS.indexOf(name)));
+        REPLICATION_MODES.forEach(name -> library.define(name, (double) REPLICATION_MODES.indexOf(name)));
+        library.define("REPL_SLAVE", library.get("REPL_REPLICA"));
+        library.define("REDIS_VERSION", "7.2.0");
+        library.define("REDIS_VERSION_NUM", (double) 0x07_02_00);
+    }
+
+    private Object call(Arguments in, boolean raises) {
+        Request request = requestOf(in);
+        Reply reply = request == null
+                ? Reply.error(in.size() == 0 ? NO_COMMAND : NOT_A_WORD)
+                : client.get().send(request);
+        Object value = conversions.toValue(reply, client.get().isResp3());
+        if (raises && reply instanceof Reply.Failure) {
+            throw ScriptError.of(value);
+        }
+        return value;
+    }
+
+    /// Null if the arguments are no command.
+    private static @Nullable Request requestOf(Arguments in) {
+        byte[][] words = new byte[in.size()][];
+        long bytes = 0;
+        for (int i = 0; i < words.length; i++) {
+            Object value = in.at(i) instanceof Double number
+                    ? Numbers.general(number, ARGUMENT_DIGITS, in.budget())
+                    : in.at(i);
+            if (!(value instanceof String word)) {
+                return null;
+            }
+            bytes += word.length();
+            in.budget().requireRoom(bytes);
+            in.budget().work(ARGUMENT_STEPS + word.length() / 8);
+            words[i] = Values.bytes(word);
+        }
+        return words.length == 0 ? null : Request.ofBytes(words);
+    }
+
+    private boolean isAllowed(Arguments in) {
+        Request request = requestOf(in);
+        if (request == null) {
+            throw error(in.size() == 0 ? NO_COMMAND : NOT_A_WORD);
+        }
+        CommandFacts facts = client.get().find(request);
+        if (facts == null) {
+            throw error("Invalid command passed to redis.acl_check_cmd()");
+        }
+        if (!facts.accepts(request.size())) {
+            throw error("Wrong number of args for redis.acl_check_cmd()");
+        }
+        return client.get().refusal(facts, request) == null;
+    }
+
+    private String digest(Arguments in) {
+        require(in.size() == 1, "wrong number of arguments");
+        String text = Objects.requireNonNullElse(Values.asText(in.at(0), in.budget()), "");
+        in.budget().work(DIGEST_STEPS + text.length() / 4);
+        return in.budget().counted(Script.digestOf(Values.bytes(text)));
+    }
+
+    private Table reply(Arguments in, boolean isError) {
+        if (in.size() != 1 || !(in.at(0) instanceof String text)) {
+            return conversions.wrap("err", "ERR wrong number or type of arguments");
+        }
+        if (!isError) {
+            return conversions.wrap("ok", text);
+        }
+        String message = text.startsWith("-") ? text.substring(1) : text;
+        return conversions.wrap("err", in.budget().counted(message.contains(" ") ? message : "ERR " + message));
+    }
+
+    private Object[] setProtocol(Arguments in) {
+        require(in.size() == 1, "redis.setresp() requires one argument.");
+        require(startsWithNumber(in, 2, 3), "RESP version must be 2 or 3.");
+        client.get().setResp3(in.integer(0) == 3);
+        return Values.of();
+    }
+
+    /// Only checks the arguments: a script may run several times before it takes effect once.
+    private Object[] log(Arguments in) {
+        require(in.size() >= 2, "redis.log() requires two arguments or more.");
+        require(Values.asNumber(in.at(0), in.budget()) != null, "First argument must be a number (log level).");
+        require(startsWithNumber(in, 0, LOG_LEVELS.size() - 1), "Invalid debug level.");
+        return Values.of();
+    }
+
+    /// Only checks the argument: replicas never differ.
+    private Object[] setReplication(Arguments in) {
+        require(in.size() == 1, "redis.set_repl() requires one argument.");
+        require(
+                startsWithNumber(in, 0, REPLICATION_MODES.size() - 1),
+                "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
+        return Values.of();
+    }
+
+    private static boolean startsWithNumber(Arguments in, int min, int max) {
+        Double number = Values.asNumber(in.at(0), in.budget());
+        return number != null && number.intValue() >= min && number.intValue() <= max;
+    }
+
+    private void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw error(otherwise);
+        }
+    }
+
+    private ScriptError error(String sentence) {
+        return ScriptError.of(conversions.wrap("err", "ERR " + sentence));
+    }
+}

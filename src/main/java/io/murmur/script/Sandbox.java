@@ -1,0 +1,96 @@
+package io.murmur.script;
+
+import static io.murmur.script.lua.Values.NIL;
+
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.script.library.Libraries;
+import io.murmur.script.lua.Budget;
+import io.murmur.script.lua.Interpreter;
+import io.murmur.script.lua.ScriptError;
+import io.murmur.script.lua.Table;
+import io.murmur.script.lua.Values;
+import java.lang.ref.WeakReference;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Runs one script after the other in the same read-only globals.
+final class Sandbox {
+    /// Where the keys start among the arguments of `EVAL`.
+    static final int FIRST_KEY = 3;
+    private static final int START_STEPS = 50;
+
+    private final CommandTable table;
+    private final Interpreter lua = new Interpreter();
+    private final Libraries libraries = new Libraries(lua);
+    private final Conversions conversions = new Conversions(lua.budget());
+    /// Whose scripts the budget counts. Weak, since a workspace holds all its changes.
+    private WeakReference<Workspace> counted = new WeakReference<>(null);
+    private @Nullable ScriptClient running;
+
+    Sandbox(CommandTable table) {
+        this.table = table;
+        libraries.add("redis", new RedisLibrary(() -> Objects.requireNonNull(running), conversions)::addTo);
+    }
+
+    /// What earlier scripts of the same transaction have left of the budget.
+    Budget budgetFor(Workspace keys) {
+        if (!counted.refersTo(keys)) {
+            counted = new WeakReference<>(keys);
+            lua.budget().startBatch();
+        }
+        lua.budget().startScript();
+        return lua.budget();
+    }
+
+    Reply run(Script script, int keyCount, boolean isReadOnly, Call call, Engine engine) {
+        if (isReadOnly && script.writes() == Script.Writes.DECLARED) {
+            return Reply.error("Can not execute a script with write flag using *_ro command.");
+        }
+        Budget budget = budgetFor(call.keys());
+        budget.work(START_STEPS);
+        libraries.reset(call.keys().random().nextLong());
+        ScriptClient client =
+                new ScriptClient(table, engine, call, isReadOnly || script.writes() == Script.Writes.NEVER, budget);
+        try {
+            running = client;
+            lua.globals().define("KEYS", arguments(call.request(), FIRST_KEY, FIRST_KEY + keyCount));
+            lua.globals()
+                    .define(
+                            "ARGV",
+                            arguments(
+                                    call.request(),
+                                    FIRST_KEY + keyCount,
+                                    call.request().size()));
+            Object result = lua.apply(lua.load(script.code()));
+            return conversions.toReply(result, client.isResp3());
+        } catch (ScriptError error) {
+            return conversions.toFailure(
+                    messageOf(error.value()), " script: " + script.digest() + ", on @" + error.position() + ".");
+        } finally {
+            running = null;
+            lua.globals().define("KEYS", NIL);
+            lua.globals().define("ARGV", NIL);
+        }
+    }
+
+    private Table arguments(Request request, int from, int to) {
+        Table values = new Table(lua.budget(), to - from, 0);
+        for (int i = from; i < to; i++) {
+            values.put(i - from + 1, lua.budget().counted(Values.text(request.at(i))));
+        }
+        return values;
+    }
+
+    private String messageOf(Object error) {
+        if (error instanceof Table fields) {
+            return fields.get("err") instanceof String message ? message : "ERR unknown error";
+        }
+        String text = error instanceof Boolean truth ? truth.toString() : Values.asText(error, lua.budget());
+        return "ERR " + (text == null ? Values.typeOf(error) : text);
+    }
+}

@@ -1,0 +1,82 @@
+package io.murmur.script;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.script.lua.Budget;
+import io.murmur.script.lua.Code;
+import io.murmur.script.lua.Compiler;
+import io.murmur.script.lua.ScriptError;
+import io.murmur.script.lua.Values;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+
+/// A compiled script, with what its first line (`#!lua flags=...`) declares.
+///
+/// @param digest SHA-1 of the source, in lower case
+record Script(String digest, Code code, Writes writes, int sourceBytes) {
+    static final int DIGEST_LENGTH = 40;
+    private static final String FLAGS_OPTION = "flags=";
+    private static final List<String> FLAGS =
+            List.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
+
+    enum Writes {
+        UNDECLARED,
+        DECLARED,
+        NEVER
+    }
+
+    static String digestOf(byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(bytes));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every JDK has SHA-1", impossible);
+        }
+    }
+
+    /// Compiles a source.
+    ///
+    /// @throws MalformedBytes when it is not valid
+    static Script compile(String digest, byte[] source, Budget budget) {
+        try {
+            // The compiler skips a first line that starts with #.
+            Code code = Compiler.compile(source, "user_script", budget);
+            return new Script(digest, code, declaredIn(Values.text(source)), source.length);
+        } catch (ScriptError invalid) {
+            throw new MalformedBytes("Error compiling script (new function): " + invalid.value());
+        }
+    }
+
+    private static Writes declaredIn(String source) {
+        if (!source.startsWith("#!")) {
+            return Writes.UNDECLARED;
+        }
+        int end = source.indexOf('\n');
+        if (end < 0) {
+            throw new MalformedBytes("Invalid script shebang");
+        }
+        List<String> words = List.of(source.substring(0, end).strip().split("\\s+", -1));
+        if (!words.getFirst().equals("#!lua")) {
+            throw new MalformedBytes("Unexpected engine in script shebang: " + words.getFirst());
+        }
+        List<String> flags = words.stream()
+                .skip(1)
+                .flatMap(option -> flagsOf(option).stream())
+                .toList();
+        return flags.contains("no-writes") ? Writes.NEVER : Writes.DECLARED;
+    }
+
+    private static List<String> flagsOf(String option) {
+        if (!option.startsWith(FLAGS_OPTION)) {
+            throw new MalformedBytes("Unknown lua shebang option: " + option);
+        }
+        String listed = option.substring(FLAGS_OPTION.length());
+        List<String> flags = listed.isEmpty() ? List.of() : List.of(listed.split(",", -1));
+        for (String flag : flags) {
+            if (!FLAGS.contains(flag)) {
+                throw new MalformedBytes("Unexpected flag in script shebang: " + flag);
+            }
+        }
+        return flags;
+    }
+}

@@ -1,0 +1,124 @@
+package io.murmur.script;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.access.Refusal;
+import io.murmur.core.access.User;
+import io.murmur.core.machine.Key;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.script.lua.Budget;
+import org.jspecify.annotations.Nullable;
+
+/// The connection that one run of a script has to the engine: its database, its protocol, and what it may do.
+final class ScriptClient {
+    private static final int STEPS_PER_RULE_BYTE = 4;
+
+    private final CommandTable table;
+    private final Engine engine;
+    private final Workspace keys;
+    private final boolean isReadOnly;
+    private final Budget budget;
+    private final @Nullable User user;
+    private Client client;
+
+    ScriptClient(CommandTable table, Engine engine, Call call, boolean isReadOnly, Budget budget) {
+        Client caller = call.client();
+        budget.work((long) STEPS_PER_RULE_BYTE * caller.userRules().length());
+        this.table = table;
+        this.engine = engine;
+        this.keys = call.keys();
+        this.isReadOnly = isReadOnly;
+        this.budget = budget;
+        this.user = caller.userRules().isEmpty() ? null : User.of(caller.userName(), caller.userRules());
+        this.client = new Client(caller.database(), false, caller.userName(), caller.userRules());
+    }
+
+    boolean isResp3() {
+        return client.isResp3();
+    }
+
+    void setResp3(boolean isResp3) {
+        client = new Client(client.database(), isResp3, client.userName(), client.userRules());
+    }
+
+    /// The facts about the command or subcommand; null if there is no such one.
+    @Nullable
+    CommandFacts find(Request request) {
+        CommandFacts facts = table.find(request.at(0));
+        CommandFacts subcommand = facts == null || facts.keys().hasAny() ? null : table.findSubcommand(request);
+        return subcommand == null ? facts : subcommand;
+    }
+
+    /// The error if the user may not send `request`, else null.
+    @Nullable
+    Reply refusal(CommandFacts facts, Request request) {
+        if (user == null) {
+            return null;
+        }
+        budget.scan((long) client.userRules().length() * request.size());
+        try {
+            Refusal refusal = user.refusal(facts, request);
+            return refusal == null ? null : Reply.error("ACL failure in script: " + refusal.sentence());
+        } catch (MalformedBytes fault) {
+            return Reply.error(String.valueOf(fault.getMessage()));
+        }
+    }
+
+    Reply send(Request request) {
+        budget.work(CommandCost.STEPS_AT_LEAST);
+        CommandFacts facts = find(request);
+        if (facts == null) {
+            return Reply.error("Unknown Redis command called from script");
+        }
+        if (!facts.accepts(request.size())) {
+            return Reply.error("Wrong number of args calling Redis command from script");
+        }
+        if (!facts.isServed()) {
+            return facts.refusal();
+        }
+        boolean isSelect = facts.name().equals("SELECT");
+        // KV.ONCE would run another command past these checks.
+        if (facts.group().equals("scripting")
+                || facts.name().equals("KV.ONCE")
+                || !(isSelect || engine.knows(request.at(0)))) {
+            return Reply.error("This Redis command is not allowed from script");
+        }
+        Reply refusal = refusal(facts, request);
+        if (refusal != null) {
+            return refusal;
+        }
+        if (isReadOnly && (facts.flags().contains("write") || facts.name().endsWith("PUBLISH"))) {
+            return Reply.error("Write commands are not allowed from read-only scripts.");
+        }
+        if (isSelect) {
+            return select(request);
+        }
+        Reply reply = engine.run(request, keys, client);
+        // A script never waits.
+        var _ = keys.takeBlocked();
+        if (!(reply instanceof Reply.Failure)) {
+            budget.work(CommandCost.of(facts, request, keys, client.database()));
+        }
+        return reply;
+    }
+
+    private Reply select(Request request) {
+        try {
+            long database = request.number(1);
+            if (database < 0 || database >= Key.DATABASES) {
+                return Reply.error("DB index is out of range");
+            }
+            client = new Client((int) database, client.isResp3(), client.userName(), client.userRules());
+            return Replies.OK;
+        } catch (MalformedBytes fault) {
+            return Reply.error(String.valueOf(fault.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.murmur.script;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.script.lua.Values;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// `EVAL`, `EVALSHA`, their read-only variants and `SCRIPT`. Not thread-safe: the engines of one thread share an
+/// instance, and with it the compiled scripts.
+public final class ScriptCommands implements Engine.Extension {
+    private static final Reply NO_SCRIPT = new Reply.Failure("NOSCRIPT", "No matching script. Please use EVAL.");
+    private static final Reply NOT_BUSY = new Reply.Failure("NOTBUSY", "No scripts in execution right now.");
+    private static final int CACHED_SCRIPTS_MAX = 1_000;
+    private static final long CACHED_SOURCE_BYTES_MAX = 2 << 20;
+    private static final int NAME_BYTES_SHOWN = 128;
+
+    private final Sandbox sandbox;
+    /// By digest, the least recently used first. Whether a script exists is decided by [StoredScripts] alone.
+    private final LinkedHashMap<String, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
+    private long cachedSourceBytes;
+
+    public ScriptCommands(CommandTable table) {
+        this.sandbox = new Sandbox(table);
+    }
+
+    @Override
+    public void addTo(NameTable<Command> commands, Engine engine) {
+        commands.put("EVAL", call -> runSource(call, engine, false));
+        commands.put("EVAL_RO", call -> runSource(call, engine, true));
+        commands.put("EVALSHA", call -> runStored(call, engine, false));
+        commands.put("EVALSHA_RO", call -> runStored(call, engine, true));
+        commands.put("SCRIPT", this::manage);
+    }
+
+    private Reply runSource(Call call, Engine engine, boolean isReadOnly) {
+        int keyCount = keyCount(call.request());
+        byte[] source = call.request().at(1);
+        Script script = prepare(Script.digestOf(source), source, call);
+        StoredScripts stored = new StoredScripts(call.keys());
+        if (stored.use(script.digest()) == null) {
+            stored.keepForAWhile(script.digest(), source);
+        }
+        return sandbox.run(script, keyCount, isReadOnly, call, engine);
+    }
+
+    private Reply runStored(Call call, Engine engine, boolean isReadOnly) {
+        String digest = digestAt(call.request(), 1);
+        if (digest == null) {
+            return NO_SCRIPT;
+        }
+        int keyCount = keyCount(call.request());
+        byte[] source = new StoredScripts(call.keys()).use(digest);
+        return source == null
+                ? NO_SCRIPT
+                : sandbox.run(prepare(digest, source, call), keyCount, isReadOnly, call, engine);
+    }
+
+    private static int keyCount(Request request) {
+        long count = request.number(2);
+        if (count < 0) {
+            throw new MalformedBytes("Number of keys can't be negative");
+        }
+        if (count > request.size() - Sandbox.FIRST_KEY) {
+            throw new MalformedBytes("Number of keys can't be greater than number of args");
+        }
+        return (int) count;
+    }
+
+    private static @Nullable String digestAt(Request request, int index) {
+        byte[] digest = request.at(index);
+        return digest.length == Script.DIGEST_LENGTH ? Values.text(digest).toLowerCase(Locale.ROOT) : null;
+    }
+
+    private Script prepare(String digest, byte[] source, Call call) {
+        Script script = compiled.get(digest);
+        if (script == null) {
+            script = Script.compile(digest, source, sandbox.budgetFor(call.keys()));
+            compiled.put(digest, script);
+            cachedSourceBytes += script.sourceBytes();
+            while (compiled.size() > CACHED_SCRIPTS_MAX || cachedSourceBytes > CACHED_SOURCE_BYTES_MAX) {
+                cachedSourceBytes -= compiled.pollFirstEntry().getValue().sourceBytes();
+            }
+        }
+        return script;
+    }
+
+    private Reply manage(Call call) {
+        Request request = call.request();
+        String name = request.text(1, NAME_BYTES_SHOWN);
+        return switch (name.toUpperCase(Locale.ROOT)) {
+            case "LOAD" -> request.size() == 3 ? load(call) : wrongArity("load");
+            case "EXISTS" -> request.size() > 2 ? exist(call) : wrongArity("exists");
+            case "FLUSH" -> flush(call);
+            case "KILL" -> request.size() == 2 ? NOT_BUSY : wrongArity("kill");
+            default -> Reply.error("unknown subcommand '" + name + "'. Try SCRIPT HELP.");
+        };
+    }
+
+    private static Reply wrongArity(String subcommand) {
+        return Reply.error("wrong number of arguments for 'script|" + subcommand + "' command");
+    }
+
+    private Reply load(Call call) {
+        byte[] source = call.request().at(2);
+        String digest = prepare(Script.digestOf(source), source, call).digest();
+        new StoredScripts(call.keys()).keep(digest, source);
+        return Reply.bulk(digest);
+    }
+
+    private static Reply exist(Call call) {
+        StoredScripts stored = new StoredScripts(call.keys());
+        List<Reply> answers = new ArrayList<>();
+        for (int i = 2; i < call.request().size(); i++) {
+            String digest = digestAt(call.request(), i);
+            answers.add(Reply.number(digest != null && stored.use(digest) != null ? 1 : 0));
+        }
+        return new Reply.Listing(answers);
+    }
+
+    private static Reply flush(Call call) {
+        Request request = call.request();
+        if (request.size() > 3 || (request.size() == 3 && !request.is(2, "SYNC") && !request.is(2, "ASYNC"))) {
+            return Reply.error("SCRIPT FLUSH only support SYNC|ASYNC option");
+        }
+        new StoredScripts(call.keys()).clear();
+        return Replies.OK;
+    }
+}

@@ -1,0 +1,108 @@
+package io.murmur.script;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Key;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.script.lua.Values;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The sources of scripts in one partition, as hidden keys named by their digests.
+///
+/// A workspace cannot list keys, so further hidden keys list the digests. One lists those of `SCRIPT LOAD`. Those of
+/// `EVAL` are listed by their first digit, so that a program that generates scripts rewrites a short list each time.
+final class StoredScripts {
+    static final int LOADED_MAX = 2_000;
+    static final int SENT_PER_LIST_MAX = 32;
+    static final long LIFETIME_MILLIS = 30L * 24 * 60 * 60 * 1_000;
+    private static final String LOADED = "loaded";
+    private static final String SENT = "sent ";
+
+    private final Workspace keys;
+
+    StoredScripts(Workspace keys) {
+        this.keys = keys;
+    }
+
+    /// The source, or null. A script in use does not expire: some clients send `EVAL` once for each connection, and
+    /// cannot recover from `NOSCRIPT` in a transaction.
+    byte @Nullable [] use(String digest) {
+        Key key = key(digest);
+        Item item = keys.find(key);
+        if (item == null) {
+            return null;
+        }
+        if (item.expiresAt() < keys.wallMillis() + LIFETIME_MILLIS / 2) {
+            keys.setEnd(key, keys.wallMillis() + LIFETIME_MILLIS);
+        }
+        return item.content().value().bytes();
+    }
+
+    /// Stores a source until [#clear].
+    void keep(String digest, byte[] source) {
+        Item before = keys.find(key(digest));
+        if (before != null && !before.expires()) {
+            return;
+        }
+        List<String> loaded = read(LOADED);
+        if (loaded.size() >= LOADED_MAX) {
+            throw new MalformedBytes(LOADED_MAX + " scripts are loaded, which is the limit; SCRIPT FLUSH removes them");
+        }
+        loaded.add(digest);
+        write(LOADED, loaded);
+        keys.put(key(digest), Item.text(source));
+        List<String> sent = read(listOf(digest));
+        if (sent.remove(digest)) {
+            write(listOf(digest), sent);
+        }
+    }
+
+    /// Stores a source that is missing, until it expires or newer ones take its place.
+    void keepForAWhile(String digest, byte[] source) {
+        List<String> sent = read(listOf(digest));
+        sent.remove(digest);
+        sent.add(digest);
+        if (sent.size() > SENT_PER_LIST_MAX) {
+            keys.delete(key(sent.removeFirst()));
+        }
+        write(listOf(digest), sent);
+        keys.put(key(digest), Item.text(source).until(keys.wallMillis() + LIFETIME_MILLIS));
+    }
+
+    void clear() {
+        deleteListed(LOADED);
+        for (int digit = 0; digit < 16; digit++) {
+            deleteListed(listOf(Integer.toHexString(digit)));
+        }
+    }
+
+    private void deleteListed(String list) {
+        read(list).forEach(digest -> keys.delete(key(digest)));
+        keys.delete(key(list));
+    }
+
+    private static String listOf(String digest) {
+        return SENT + digest.charAt(0);
+    }
+
+    private List<String> read(String list) {
+        Item item = keys.find(key(list));
+        String joined = item == null ? "" : Values.text(item.content().value().bytes());
+        List<String> digests = new ArrayList<>();
+        for (int at = 0; at < joined.length(); at += Script.DIGEST_LENGTH) {
+            digests.add(joined.substring(at, at + Script.DIGEST_LENGTH));
+        }
+        return digests;
+    }
+
+    private void write(String list, List<String> digests) {
+        keys.put(key(list), Item.text(Values.bytes(String.join("", digests))));
+    }
+
+    private static Key key(String name) {
+        return HiddenKeys.script(Values.bytes(name));
+    }
+}

@@ -1,0 +1,49 @@
+package io.murmur.script.library;
+
+import io.murmur.script.lua.Interpreter;
+import io.murmur.script.lua.ScriptError;
+import io.murmur.script.lua.Table;
+import java.util.function.Consumer;
+
+/// Installs the libraries in an interpreter, and makes its globals read-only. All scripts share them.
+public final class Libraries {
+    private final Interpreter lua;
+    private final MathLibrary math = new MathLibrary();
+    private final JsonLibrary json = new JsonLibrary();
+
+    public Libraries(Interpreter lua) {
+        this.lua = lua;
+        BaseLibrary.addTo(lua.globals(), lua.budget());
+        add("string", StringLibrary::addTo);
+        add("table", TableLibrary::addTo);
+        add("math", math::addTo);
+        add("bit", BitLibrary::addTo);
+        add("cjson", json::addTo);
+        add("cmsgpack", MessagePackLibrary::addTo);
+        add("struct", StructLibrary::addTo);
+        lua.stringMetatable().define("__index", lua.globals().get("string"));
+        lua.stringMetatable().freeze();
+        Table guard = new Table(lua.budget());
+        guard.function("__index", in -> {
+            throw new ScriptError("Script attempted to access nonexistent global variable '" + in.text(1) + "'");
+        });
+        lua.globals().setMetatable(guard);
+        lua.globals().freeze();
+    }
+
+    /// Adds a read-only library, which `content` fills.
+    public void add(String name, Consumer<Table> content) {
+        Table library = new Table(lua.budget());
+        content.accept(library);
+        library.freeze();
+        lua.globals().define(name, library);
+    }
+
+    /// Forgets all that a script can set in a library.
+    ///
+    /// @param seed for `math.random`
+    public void reset(long seed) {
+        math.reset(seed);
+        json.reset();
+    }
+}

@@ -1,0 +1,84 @@
+package io.murmur.script.library;
+
+import static io.murmur.script.lua.Values.NIL;
+
+import io.murmur.script.lua.Budget;
+import io.murmur.script.lua.Numbers;
+import io.murmur.script.lua.ScriptError;
+import io.murmur.script.lua.Table;
+
+/// Reads values of MessagePack. As in Redis, binary and extension types are errors. No length in the input is trusted.
+final class MessagePackDecoder {
+    private final String bytes;
+    private final Budget budget;
+    private int offset;
+
+    MessagePackDecoder(String bytes, int offset, Budget budget) {
+        this.bytes = bytes;
+        this.offset = offset;
+        this.budget = budget;
+    }
+
+    int offset() {
+        return offset;
+    }
+
+    Object read() {
+        budget.work(3);
+        int type = (int) unsigned(1);
+        if (type < 0x80 || type >= 0xe0) {
+            return (double) (byte) type;
+        }
+        if (type < 0xc0) {
+            return type < 0xa0 ? table(type & 0xf, type < 0x90) : text(type & 0x1f);
+        }
+        return switch (type) {
+            case 0xc0 -> NIL;
+            case 0xc2, 0xc3 -> type == 0xc3;
+            case 0xca -> (double) Float.intBitsToFloat((int) unsigned(4));
+            case 0xcb -> Double.longBitsToDouble(unsigned(8));
+            case 0xcc, 0xcd, 0xce, 0xcf -> Numbers.fromUnsigned(unsigned(1 << (type - 0xcc)));
+            case 0xd0 -> (double) (byte) unsigned(1);
+            case 0xd1 -> (double) (short) unsigned(2);
+            case 0xd2 -> (double) (int) unsigned(4);
+            case 0xd3 -> (double) unsigned(8);
+            case 0xd9, 0xda, 0xdb -> text(unsigned(1 << (type - 0xd9)));
+            case 0xdc, 0xdd -> table(unsigned(2 << (type - 0xdc)), false);
+            case 0xde, 0xdf -> table(unsigned(2 << (type - 0xde)), true);
+            default -> throw new ScriptError("Bad data format in input.");
+        };
+    }
+
+    private void require(long length) {
+        if (length > bytes.length() - offset) {
+            throw new ScriptError("Missing bytes in input.");
+        }
+    }
+
+    private long unsigned(int size) {
+        require(size);
+        long number = 0;
+        for (int i = 0; i < size; i++) {
+            number = (number << Byte.SIZE) | bytes.charAt(offset++);
+        }
+        return number;
+    }
+
+    private String text(long length) {
+        require(length);
+        int start = offset;
+        offset += (int) length;
+        return budget.counted(bytes.substring(start, offset));
+    }
+
+    private Table table(long count, boolean isMap) {
+        budget.enter();
+        Table table = new Table(budget);
+        for (long i = 1; i <= count; i++) {
+            Object key = isMap ? read() : Double.valueOf((double) i);
+            table.put(key, read());
+        }
+        budget.leave();
+        return table;
+    }
+}

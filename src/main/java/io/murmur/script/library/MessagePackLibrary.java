@@ -1,0 +1,154 @@
+package io.murmur.script.library;
+
+import io.murmur.script.lua.Arguments;
+import io.murmur.script.lua.Budget;
+import io.murmur.script.lua.Numbers;
+import io.murmur.script.lua.Output;
+import io.murmur.script.lua.ScriptError;
+import io.murmur.script.lua.Table;
+import io.murmur.script.lua.Values;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The library `cmsgpack`, and its encoder. The type bytes are those of the MessagePack specification.
+final class MessagePackLibrary {
+    /// As in Redis, a table below this depth is written as nil.
+    private static final int DEPTH_MAX = 16;
+
+    private final Budget budget;
+    private final Output out;
+
+    private MessagePackLibrary(Budget budget) {
+        this.budget = budget;
+        this.out = new Output(budget);
+    }
+
+    static void addTo(Table library) {
+        library.define("_NAME", "cmsgpack");
+        library.define("_VERSION", "lua-cmsgpack 0.4.0");
+        library.function("pack", MessagePackLibrary::pack);
+        library.procedure("unpack", in -> unpack(in, 0, 0));
+        library.procedure("unpack_one", in -> unpack(in, 1, in.integer(1, 0)));
+        library.procedure("unpack_limit", in -> unpack(in, in.integer(1), in.integer(2, 0)));
+    }
+
+    /// With a limit or an offset, the first result is the offset of the rest, or -1 at the end.
+    private static Object[] unpack(Arguments in, int limit, int offset) {
+        String bytes = in.text(0);
+        if (offset < 0 || limit < 0) {
+            throw new ScriptError(
+                    "Invalid request to unpack with offset of " + offset + " and limit of " + limit + ".");
+        }
+        if (offset > bytes.length()) {
+            throw new ScriptError("Start offset " + offset + " greater than input length " + bytes.length() + ".");
+        }
+        boolean takesAll = limit == 0 && offset == 0;
+        MessagePackDecoder decoder = new MessagePackDecoder(bytes, offset, in.budget());
+        List<Object> values = new ArrayList<>();
+        while (decoder.offset() < bytes.length() && (takesAll || values.size() < limit)) {
+            if (values.size() == Values.COUNT_MAX) {
+                throw new ScriptError("too many return values at once; use unpack_one or unpack_limit instead.");
+            }
+            in.budget().allocate(0);
+            values.add(decoder.read());
+        }
+        if (!takesAll) {
+            values.addFirst(decoder.offset() == bytes.length() ? -1.0 : decoder.offset());
+        }
+        return values.toArray();
+    }
+
+    private static String pack(Arguments in) {
+        in.require(in.size() > 0, -1, "MessagePack pack needs input.");
+        MessagePackLibrary encoder = new MessagePackLibrary(in.budget());
+        for (int i = 0; i < in.size(); i++) {
+            encoder.write(in.at(i), 0);
+        }
+        return encoder.out.toString();
+    }
+
+    private void write(Object value, int depth) {
+        budget.work(2);
+        switch (value) {
+            case String text -> writeText(text);
+            case Double number -> writeNumber(number);
+            case Boolean truth -> header(truth ? 0xc3 : 0xc2, 0, 0);
+            case Table table when depth < DEPTH_MAX -> writeTable(table, depth + 1);
+            default -> header(0xc0, 0, 0);
+        }
+    }
+
+    private void header(int type, long number, int size) {
+        out.add((char) type).addInteger(number, size, true);
+    }
+
+    /// Writes a length of 16 bits behind `type`, or one of 32 bits behind the type that follows it.
+    private void longHeader(int type, int length) {
+        if (length <= 0xffff) {
+            header(type, length, 2);
+        } else {
+            header(type + 1, length, 4);
+        }
+    }
+
+    private void writeText(String text) {
+        if (text.length() < 32) {
+            header(0xa0 | text.length(), 0, 0);
+        } else if (text.length() <= 0xff) {
+            header(0xd9, text.length(), 1);
+        } else {
+            longHeader(0xda, text.length());
+        }
+        out.add(text);
+    }
+
+    private void writeNumber(double number) {
+        long whole = Numbers.toLong(number);
+        if ((double) whole == number) {
+            writeInteger(whole);
+        } else if ((float) number == number) {
+            header(0xca, Float.floatToRawIntBits((float) number), 4);
+        } else {
+            header(0xcb, Double.doubleToRawLongBits(number), 8);
+        }
+    }
+
+    private void writeInteger(long number) {
+        if (number >= -32 && number < 128) {
+            out.addInteger(number, 1, true);
+            return;
+        }
+        int bits = Long.SIZE - Long.numberOfLeadingZeros(number < 0 ? ~number << 1 : number);
+        int power = 0;
+        while ((Byte.SIZE << power) < bits) {
+            power++;
+        }
+        header((number < 0 ? 0xd0 : 0xcc) + power, number, 1 << power);
+    }
+
+    private void writeTable(Table table, int depth) {
+        int count = 0;
+        int greatest = 0;
+        for (int at = table.seek(0); at >= 0; at = table.seek(at + 1)) {
+            int index = Table.indexOf(table.keyAt(at));
+            greatest = index == 0 ? Integer.MAX_VALUE : Math.max(greatest, index);
+            count++;
+        }
+        boolean isArray = greatest == count;
+        if (count < 16) {
+            header((isArray ? 0x90 : 0x80) | count, 0, 0);
+        } else {
+            longHeader(isArray ? 0xdc : 0xde, count);
+        }
+        if (isArray) {
+            for (int i = 1; i <= count; i++) {
+                write(table.get(i), depth);
+            }
+            return;
+        }
+        for (int at = table.seek(0); at >= 0; at = table.seek(at + 1)) {
+            write(table.keyAt(at), depth);
+            write(table.valueAt(at), depth);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.murmur.script.library;
+
+import io.murmur.script.lua.Arguments;
+import io.murmur.script.lua.Numbers;
+import io.murmur.script.lua.Output;
+import io.murmur.script.lua.ScriptError;
+import io.murmur.script.lua.Table;
+import io.murmur.script.lua.Values;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The library `struct`, with the sizes and the byte order of x86-64. An instance reads the format of one call.
+final class StructLibrary {
+    private static final int INTEGER_BYTES_MAX = 32;
+
+    private final Arguments in;
+    private final String format;
+    private int at;
+    private boolean isBigEndian;
+    private int alignment = 1;
+    /// The letter and the bytes of the current field.
+    private char type;
+    private int size;
+
+    private StructLibrary(Arguments in) {
+        this.in = in;
+        this.format = in.text(0);
+        in.budget().work(3L * format.length());
+    }
+
+    static void addTo(Table library) {
+        library.function("pack", in -> new StructLibrary(in).pack());
+        library.procedure("unpack", in -> new StructLibrary(in).unpack());
+        library.function("size", in -> new StructLibrary(in).totalSize());
+    }
+
+    /// Goes to the next field, and applies the options before it.
+    private boolean nextField() {
+        while (at < format.length()) {
+            type = format.charAt(at++);
+            switch (type) {
+                case ' ' -> {}
+                case '<', '>' -> isBigEndian = type == '>';
+                case '!' -> readAlignment();
+                default -> {
+                    size = readSize();
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private void readAlignment() {
+        alignment = readNumber(Long.BYTES);
+        if (Integer.bitCount(alignment) != 1) {
+            throw new ScriptError("alignment " + alignment + " is not a power of 2");
+        }
+    }
+
+    private int readSize() {
+        return switch (type) {
+            case 's' -> 0;
+            case 'b', 'B', 'x' -> 1;
+            case 'h', 'H' -> 2;
+            case 'f' -> 4;
+            case 'l', 'L', 'T', 'd' -> 8;
+            case 'c' -> readNumber(1);
+            case 'i', 'I' -> {
+                int bytes = readNumber(Integer.BYTES);
+                if (bytes > INTEGER_BYTES_MAX) {
+                    throw new ScriptError("integral size " + bytes + " is larger than limit of " + INTEGER_BYTES_MAX);
+                }
+                yield bytes;
+            }
+            default -> throw in.bad(0, "invalid format option '" + type + "'");
+        };
+    }
+
+    private int readNumber(int otherwise) {
+        int start = at;
+        long number = 0;
+        while (at < format.length() && Character.isDigit(format.charAt(at))) {
+            number = number * 10 + format.charAt(at++) - '0';
+            if (number > Integer.MAX_VALUE) {
+                throw new ScriptError("integral size overflow");
+            }
+        }
+        return at == start ? otherwise : (int) number;
+    }
+
+    private int paddingAt(long offset) {
+        int unit = Math.min(size, alignment);
+        return size == 0 || type == 'c' ? 0 : (int) (unit - (offset & (unit - 1))) & (unit - 1);
+    }
+
+    private double totalSize() {
+        long total = 0;
+        while (nextField()) {
+            in.require(type != 's', 0, "option 's' has no fixed size");
+            in.require(type != 'c' || size > 0, 0, "option 'c0' has no fixed size");
+            total += paddingAt(total) + (long) size;
+        }
+        return (double) total;
+    }
+
+    private String pack() {
+        Output out = new Output(in.budget());
+        int argument = 1;
+        while (nextField()) {
+            out.addInteger(0, paddingAt(out.length()), false);
+            switch (type) {
+                case 'x' -> out.add('\0');
+                case 's' -> out.add(in.text(argument++)).add('\0');
+                case 'c' -> {
+                    String text = in.text(argument++);
+                    in.require(text.length() >= size, argument, "string too short");
+                    out.add(size == 0 ? text : text.substring(0, size));
+                }
+                case 'f' -> out.addInteger(Float.floatToRawIntBits((float) in.number(argument++)), size, isBigEndian);
+                case 'd' -> out.addInteger(Double.doubleToRawLongBits(in.number(argument++)), size, isBigEndian);
+                default -> out.addInteger(Numbers.toUnsigned(in.number(argument++)), size, isBigEndian);
+            }
+        }
+        return out.toString();
+    }
+
+    private Object[] unpack() {
+        String bytes = in.text(1);
+        long offset = in.integer(2, 1) - 1L;
+        in.require(offset >= 0, 2, "offset must be 1 or greater");
+        List<Object> values = new ArrayList<>();
+        while (nextField()) {
+            offset += paddingAt(offset);
+            if (type == 'c' && size == 0) {
+                size = takeLength(values);
+            }
+            in.require(size >= 0 && offset + size <= bytes.length(), 1, "data string too short");
+            if (values.size() == Values.COUNT_MAX) {
+                throw new ScriptError("stack overflow (too many results)");
+            }
+            if (type != 'x') {
+                values.add(readField(bytes, (int) offset));
+            }
+            in.budget().allocate(size);
+            offset += size;
+        }
+        values.add(offset + 1.0);
+        return values.toArray();
+    }
+
+    /// The length of `c0` is the value before it, which is no result then.
+    private int takeLength(List<Object> values) {
+        Double length = values.isEmpty() ? null : Values.asNumber(values.removeLast(), in.budget());
+        if (length == null) {
+            throw new ScriptError("format 'c0' needs a previous size");
+        }
+        return length.isNaN() ? -1 : length.intValue();
+    }
+
+    private Object readField(String bytes, int offset) {
+        if (type == 'c') {
+            return bytes.substring(offset, offset + size);
+        }
+        if (type == 's') {
+            int end = bytes.indexOf(0, offset);
+            if (end < 0) {
+                in.budget().scan(bytes.length());
+                throw new ScriptError("unfinished string in data");
+            }
+            size = end + 1 - offset;
+            return bytes.substring(offset, end);
+        }
+        long bits = 0;
+        for (int i = 0; i < size; i++) {
+            bits = (bits << Byte.SIZE) | bytes.charAt(offset + (isBigEndian ? i : size - 1 - i));
+        }
+        int unused = Math.max(0, Long.SIZE - Byte.SIZE * size);
+        return switch (type) {
+            case 'f' -> (double) Float.intBitsToFloat((int) bits);
+            case 'd' -> Double.longBitsToDouble(bits);
+            case 'b', 'h', 'i', 'l' -> (double) ((bits << unused) >> unused);
+            default -> Numbers.fromUnsigned(bits);
+        };
+    }
+}

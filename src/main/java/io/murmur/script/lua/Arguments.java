@@ -1,0 +1,102 @@
+package io.murmur.script.lua;
+
+import java.util.Arrays;
+
+/// The arguments of a [Builtin], counted from 0, with the checks and conversions of Lua.
+public final class Arguments {
+    private final Interpreter lua;
+    private final String function;
+    private final Object[] values;
+
+    Arguments(Interpreter lua, String function, Object[] values) {
+        this.lua = lua;
+        this.function = function;
+        this.values = values;
+    }
+
+    public Interpreter lua() {
+        return lua;
+    }
+
+    public Budget budget() {
+        return lua.budget();
+    }
+
+    public int size() {
+        return values.length;
+    }
+
+    /// The argument; nil if it is missing.
+    public Object at(int index) {
+        return Values.at(values, index);
+    }
+
+    /// Whether the argument is there and not nil.
+    public boolean has(int index) {
+        return !Values.isNil(at(index));
+    }
+
+    public Object[] from(int index) {
+        return Arrays.copyOfRange(values, Math.min(index, values.length), values.length);
+    }
+
+    /// An argument of any type that must be there.
+    public Object any(int index) {
+        require(index < values.length, index, "value expected");
+        return values[index];
+    }
+
+    public String text(int index) {
+        String text = Values.asText(at(index), budget());
+        if (text == null) {
+            throw expected(index, "string");
+        }
+        return text;
+    }
+
+    public double number(int index) {
+        Double number = Values.asNumber(at(index), budget());
+        if (number == null) {
+            throw expected(index, "number");
+        }
+        return number;
+    }
+
+    /// The integer nearest to the argument without its fraction.
+    public int integer(int index) {
+        return (int) number(index);
+    }
+
+    public int integer(int index, int otherwise) {
+        return has(index) ? integer(index) : otherwise;
+    }
+
+    public Table table(int index) {
+        if (at(index) instanceof Table table) {
+            return table;
+        }
+        throw expected(index, "table");
+    }
+
+    public Callable function(int index) {
+        if (at(index) instanceof Callable callable) {
+            return callable;
+        }
+        throw expected(index, "function");
+    }
+
+    public void require(boolean condition, int index, String problem) {
+        if (!condition) {
+            throw bad(index, problem);
+        }
+    }
+
+    public ScriptError bad(int index, String problem) {
+        return new ScriptError("bad argument #" + (index + 1) + " to '" + function + "' (" + problem + ")");
+    }
+
+    private ScriptError expected(int index, String type) {
+        return bad(
+                index, type + " expected, got " + (index < values.length ? Values.typeOf(values[index]) : "no value"));
+    }
+}

@@ -1,0 +1,46 @@
+package io.murmur.script.lua;
+
+/// A function written in Lua, with the variables of enclosing functions that it uses.
+final class Closure implements Callable {
+    private static final int UPVALUE_BYTES = 72;
+
+    final Code code;
+    final Upvalue[] upvalues;
+    private final int identity;
+
+    Closure(Code code, Upvalue[] upvalues, Budget budget) {
+        budget.allocate((long) UPVALUE_BYTES * upvalues.length);
+        this.code = code;
+        this.upvalues = upvalues;
+        this.identity = budget.nextIdentity();
+    }
+
+    @Override
+    public int identity() {
+        return identity;
+    }
+
+    /// A captured variable. It stays in its register until its block ends.
+    static final class Upvalue {
+        private Object[] registers;
+        private int index;
+
+        Upvalue(Object[] registers, int index) {
+            this.registers = registers;
+            this.index = index;
+        }
+
+        Object get() {
+            return registers[index];
+        }
+
+        void set(Object value) {
+            registers[index] = value;
+        }
+
+        void close() {
+            registers = Values.of(get());
+            index = 0;
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.murmur.script.lua;
+
+import static io.murmur.script.lua.Values.NIL;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.luaj.vm2.Lua;
+import org.luaj.vm2.LuaString;
+import org.luaj.vm2.LuaValue;
+import org.luaj.vm2.Prototype;
+
+/// A compiled function: the instructions of LuaJ, which are those of Lua 5.2, and its constants as [Values]. Immutable.
+public final class Code {
+    final Prototype prototype;
+    final String sourceName;
+    final Object[] constants;
+    final Code[] functions;
+
+    Code(Prototype prototype, String sourceName) {
+        this.prototype = prototype;
+        this.sourceName = sourceName;
+        this.constants = Arrays.stream(prototype.k).map(Code::constant).toArray();
+        this.functions = Arrays.stream(prototype.p)
+                .map(inner -> new Code(inner, sourceName))
+                .toArray(Code[]::new);
+    }
+
+    private static Object constant(LuaValue value) {
+        if (value instanceof LuaString text) {
+            return new String(text.m_bytes, text.m_offset, text.m_length, StandardCharsets.ISO_8859_1);
+        }
+        return switch (value.type()) {
+            case LuaValue.TNUMBER -> value.todouble();
+            case LuaValue.TBOOLEAN -> value.toboolean();
+            default -> NIL;
+        };
+    }
+
+    /// Names the variable that `register` holds at instruction `at`, for an error; null if it holds none.
+    @Nullable
+    String variableIn(int register, int at, Budget budget) {
+        budget.work(at + (long) prototype.locvars.length);
+        LuaString local = prototype.getlocalname(register + 1, at);
+        if (local != null) {
+            return local.charAt(0) == '(' ? null : "local '" + local.tojstring() + "'";
+        }
+        int before = at - 1;
+        while (before >= 0 && !sets(prototype.code[before], register)) {
+            before--;
+        }
+        if (before < 0) {
+            return null;
+        }
+        int instruction = prototype.code[before];
+        int b = Lua.GETARG_B(instruction);
+        int c = Lua.GETARG_C(instruction);
+        return switch (Lua.GET_OPCODE(instruction)) {
+            case Lua.OP_MOVE -> b < register ? variableIn(b, before, budget) : null;
+            case Lua.OP_GETUPVAL -> upvalue(b);
+            case Lua.OP_GETTABUP ->
+                (prototype.upvalues[b].name.eq_b(LuaValue.ENV) ? "global " : "field ") + quotedKey(c);
+            case Lua.OP_GETTABLE -> "field " + quotedKey(c);
+            case Lua.OP_SELF -> "method " + quotedKey(c);
+            default -> null;
+        };
+    }
+
+    String upvalue(int index) {
+        return "upvalue '" + prototype.upvalues[index].name.tojstring() + "'";
+    }
+
+    private static boolean sets(int instruction, int register) {
+        int opcode = Lua.GET_OPCODE(instruction);
+        return opcode < Lua.OP_EXTRAARG && Lua.testAMode(opcode) && Lua.GETARG_A(instruction) == register;
+    }
+
+    private String quotedKey(int operand) {
+        return Lua.ISK(operand) && constants[Lua.INDEXK(operand)] instanceof String name ? "'" + name + "'" : "'?'";
+    }
+}

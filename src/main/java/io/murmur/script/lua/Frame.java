@@ -1,0 +1,372 @@
+package io.murmur.script.lua;
+
+import static io.murmur.script.lua.Values.NIL;
+
+import io.murmur.script.lua.Closure.Upvalue;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.luaj.vm2.Lua;
+import org.luaj.vm2.Upvaldesc;
+
+/// One call of a function written in Lua: its registers, and the loop over its instructions.
+///
+/// `a`, `b` and `c` are the operands of an instruction, as in Lua's own description of them. An operand that counts
+/// values is one more than their number, and 0 for all that the instruction before has left.
+final class Frame {
+    private static final Object[] NONE = {};
+    /// In the order of the opcodes.
+    private static final List<String> ARITHMETIC_EVENTS =
+            List.of("__add", "__sub", "__mul", "__div", "__mod", "__pow", "__unm");
+
+    private final Interpreter lua;
+    private final Budget budget;
+    private final Code code;
+    private final Upvalue[] upvalues;
+    private final Object[] arguments;
+    private final Object[] registers;
+    private @Nullable Upvalue @Nullable [] captured;
+    private int next;
+    /// The results of a call or of `...` whose number is open, and the register where they would start.
+    private Object[] pending = NONE;
+    private int pendingAt;
+    private @Nullable Closure tailCall;
+
+    Frame(Interpreter lua, Closure closure, Object[] arguments) {
+        this.lua = lua;
+        this.budget = lua.budget();
+        this.code = closure.code;
+        this.upvalues = closure.upvalues;
+        this.arguments = arguments;
+        this.registers = new Object[code.prototype.maxstacksize];
+        budget.work(2 + registers.length / 4);
+        Arrays.fill(registers, NIL);
+        System.arraycopy(arguments, 0, registers, 0, Math.min(arguments.length, code.prototype.numparams));
+    }
+
+    String position() {
+        return code.sourceName + ":" + code.prototype.lineinfo[Math.max(0, next - 1)];
+    }
+
+    /// The function that takes the place of this one after [#run], or null.
+    @Nullable
+    Closure tailCall() {
+        return tailCall;
+    }
+
+    /// Returns the results, or the arguments for [#tailCall].
+    Object[] run() {
+        int[] instructions = code.prototype.code;
+        while (true) {
+            budget.work(1);
+            int instruction = instructions[next++];
+            int opcode = Lua.GET_OPCODE(instruction);
+            int a = Lua.GETARG_A(instruction);
+            int b = Lua.GETARG_B(instruction);
+            int c = Lua.GETARG_C(instruction);
+            switch (opcode) {
+                case Lua.OP_MOVE -> registers[a] = registers[b];
+                case Lua.OP_LOADK -> registers[a] = code.constants[Lua.GETARG_Bx(instruction)];
+                case Lua.OP_LOADBOOL -> {
+                    registers[a] = b != 0;
+                    skipIf(c != 0);
+                }
+                case Lua.OP_LOADNIL -> store(a, b + 2, NONE);
+                case Lua.OP_GETUPVAL -> registers[a] = upvalues[b].get();
+                case Lua.OP_SETUPVAL -> upvalues[b].set(registers[a]);
+                case Lua.OP_GETTABUP -> registers[a] = lua.get(upvalueContainer(b), operand(c));
+                case Lua.OP_SETTABUP -> lua.put(upvalueContainer(a), operand(b), operand(c));
+                case Lua.OP_GETTABLE -> registers[a] = lua.get(container(b), operand(c));
+                case Lua.OP_SETTABLE -> lua.put(container(a), operand(b), operand(c));
+                case Lua.OP_NEWTABLE -> registers[a] = new Table(budget, decodeSize(b), decodeSize(c));
+                case Lua.OP_SETLIST -> fillTable(a, b, c == 0 ? instructions[next++] : c);
+                case Lua.OP_SELF -> store(a, 3, Values.of(lua.get(container(b), operand(c)), registers[b]));
+                case Lua.OP_ADD, Lua.OP_SUB, Lua.OP_MUL, Lua.OP_DIV, Lua.OP_MOD, Lua.OP_POW ->
+                    registers[a] = arithmetic(opcode, b, c);
+                case Lua.OP_UNM -> registers[a] = arithmetic(opcode, b, b);
+                case Lua.OP_NOT -> registers[a] = !Values.isTrue(registers[b]);
+                case Lua.OP_LEN -> registers[a] = (double) length(b);
+                case Lua.OP_CONCAT -> registers[a] = concatenate(b, c);
+                case Lua.OP_JMP -> jump(a, Lua.GETARG_sBx(instruction));
+                case Lua.OP_EQ -> skipIf(lua.areEqual(operand(b), operand(c)) == (a == 0));
+                case Lua.OP_LT, Lua.OP_LE ->
+                    skipIf(lua.isLess(operand(b), operand(c), opcode == Lua.OP_LE) == (a == 0));
+                case Lua.OP_TEST -> skipIf(Values.isTrue(registers[a]) == (c == 0));
+                case Lua.OP_TESTSET -> testAndSet(a, b, c);
+                case Lua.OP_CALL -> store(a, c, lua.call(callee(a), collect(a + 1, b)));
+                case Lua.OP_TAILCALL -> {
+                    return callLast(a, b);
+                }
+                case Lua.OP_RETURN -> {
+                    return collect(a, b);
+                }
+                case Lua.OP_FORPREP -> startCounting(a, Lua.GETARG_sBx(instruction));
+                case Lua.OP_FORLOOP -> count(a, Lua.GETARG_sBx(instruction));
+                case Lua.OP_TFORCALL -> store(a + 3, c + 1, lua.call(registers[a], collect(a + 1, 3)));
+                case Lua.OP_TFORLOOP -> iterate(a, Lua.GETARG_sBx(instruction));
+                case Lua.OP_CLOSURE -> registers[a] = closure(code.functions[Lua.GETARG_Bx(instruction)]);
+                case Lua.OP_VARARG -> store(a, b, extraArguments());
+                default -> throw new ScriptError("function is too complex");
+            }
+        }
+    }
+
+    private Object operand(int index) {
+        return Lua.ISK(index) ? code.constants[Lua.INDEXK(index)] : registers[index];
+    }
+
+    private void skipIf(boolean condition) {
+        if (condition) {
+            next++;
+        }
+    }
+
+    private void jump(int a, int distance) {
+        next += distance;
+        if (a > 0) {
+            closeFrom(a - 1);
+        }
+    }
+
+    private void testAndSet(int a, int b, int c) {
+        if (Values.isTrue(registers[b]) == (c == 0)) {
+            next++;
+        } else {
+            registers[a] = registers[b];
+        }
+    }
+
+    private Object[] collect(int from, int counted) {
+        int fixed = counted > 0 ? counted - 1 : pendingAt - from;
+        int size = counted > 0 ? fixed : fixed + pending.length;
+        if (size > 2 * Values.COUNT_MAX) {
+            throw new ScriptError("stack overflow");
+        }
+        budget.work(size / 4);
+        Object[] values = new Object[size];
+        for (int i = 0; i < size; i++) {
+            values[i] = i < fixed ? registers[from + i] : pending[i - fixed];
+        }
+        pending = NONE;
+        return values;
+    }
+
+    private void store(int from, int counted, Object[] values) {
+        budget.work((counted + values.length) / 4);
+        if (counted == 0) {
+            pending = values;
+            pendingAt = from;
+        }
+        for (int i = 0; i < counted - 1; i++) {
+            registers[from + i] = Values.at(values, i);
+        }
+    }
+
+    private Object[] extraArguments() {
+        return Arrays.copyOfRange(arguments, Math.min(code.prototype.numparams, arguments.length), arguments.length);
+    }
+
+    private Object[] callLast(int a, int b) {
+        if (registers[a] instanceof Closure closure) {
+            tailCall = closure;
+            return collect(a + 1, b);
+        }
+        return lua.call(callee(a), collect(a + 1, b));
+    }
+
+    private Object callee(int register) {
+        Object value = registers[register];
+        if (value instanceof Closure
+                || value instanceof Builtin
+                || lua.metamethod(value, "__call") instanceof Callable) {
+            return value;
+        }
+        throw wrongType("call", register);
+    }
+
+    private Object container(int register) {
+        Object value = registers[register];
+        if (value instanceof Table || value instanceof String) {
+            return value;
+        }
+        throw wrongType("index", register);
+    }
+
+    private Object upvalueContainer(int index) {
+        Object value = upvalues[index].get();
+        if (value instanceof Table || value instanceof String) {
+            return value;
+        }
+        throw wrongType("index", code.upvalue(index), value);
+    }
+
+    /// A size in an instruction has three bits of mantissa, and an exponent above them.
+    private static int decodeSize(int encoded) {
+        return encoded < 8 ? encoded : ((encoded & 7) + 8) << ((encoded >> 3) - 1);
+    }
+
+    private void fillTable(int a, int b, int block) {
+        Table table = (Table) registers[a];
+        Object[] values = collect(a + 1, b == 0 ? 0 : b + 1);
+        int before = (block - 1) * Lua.LFIELDS_PER_FLUSH;
+        table.reserve(before + values.length);
+        for (int i = 0; i < values.length; i++) {
+            table.put(before + i + 1, values[i]);
+        }
+    }
+
+    private Object arithmetic(int opcode, int b, int c) {
+        Double left = Values.asNumber(operand(b), budget);
+        Double right = Values.asNumber(operand(c), budget);
+        if (left != null && right != null) {
+            return calculate(opcode, left, right);
+        }
+        Object handler = lua.eitherMetamethod(operand(b), operand(c), ARITHMETIC_EVENTS.get(opcode - Lua.OP_ADD));
+        if (Values.isNil(handler)) {
+            throw wrongType("perform arithmetic on", left == null ? b : c);
+        }
+        return lua.apply(handler, operand(b), operand(c));
+    }
+
+    private double calculate(int opcode, double left, double right) {
+        return switch (opcode) {
+            case Lua.OP_ADD -> left + right;
+            case Lua.OP_SUB -> left - right;
+            case Lua.OP_MUL -> left * right;
+            case Lua.OP_DIV -> left / right;
+            case Lua.OP_MOD -> left - Math.floor(left / right) * right;
+            case Lua.OP_POW -> {
+                budget.work(4);
+                yield Math.pow(left, right);
+            }
+            default -> -left;
+        };
+    }
+
+    private int length(int register) {
+        return switch (registers[register]) {
+            case String text -> text.length();
+            case Table table -> table.length();
+            default -> throw wrongType("get length of", register);
+        };
+    }
+
+    /// Works from the right, and joins neighboring strings and numbers at once.
+    private Object concatenate(int first, int last) {
+        int end = last;
+        while (end > first) {
+            int start = end;
+            while (start > first && isText(end) && isText(start - 1)) {
+                start--;
+            }
+            if (start < end) {
+                registers[start] = join(start, end);
+                end = start;
+                continue;
+            }
+            Object handler = lua.eitherMetamethod(registers[end - 1], registers[end], "__concat");
+            if (Values.isNil(handler)) {
+                throw wrongType("concatenate", isText(end - 1) ? end : end - 1);
+            }
+            registers[end - 1] = lua.apply(handler, registers[end - 1], registers[end]);
+            end--;
+        }
+        return registers[first];
+    }
+
+    private boolean isText(int register) {
+        return registers[register] instanceof String || registers[register] instanceof Double;
+    }
+
+    private String join(int first, int last) {
+        String[] parts = new String[last - first + 1];
+        long length = 0;
+        for (int i = 0; i < parts.length; i++) {
+            Object part = registers[first + i];
+            parts[i] = part instanceof Double number ? Numbers.general(number, Numbers.DIGITS, budget) : (String) part;
+            length += parts[i].length();
+        }
+        budget.allocate(length);
+        return parts.length == 2 ? parts[0].concat(parts[1]) : String.join("", parts);
+    }
+
+    private void startCounting(int a, int distance) {
+        double start = loopNumber(a, "initial value");
+        registers[a + 1] = loopNumber(a + 1, "limit");
+        double step = loopNumber(a + 2, "step");
+        registers[a + 2] = step;
+        registers[a] = start - step;
+        next += distance;
+    }
+
+    private double loopNumber(int register, String role) {
+        Double number = Values.asNumber(registers[register], budget);
+        if (number == null) {
+            throw new ScriptError("'for' " + role + " must be a number");
+        }
+        return number;
+    }
+
+    private void count(int a, int distance) {
+        double step = (Double) registers[a + 2];
+        double limit = (Double) registers[a + 1];
+        double value = (Double) registers[a] + step;
+        if (step > 0 ? value <= limit : value >= limit) {
+            registers[a] = value;
+            registers[a + 3] = registers[a];
+            next += distance;
+        }
+    }
+
+    private void iterate(int a, int distance) {
+        if (!Values.isNil(registers[a + 1])) {
+            registers[a] = registers[a + 1];
+            next += distance;
+        }
+    }
+
+    private Closure closure(Code function) {
+        Upvaldesc[] wanted = function.prototype.upvalues;
+        Upvalue[] found = new Upvalue[wanted.length];
+        for (int i = 0; i < found.length; i++) {
+            found[i] = wanted[i].instack ? capture(wanted[i].idx) : upvalues[wanted[i].idx];
+        }
+        return new Closure(function, found, budget);
+    }
+
+    private Upvalue capture(int register) {
+        if (captured == null) {
+            captured = new Upvalue[registers.length];
+        }
+        Upvalue upvalue = captured[register];
+        if (upvalue == null) {
+            upvalue = new Upvalue(registers, register);
+            captured[register] = upvalue;
+        }
+        return upvalue;
+    }
+
+    /// Moves captured variables out of the registers from `first` on.
+    void closeFrom(int first) {
+        if (captured == null) {
+            return;
+        }
+        budget.work(captured.length / 8);
+        for (int i = first; i < captured.length; i++) {
+            Upvalue upvalue = captured[i];
+            if (upvalue != null) {
+                upvalue.close();
+                captured[i] = null;
+            }
+        }
+    }
+
+    private ScriptError wrongType(String action, int index) {
+        return wrongType(action, Lua.ISK(index) ? null : code.variableIn(index, next - 1, budget), operand(index));
+    }
+
+    private static ScriptError wrongType(String action, @Nullable String variable, Object value) {
+        String type = "a " + Values.typeOf(value) + " value";
+        return new ScriptError("attempt to " + action + " " + (variable == null ? type : variable + " (" + type + ")"));
+    }
+}

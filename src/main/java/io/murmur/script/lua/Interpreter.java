@@ -1,0 +1,194 @@
+package io.murmur.script.lua;
+
+import static io.murmur.script.lua.Values.NIL;
+
+import org.jspecify.annotations.Nullable;
+
+/// Calls functions, and applies the operations that consult metatables. [Frame] runs the instructions.
+public final class Interpreter {
+    private static final int CALL_STEPS = 3;
+    /// The JVM takes microseconds to pass an exception through compiled methods.
+    private static final int UNWIND_STEPS = 400;
+    private static final int METATABLE_CHAIN_MAX = 100;
+
+    private final Budget budget = new Budget();
+    private final Table globals = new Table(budget);
+    private final Table stringMetatable = new Table(budget);
+    /// The running functions by depth; null for those written in Java.
+    private final @Nullable Frame[] frames = new Frame[Budget.DEPTH_MAX];
+
+    public Budget budget() {
+        return budget;
+    }
+
+    public Table globals() {
+        return globals;
+    }
+
+    public Table stringMetatable() {
+        return stringMetatable;
+    }
+
+    /// Makes a function of a compiled chunk.
+    public Callable load(Code chunk) {
+        return new Closure(chunk, new Closure.Upvalue[] {new Closure.Upvalue(Values.of(globals), 0)}, budget);
+    }
+
+    /// Calls a function and returns its first result.
+    public Object apply(Object function, Object... arguments) {
+        return Values.at(call(function, arguments), 0);
+    }
+
+    /// Calls a function and returns all its results.
+    public Object[] call(Object function, Object[] arguments) {
+        int depth = budget.depth();
+        budget.enter();
+        try {
+            budget.work(CALL_STEPS + arguments.length / 2);
+            if (function instanceof Builtin builtin) {
+                return builtin.body().apply(new Arguments(this, builtin.name(), arguments));
+            }
+            if (function instanceof Closure closure) {
+                return run(new Frame(this, closure, arguments), depth);
+            }
+            if (metamethod(function, "__call") instanceof Callable handler) {
+                return call(handler, Values.prepend(function, arguments));
+            }
+            throw new ScriptError("attempt to call a " + Values.typeOf(function) + " value");
+        } catch (ScriptError error) {
+            budget.work((long) UNWIND_STEPS * (budget.depth() - depth));
+            Frame frame = frames[depth];
+            if (frame != null) {
+                error.locate(frame);
+                frame.closeFrom(0);
+            }
+            throw error;
+        } finally {
+            frames[depth] = null;
+            budget.returnTo(depth);
+        }
+    }
+
+    private Object[] run(Frame first, int depth) {
+        Frame frame = first;
+        while (true) {
+            frames[depth] = frame;
+            Object[] values = frame.run();
+            frame.closeFrom(0);
+            Closure next = frame.tailCall();
+            if (next == null) {
+                return values;
+            }
+            frame = new Frame(this, next, values);
+        }
+    }
+
+    /// What `error` puts before a message: source and line of the caller `level` calls up, if it is written in Lua.
+    public String where(int level) {
+        Frame frame = level > 0 && level < budget.depth() ? frames[budget.depth() - 1 - level] : null;
+        return frame == null ? "" : frame.position() + ": ";
+    }
+
+    public @Nullable Table metatableOf(Object value) {
+        if (value instanceof Table table) {
+            return table.metatable();
+        }
+        return value instanceof String ? stringMetatable : null;
+    }
+
+    /// The field `event` in the metatable of `value`, or nil.
+    public Object metamethod(Object value, String event) {
+        Table metatable = metatableOf(value);
+        return metatable == null ? NIL : metatable.get(event);
+    }
+
+    /// `container[key]`.
+    public Object get(Object container, Object key) {
+        Object current = container;
+        for (int i = 0; i < METATABLE_CHAIN_MAX; i++) {
+            Object value = current instanceof Table table ? table.get(key) : NIL;
+            Object handler = Values.isNil(value) ? metamethod(current, "__index") : NIL;
+            if (Values.isNil(handler)) {
+                requireTable(current);
+                return value;
+            }
+            if (handler instanceof Callable) {
+                return apply(handler, current, key);
+            }
+            budget.work(2);
+            current = handler;
+        }
+        throw new ScriptError("loop in gettable");
+    }
+
+    void put(Object container, Object key, Object value) {
+        Object current = container;
+        for (int i = 0; i < METATABLE_CHAIN_MAX; i++) {
+            Table table = requireTable(current);
+            Object handler = metamethod(table, "__newindex");
+            budget.work(1);
+            if (Values.isNil(handler) || !Values.isNil(table.get(key))) {
+                table.put(key, value);
+                return;
+            }
+            if (handler instanceof Callable) {
+                apply(handler, table, key, value);
+                return;
+            }
+            current = handler;
+        }
+        throw new ScriptError("loop in settable");
+    }
+
+    private static Table requireTable(Object value) {
+        if (value instanceof Table table) {
+            return table;
+        }
+        throw new ScriptError("attempt to index a " + Values.typeOf(value) + " value");
+    }
+
+    boolean areEqual(Object left, Object right) {
+        if (Values.areEqual(left, right, budget)) {
+            return true;
+        }
+        Object handler = sharedMetamethod(left, right, "__eq");
+        return !Values.isNil(handler) && Values.isTrue(apply(handler, left, right));
+    }
+
+    /// `left < right`, or `left <= right`. Strings are compared by their bytes.
+    public boolean isLess(Object left, Object right, boolean orEqual) {
+        if (left instanceof Double x && right instanceof Double y) {
+            return orEqual ? x <= y : x < y;
+        }
+        if (left instanceof String x && right instanceof String y) {
+            budget.scan(Math.min(x.length(), y.length()));
+            return x.compareTo(y) < (orEqual ? 1 : 0);
+        }
+        Object handler = sharedMetamethod(left, right, orEqual ? "__le" : "__lt");
+        if (!Values.isNil(handler)) {
+            return Values.isTrue(apply(handler, left, right));
+        }
+        Object opposite = sharedMetamethod(left, right, "__lt");
+        if (!Values.isNil(opposite)) {
+            return !Values.isTrue(apply(opposite, right, left));
+        }
+        String first = Values.typeOf(left);
+        String second = Values.typeOf(right);
+        throw new ScriptError("attempt to compare "
+                + (first.equals(second) ? "two " + first + " values" : first + " with " + second));
+    }
+
+    private Object sharedMetamethod(Object left, Object right, String event) {
+        if (!(left instanceof Table && right instanceof Table)) {
+            return NIL;
+        }
+        Object handler = metamethod(left, event);
+        return Values.areEqual(handler, metamethod(right, event), budget) ? handler : NIL;
+    }
+
+    /// The metamethod of the left operand, else that of the right one, else nil.
+    Object eitherMetamethod(Object left, Object right, String event) {
+        Object handler = metamethod(left, event);
+        return Values.isNil(handler) ? metamethod(right, event) : handler;
+    }
+}

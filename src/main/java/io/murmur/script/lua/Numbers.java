@@ -1,0 +1,106 @@
+package io.murmur.script.lua;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Numbers as text and as integers, with the results that C gives Redis on x86-64.
+public final class Numbers {
+    /// Significant digits of `tostring`.
+    public static final int DIGITS = 14;
+    private static final int CONVERSION_STEPS = 80;
+    private static final int EXACT_DIGITS_MAX = 18;
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)(e[+-]?\\d++)?");
+    private static final Pattern HEXADECIMAL =
+            Pattern.compile("[+-]?0x([0-9a-f]++\\.?[0-9a-f]*+|\\.[0-9a-f]++)(p[+-]?\\d++)?");
+
+    private Numbers() {}
+
+    /// Drops the fraction. What does not fit becomes the least integer.
+    public static long toLong(double number) {
+        return number < 0x1p63 ? (long) number : Long.MIN_VALUE;
+    }
+
+    /// As [#toLong], for 64 bits without a sign.
+    public static long toUnsigned(double number) {
+        return number >= 0x1p63 ? toLong(number - 0x1p63) ^ Long.MIN_VALUE : toLong(number);
+    }
+
+    public static double fromUnsigned(long bits) {
+        return bits >= 0 ? (double) bits : 2.0 * (double) ((bits >>> 1) | (bits & 1));
+    }
+
+    public static boolean isSpace(int letter) {
+        return letter == ' ' || (letter >= '\t' && letter <= '\r');
+    }
+
+    /// The number that `text` spells, with spaces around it or without; null if it is none.
+    public static @Nullable Double parse(String text, Budget budget) {
+        budget.work(2 + text.length() / 4);
+        int digits = 0;
+        while (digits < text.length() && Character.isDigit(text.charAt(digits))) {
+            digits++;
+        }
+        if (digits == text.length() && digits > 0 && digits <= EXACT_DIGITS_MAX) {
+            return (double) Long.parseLong(text);
+        }
+        budget.work(CONVERSION_STEPS + 4L * text.length());
+        String word = text.strip().toLowerCase(Locale.ROOT);
+        if (DECIMAL.matcher(word).matches()) {
+            return Double.parseDouble(word);
+        }
+        if (HEXADECIMAL.matcher(word).matches()) {
+            return Double.parseDouble(word.contains("p") ? word : word + "p0");
+        }
+        return switch (word) {
+            case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
+            case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
+            case "nan", "+nan", "-nan" -> Double.NaN;
+            default -> null;
+        };
+    }
+
+    /// `%g` of C with `digits` significant digits.
+    public static String general(double number, int digits, Budget budget) {
+        if (Math.abs(number) < 0x1p63 && number == Math.rint(number)) {
+            budget.work(3);
+            String whole = Long.toString((long) Math.abs(number));
+            if (whole.length() <= digits) {
+                return sign(number).isEmpty() ? whole : "-" + whole;
+            }
+        }
+        return format(number, 'g', digits, false, budget);
+    }
+
+    /// `%e`, `%f` or `%g` of C.
+    ///
+    /// @param keepsZeros whether `%g` keeps zeros at the end, as with the flag `#`
+    public static String format(double number, char style, int precision, boolean keepsZeros, Budget budget) {
+        if (!Double.isFinite(number)) {
+            return sign(number) + (Double.isNaN(number) ? "nan" : "inf");
+        }
+        budget.work(CONVERSION_STEPS + 4L * precision + (number == 0 ? 0 : Math.abs(Math.getExponent(number))));
+        BigDecimal exact = new BigDecimal(Math.abs(number));
+        if (style == 'f') {
+            return sign(number)
+                    + exact.setScale(precision, RoundingMode.HALF_EVEN).toPlainString();
+        }
+        int digits = style == 'e' ? precision + 1 : Math.max(1, precision);
+        BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
+        int exponent = rounded.precision() - rounded.scale() - 1;
+        boolean isPlain = style == 'g' && exponent >= -4 && exponent < digits;
+        BigDecimal shown = isPlain ? rounded : rounded.scaleByPowerOfTen(-exponent);
+        shown = style == 'g' && !keepsZeros
+                ? shown.stripTrailingZeros()
+                : shown.setScale(digits - 1 - (isPlain ? exponent : 0), RoundingMode.HALF_EVEN);
+        String power = (exponent < 0 ? "e-" : "e+") + (Math.abs(exponent) < 10 ? "0" : "") + Math.abs(exponent);
+        return sign(number) + shown.toPlainString() + (isPlain ? "" : power);
+    }
+
+    private static String sign(double number) {
+        return Double.doubleToRawLongBits(number) < 0 ? "-" : "";
+    }
+}

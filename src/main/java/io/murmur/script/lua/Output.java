@@ -1,0 +1,52 @@
+package io.murmur.script.lua;
+
+/// Builds a string, and counts its memory before it grows.
+public final class Output {
+    private final StringBuilder text = new StringBuilder();
+    private final Budget budget;
+    private long reserved;
+
+    public Output(Budget budget) {
+        this.budget = budget;
+    }
+
+    public Output add(char letter) {
+        reserve(1);
+        text.append(letter);
+        return this;
+    }
+
+    public Output add(String part) {
+        reserve(part.length());
+        text.append(part);
+        return this;
+    }
+
+    /// Adds an integer of `size` bytes. Bytes beyond the eighth are zero.
+    public Output addInteger(long bits, int size, boolean isBigEndian) {
+        for (int i = 0; i < size; i++) {
+            int place = isBigEndian ? size - 1 - i : i;
+            add((char) (place < Long.BYTES ? (bits >>> (Byte.SIZE * place)) & 0xff : 0));
+        }
+        return this;
+    }
+
+    private void reserve(int more) {
+        budget.work(1);
+        long needed = (long) text.length() + more;
+        if (needed > reserved) {
+            long next = needed + needed / 2 + 16;
+            budget.allocate(next - reserved);
+            reserved = next;
+        }
+    }
+
+    public int length() {
+        return text.length();
+    }
+
+    @Override
+    public String toString() {
+        return text.toString();
+    }
+}

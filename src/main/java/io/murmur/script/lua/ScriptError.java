@@ -1,0 +1,45 @@
+package io.murmur.script.lua;
+
+/// An error of Lua: the only exception that `pcall` catches.
+public final class ScriptError extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private transient Object value;
+    private boolean lacksPosition;
+    private String position = "";
+
+    /// An error whose message gets the source and the line in front when it reaches a function written in Lua.
+    public ScriptError(String message) {
+        this(message, true);
+    }
+
+    private ScriptError(Object value, boolean lacksPosition) {
+        super(null, null, false, false);
+        this.value = value;
+        this.lacksPosition = lacksPosition;
+    }
+
+    /// An error with exactly this value.
+    public static ScriptError of(Object value) {
+        return new ScriptError(value, false);
+    }
+
+    public Object value() {
+        return value;
+    }
+
+    /// Source and line where it was raised; empty if no function written in Lua was running.
+    public String position() {
+        return position;
+    }
+
+    void locate(Frame frame) {
+        if (position.isEmpty()) {
+            position = frame.position();
+        }
+        if (lacksPosition) {
+            value = position + ": " + value;
+            lacksPosition = false;
+        }
+    }
+}

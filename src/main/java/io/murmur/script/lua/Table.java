@@ -1,0 +1,298 @@
+package io.murmur.script.lua;
+
+import static io.murmur.script.lua.Values.NIL;
+
+import java.util.Arrays;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// A table of Lua: an array for the keys from 1 on, and a hash table in order of insertion for the others.
+///
+/// When the hash table is full, the array gets the greatest power of two of which more than half is used. Lua has the
+/// same rule, and the length of a table with holes depends on it.
+public final class Table {
+    private static final Object[] NO_VALUES = {};
+    private static final int[] NO_LINKS = {};
+    private static final int TABLE_BYTES = 40;
+    /// A reference and a boxed number.
+    private static final int SLOT_BYTES = 28;
+    private static final int ENTRY_BYTES = 64;
+
+    private final Budget budget;
+    private final int identity;
+    private Object[] array = NO_VALUES;
+    /// A removed entry keeps its key until the next resize, so a traversal can go on behind it.
+    private Object[] keys = NO_VALUES;
+    private Object[] values = NO_VALUES;
+    /// The first entry of each bucket and the successor of each entry, counted from 1; 0 ends a chain.
+    private int[] buckets = NO_LINKS;
+    private int[] successors = NO_LINKS;
+    private int entries;
+    private @Nullable Table metatable;
+    private boolean isReadOnly;
+
+    public Table(Budget budget) {
+        this(budget, 0, 0);
+    }
+
+    /// A table with room for `slots` elements and `fields` other keys.
+    public Table(Budget budget, int slots, int fields) {
+        this.budget = budget;
+        this.identity = budget.nextIdentity();
+        budget.allocate(TABLE_BYTES);
+        if (slots > 0 || fields > 0) {
+            resize(slots, fields);
+        }
+    }
+
+    public Object get(int index) {
+        return index > 0 && index <= array.length ? array[index - 1] : get(Double.valueOf(index));
+    }
+
+    public Object get(Object key) {
+        int index = indexOf(key);
+        if (index > 0 && index <= array.length) {
+            return array[index - 1];
+        }
+        int entry = find(key);
+        return entry < 0 ? NIL : values[entry];
+    }
+
+    public void put(int index, Object value) {
+        put(Double.valueOf(index), value);
+    }
+
+    /// Sets a key; nil removes it.
+    public void put(Object key, Object value) {
+        requireWritable();
+        if (Values.isNil(key) || (key instanceof Double number && number.isNaN())) {
+            throw new ScriptError("table index is " + (Values.isNil(key) ? "nil" : "NaN"));
+        }
+        define(key, value);
+    }
+
+    /// Sets a key, even in a read-only table. Not for what scripts ask for.
+    public void define(Object key, Object value) {
+        int index = indexOf(key);
+        if (index > 0 && index <= array.length) {
+            array[index - 1] = value;
+            return;
+        }
+        int entry = find(key);
+        if (entry >= 0) {
+            values[entry] = value;
+        } else if (entries == keys.length) {
+            makeRoomFor(index);
+            define(key, value);
+        } else {
+            int bucket = bucketOf(key);
+            keys[entries] = key;
+            values[entries] = value;
+            successors[entries] = buckets[bucket];
+            buckets[bucket] = ++entries;
+        }
+    }
+
+    /// Defines a function with one result.
+    public void function(String name, Function<Arguments, Object> body) {
+        procedure(name, arguments -> Values.of(body.apply(arguments)));
+    }
+
+    /// Defines a function with any number of results.
+    public void procedure(String name, Function<Arguments, Object[]> body) {
+        define(name, new Builtin(name, body, budget));
+    }
+
+    /// The key as a positive integer; 0 if it is none.
+    public static int indexOf(Object key) {
+        return key instanceof Double number && number > 0 && number == number.intValue() ? number.intValue() : 0;
+    }
+
+    private int bucketOf(Object key) {
+        int hash = switch (key) {
+            case String text -> text.hashCode();
+            // The addition turns -0 into 0.
+            case Double number -> Double.hashCode(number + 0.0);
+            case Table table -> table.identity;
+            case Callable function -> function.identity();
+            default -> 0;
+        };
+        return (int) ((Integer.toUnsignedLong(hash * 0x9E3779B9) * buckets.length) >>> Integer.SIZE);
+    }
+
+    private int find(Object key) {
+        int link = entries == 0 ? 0 : buckets[bucketOf(key)];
+        while (link > 0 && !Values.areEqual(key, keys[link - 1], budget)) {
+            budget.work(2);
+            link = successors[link - 1];
+        }
+        return link - 1;
+    }
+
+    private void makeRoomFor(int newIndex) {
+        int[] indexesByPower = new int[Integer.SIZE + 1];
+        indexesByPower[powerOf(newIndex)]++;
+        int fields = 1;
+        for (int i = 0; i < entries; i++) {
+            if (!Values.isNil(values[i])) {
+                indexesByPower[powerOf(indexOf(keys[i]))]++;
+                fields++;
+            }
+        }
+        // Without spare entries a table whose keys come and go would be resized for each of them.
+        int spare = fields <= entries ? (fields + array.length / 16) / 4 : 0;
+        budget.work(8 + array.length / 4);
+        for (int i = 0; i < array.length; i++) {
+            if (!Values.isNil(array[i])) {
+                indexesByPower[powerOf(i + 1)]++;
+                fields++;
+            }
+        }
+        int slots = 0;
+        int inArray = 0;
+        int indexes = 0;
+        for (int power = 0; (1 << power) / 2 < fields; power++) {
+            indexes += indexesByPower[power];
+            if (indexes > (1 << power) / 2) {
+                slots = 1 << power;
+                inArray = indexes;
+            }
+        }
+        resize(slots, fields - inArray + spare);
+    }
+
+    /// The exponent of the least power of two that is not below `number`; 32 for 0.
+    private static int powerOf(int number) {
+        return Integer.SIZE - Integer.numberOfLeadingZeros(number - 1);
+    }
+
+    void reserve(int slots) {
+        if (slots > array.length) {
+            resize(slots, keys.length);
+        }
+    }
+
+    private void resize(int slots, int fields) {
+        int capacity = fields == 0 ? 0 : 1 << powerOf(fields);
+        long growth = (long) SLOT_BYTES * (slots - array.length) + (long) ENTRY_BYTES * (capacity - keys.length);
+        if (growth > 0) {
+            budget.allocate(growth);
+        }
+        budget.work(3L * entries);
+        Object[] oldArray = array;
+        Object[] oldKeys = keys;
+        Object[] oldValues = values;
+        int oldEntries = entries;
+        if (slots != array.length) {
+            array = Arrays.copyOf(array, slots);
+            Arrays.fill(array, Math.min(oldArray.length, slots), slots, NIL);
+        }
+        keys = capacity == 0 ? NO_VALUES : new Object[capacity];
+        values = capacity == 0 ? NO_VALUES : new Object[capacity];
+        buckets = capacity == 0 ? NO_LINKS : new int[capacity];
+        successors = capacity == 0 ? NO_LINKS : new int[capacity];
+        entries = 0;
+        for (int i = slots; i < oldArray.length; i++) {
+            if (!Values.isNil(oldArray[i])) {
+                define(i + 1.0, oldArray[i]);
+            }
+        }
+        for (int i = 0; i < oldEntries; i++) {
+            if (!Values.isNil(oldValues[i])) {
+                define(oldKeys[i], oldValues[i]);
+            }
+        }
+    }
+
+    /// The operator `#`: an index with a value whose successor has none, or 0.
+    public int length() {
+        int present = 0;
+        int absent = array.length;
+        if (absent == 0 || !Values.isNil(array[absent - 1])) {
+            present = absent++;
+            while (absent < Integer.MAX_VALUE / 2 && !Values.isNil(get(absent))) {
+                present = absent;
+                absent *= 2;
+                budget.work(3);
+            }
+        }
+        budget.work(powerOf(absent - present) / 2);
+        while (absent - present > 1) {
+            int middle = (present + absent) >>> 1;
+            if (Values.isNil(get(middle))) {
+                absent = middle;
+            } else {
+                present = middle;
+            }
+        }
+        return present;
+    }
+
+    /// The first position from `from` on that has a value; -1 if there is none. Positions start at 0.
+    public int seek(int from) {
+        int end = array.length + entries;
+        int position = from;
+        while (position < end && Values.isNil(valueAt(position))) {
+            position++;
+        }
+        budget.work(1 + (position - from) / 8);
+        return position < end ? position : -1;
+    }
+
+    public Object keyAt(int position) {
+        return position < array.length ? Double.valueOf(position + 1.0) : keys[position - array.length];
+    }
+
+    public Object valueAt(int position) {
+        return position < array.length ? array[position] : values[position - array.length];
+    }
+
+    /// The function `next`: the key and the value behind `key`, or nil.
+    public Object[] next(Object key) {
+        int from = indexOf(key);
+        if (!Values.isNil(key) && (from == 0 || from > array.length)) {
+            int entry = find(key);
+            if (entry < 0) {
+                throw ScriptError.of("invalid key to 'next'");
+            }
+            from = array.length + entry + 1;
+        }
+        int position = seek(from);
+        return position < 0 ? Values.of(NIL) : Values.of(keyAt(position), valueAt(position));
+    }
+
+    public int identity() {
+        return identity;
+    }
+
+    public @Nullable Table metatable() {
+        return metatable;
+    }
+
+    public void setMetatable(@Nullable Table table) {
+        requireWritable();
+        metatable = table;
+    }
+
+    /// Makes this table and all that it leads to read-only, so that scripts can share them.
+    public void freeze() {
+        if (isReadOnly) {
+            return;
+        }
+        isReadOnly = true;
+        if (metatable != null) {
+            metatable.freeze();
+        }
+        for (int at = seek(0); at >= 0; at = seek(at + 1)) {
+            if (valueAt(at) instanceof Table inner) {
+                inner.freeze();
+            }
+        }
+    }
+
+    private void requireWritable() {
+        if (isReadOnly) {
+            throw new ScriptError("Attempt to modify a readonly table");
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.murmur.script.lua;
+
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/// The values of Lua are [#NIL], `Boolean`, `Double`, `String` (one character for each byte), [Table], [Callable] and
+/// [#JSON_NULL].
+public final class Values {
+    public static final Object NIL = Constant.NIL;
+    /// `cjson.null`, the only userdata.
+    public static final Object JSON_NULL = Constant.JSON_NULL;
+    /// Maximum number of arguments or results of a call, as in Redis.
+    public static final int COUNT_MAX = 8_000;
+
+    enum Constant {
+        NIL,
+        JSON_NULL
+    }
+
+    private Values() {}
+
+    /// The arguments or results of a call.
+    public static Object[] of(Object... values) {
+        return values;
+    }
+
+    /// The value at `index`; nil behind the last.
+    public static Object at(Object[] values, int index) {
+        return index < values.length ? values[index] : NIL;
+    }
+
+    public static Object[] prepend(Object first, Object[] rest) {
+        Object[] all = new Object[rest.length + 1];
+        all[0] = first;
+        System.arraycopy(rest, 0, all, 1, rest.length);
+        return all;
+    }
+
+    public static boolean isNil(Object value) {
+        return value == Constant.NIL;
+    }
+
+    public static boolean isTrue(Object value) {
+        return value instanceof Boolean truth ? truth : !isNil(value);
+    }
+
+    /// Equality without metamethods.
+    public static boolean areEqual(Object left, Object right, Budget budget) {
+        if (left instanceof Double number) {
+            return right instanceof Double other && number.doubleValue() == other.doubleValue();
+        }
+        if (left instanceof String text && right instanceof String other) {
+            budget.scan(Math.min(text.length(), other.length()));
+            return text.equals(other);
+        }
+        return left.equals(right);
+    }
+
+    public static String typeOf(Object value) {
+        return switch (value) {
+            case String _ -> "string";
+            case Double _ -> "number";
+            case Table _ -> "table";
+            case Boolean _ -> "boolean";
+            case Callable _ -> "function";
+            default -> isNil(value) ? "nil" : "userdata";
+        };
+    }
+
+    /// A string, or a number as a string; null for other values.
+    public static @Nullable String asText(Object value, Budget budget) {
+        if (value instanceof Double number) {
+            return budget.counted(Numbers.general(number, Numbers.DIGITS, budget));
+        }
+        return value instanceof String text ? text : null;
+    }
+
+    /// A number, or the number that a string spells; null for other values.
+    public static @Nullable Double asNumber(Object value, Budget budget) {
+        if (value instanceof Double number) {
+            return number;
+        }
+        return value instanceof String text ? Numbers.parse(text, budget) : null;
+    }
+
+    public static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    public static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,150 @@
+package io.murmur.script;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.murmur.engine.keyspace.Client;
+import io.murmur.load.target.Ports;
+import io.murmur.server.redis.fixture.RawClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the same scripts here and in a real Redis, and compares the answers, errors included.
+///
+/// `-Dmurmur.scripts=100000` runs more random ones, `-Dmurmur.seed=7` others.
+final class ScriptAnswersTest {
+    private static final Path REDIS = Path.of("/usr/bin/redis-server");
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final int DIFFERENCES_SHOWN = 25;
+
+    private static Process server;
+    private static int port;
+
+    private final ScriptedKeys ours = new ScriptedKeys();
+    private final List<String> differences = new ArrayList<>();
+    private RawClient redis;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        assumeTrue(Files.isExecutable(REDIS), "redis-server is not installed");
+        port = Ports.free(1).getFirst();
+        ProcessBuilder builder = new ProcessBuilder(
+                REDIS.toString(), "--port", Integer.toString(port), "--bind", "127.0.0.1", "--save", "");
+        builder.environment().put("LC_ALL", "C");
+        server = builder.directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("redis.log").toFile())
+                .start();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (server != null) {
+            server.destroyForcibly().onExit().join();
+        }
+    }
+
+    @BeforeEach
+    void connect() throws IOException {
+        long until = System.nanoTime() + PATIENCE_NANOS;
+        while (redis == null) {
+            try {
+                redis = new RawClient(port);
+            } catch (ConnectException early) {
+                assertTrue(System.nanoTime() < until, early::toString);
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+            }
+        }
+        redis.ask("FLUSHALL");
+        redis.ask("SCRIPT", "FLUSH");
+    }
+
+    @AfterEach
+    void expectNoDifference() throws IOException {
+        redis.close();
+        assertTrue(differences.isEmpty(), () -> String.join("\n", differences));
+    }
+
+    private void compare(String... command) throws IOException {
+        // The sign of NaN depends on the processor.
+        String expected = redis.ask(command).replace("-nan", "nan");
+        String actual = ours.ask(command).replace("-nan", "nan");
+        if (!expected.equals(actual) && differences.size() < DIFFERENCES_SHOWN) {
+            differences.add(List.of(command) + "\n  Redis: " + expected + "\n  here:  " + actual);
+        }
+    }
+
+    private void compareExamples() throws IOException {
+        try (InputStream in = Objects.requireNonNull(ScriptAnswersTest.class.getResourceAsStream("scripts.txt"))) {
+            for (String script : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n(?! )", -1)) {
+                compare("EVAL", script, "2", "first", "second", "10", "grüße");
+            }
+        }
+    }
+
+    @Test
+    void answersAsRedisDoes() throws IOException {
+        compareExamples();
+    }
+
+    @Test
+    void answersAsRedisDoesInResp3() throws IOException {
+        redis.ask("HELLO", "3");
+        ours.client = new Client(0, true, "", "");
+        compareExamples();
+    }
+
+    @Test
+    void answersRandomScriptsAsRedisDoes() throws IOException {
+        RandomScripts scripts = new RandomScripts(new Random(Integer.getInteger("murmur.seed", 1)));
+        for (int i = Integer.getInteger("murmur.scripts", 3_000); i > 0; i--) {
+            compare("EVAL", scripts.next(), "0");
+        }
+    }
+
+    @Test
+    void compilesLargeTablesAndManyConstants() throws IOException {
+        compare("EVAL", "local t = {" + "1,2,3,".repeat(9_000) + "} return {#t, t[26999]}", "0");
+        String fields = IntStream.range(0, 600)
+                .mapToObj(i -> "t.f" + i + " = " + i + ".5 ")
+                .collect(Collectors.joining());
+        compare("EVAL", "local t = {} " + fields + "return {t.f599 * 2, ('a'):rep(2), t.x == nil, type(t)}", "0");
+    }
+
+    @Test
+    void managesScriptsAsRedisDoes() throws IOException {
+        String digest = Script.digestOf("return 1".getBytes(StandardCharsets.UTF_8));
+        String commands = """
+            EVALSHA,SHA1,0;SCRIPT,EXISTS,SHA1,loaded;SCRIPT,LOAD,return 1;SCRIPT,EXISTS,SHA1,loaded;EVALSHA_RO,SHA1,0
+            EVALSHA,SHA1,1;EVALSHA,SHA1,-1;EVALSHA,SHA1,x;EVALSHA,x,x;SCRIPT,FLUSH,x;SCRIPT,FLUSH,async
+            EVALSHA,SHA1,0;EVAL,return 1,0;EVALSHA,SHA1,0;SCRIPT,KILL;SCRIPT,LOAD;SCRIPT,EXISTS;SCRIPT,other\
+            """;
+        for (String command : commands.replace("SHA1", digest).split("[;\n]", -1)) {
+            compare(command.split(",", -1));
+        }
+        compare("EVALSHA", digest.toUpperCase(Locale.ROOT), "0");
+        for (String start : List.of("", "#!lua\n", "#!lua flags=no-writes,allow-stale\n")) {
+            compare("EVAL_RO", start + "return redis.call('get', 'a')", "0");
+            compare("EVAL_RO", start + "return redis.call('set', 'a', 1)", "0");
+        }
+    }
+}

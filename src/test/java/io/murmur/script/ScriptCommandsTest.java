@@ -1,0 +1,110 @@
+package io.murmur.script;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.Request;
+import io.murmur.script.lua.Values;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// What cannot be compared with Redis: stored sources, users, and exceptions from below.
+final class ScriptCommandsTest {
+    private final ScriptedKeys keys = new ScriptedKeys();
+
+    private String runStored(String source) {
+        return keys.ask("EVALSHA", Script.digestOf(Values.bytes(source)), "0");
+    }
+
+    @Test
+    void runsAScriptThatAnotherReplicaHasStored() {
+        ScriptedKeys other = new ScriptedKeys();
+        other.eval("return 7");
+        keys.stored.putAll(other.stored);
+        assertEquals("7", runStored("return 7"));
+    }
+
+    @Test
+    void expiresOnlyUnusedScriptsThatWereNotLoaded() {
+        List.of("return 1", "return 2", "return 3").forEach(keys::eval);
+        keys.ask("SCRIPT", "LOAD", "return 1");
+        for (int i = 0; i < 6; i++) {
+            keys.wallMillis += StoredScripts.LIFETIME_MILLIS / 3;
+            assertEquals("2", runStored("return 2"));
+        }
+        assertEquals("1", runStored("return 1"));
+        assertTrue(runStored("return 3").startsWith("-NOSCRIPT"));
+    }
+
+    @Test
+    void limitsStoredScriptsAndFreesAllOfThem() {
+        keys.eval("return 0");
+        keys.ask("SCRIPT", "LOAD", "return 0");
+        IntStream.range(1, 2_000).forEach(i -> keys.eval("return " + i));
+        assertEquals(2 + 16 * (1 + StoredScripts.SENT_PER_LIST_MAX), keys.stored.size());
+        assertEquals("0", runStored("return 0"));
+        IntStream.range(1, StoredScripts.LOADED_MAX).forEach(i -> keys.ask("SCRIPT", "LOAD", "return -" + i));
+        assertTrue(keys.ask("SCRIPT", "LOAD", "return").contains("the limit"));
+        keys.ask("SCRIPT", "FLUSH");
+        assertTrue(keys.stored.isEmpty());
+    }
+
+    @Test
+    void passesExceptionsOfTheStoreThroughProtectedCalls() {
+        RuntimeException fault = new UncheckedIOException(new IOException("disk"));
+        Workspace failing = new Workspace(
+                key -> {
+                    if (!HiddenKeys.isHidden(key)) {
+                        throw fault;
+                    }
+                    return null;
+                },
+                0);
+        Request request = Request.of("EVAL", "xpcall(function() pcall(redis.pcall, 'get', 'a') end, type)", "0");
+        assertSame(fault, assertThrows(RuntimeException.class, () -> keys.engine.run(request, failing, Client.in(0))));
+        assertEquals("nil", keys.eval(request.text(1)));
+    }
+
+    @Test
+    void checksEachCommandAgainstTheUser() {
+        keys.client = new Client(0, false, "ann", "on ~own:* +@all -del");
+        assertEquals("OK", keys.eval("return redis.call('set', 'own:a', 1)"));
+        assertTrue(keys.eval("redis.call('get', 'other')").startsWith("-ERR ACL failure in script: No permissions"));
+        assertTrue(keys.eval("redis.call('del', 'own:a')").contains("'del' command"));
+        assertTrue(keys.eval("redis.call('kv.once', 'id', 'del', 'own:a')").contains("not allowed from script"));
+        assertEquals(
+                "[1, nil]", keys.eval("local may = redis.acl_check_cmd return {may('get', 'own:a'), may('get', 'b')}"));
+    }
+
+    @Test
+    void leavesNothingForTheNextScript() {
+        String probe = "return {cjson.encode(1/3), math.random(1e9), #KEYS, tostring({}), ('a'):len(), true}";
+        keys.client = new Client(0, true, "", "");
+        String before = keys.eval(probe);
+        keys.eval("cjson.encode_number_precision(2) math.randomseed(1) KEYS[1] = 1 redis.setresp(3)"
+                + " getmetatable('').__index = nil");
+        keys.eval("_ENV = {}");
+        assertEquals(before, keys.eval(probe));
+    }
+
+    @Test
+    void neverBlocks() {
+        Workspace workspace = new Workspace(_ -> null, 0);
+        keys.engine.run(Request.of("EVAL", "redis.call('blpop', 'a', 0)", "0"), workspace, Client.in(0));
+        assertNull(workspace.takeBlocked());
+    }
+
+    @Test
+    void answersErrorsThatHaveNoText() {
+        assertTrue(keys.eval("error({})").startsWith("-ERR unknown error script: "));
+    }
+}

@@ -1,0 +1,119 @@
+package io.murmur.script;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Request;
+import io.murmur.script.lua.Budget;
+import io.murmur.script.lua.Compiler;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Scripts that would take all time, memory or stack are aborted, and none throws anything else.
+final class ScriptLimitsTest {
+    /// Each never ends, or not within the budget.
+    static final List<String> EXCESSIVE = """
+        while true do end
+        local function f() return f() end f()
+        while true do pcall(error) end
+        local function f(n) if n == 0 then error() end f(n - 1) end while true do pcall(f, 50) end
+        while true do redis.call('incr', 'a') end
+        for i = 1, 1e9 do redis.call('zadd', 'z', i, i) end
+        while true do redis.pcall('incrby', 'a', 'x') end
+        redis.call('setrange', 'a', 1e6, 'x') while true do redis.call('bitcount', 'a') end
+        while true do loadstring('return (') end
+        while true do local s = tostring(1e-300) end
+        while true do tonumber('1.5') end
+        local t = {a=1} while true do for k, v in pairs(t) do t.a = t.a + 1 end end
+        string.find(('a'):rep(40), ('a*'):rep(40) .. 'b')
+        string.find(('a'):rep(1e6), ('a'):rep(1e5) .. 'b', 1, true)
+        table.insert({}, -2e9, 1)
+        local s = 'a' while true do s = s .. s end
+        string.rep('abc', 2e9)
+        local t = {} for i = 1, 1e9 do t[-i] = i end
+        local f while true do local g = f f = function() return g end end
+        local t = {} for i = 1, 40 do t = {t, t, t, t} end cjson.encode(t)
+        local t = {} for i = 1, 40 do t = {t, t, t, t} end cmsgpack.pack(t)
+        local t = {} for i = 1, 12 do t = {t, t, t, t, t, t} end return t
+        local t = {} t[1] = t return t
+        local function f() f() end f()
+        local function f() string.gsub('a', '.', f) end f()
+        return setmetatable({}, {__index=function(t, k) return t[k] end}).a
+        string.find(('a'):rep(1e5), ('a?'):rep(1e5))
+        cjson.decode(('['):rep(1e5))
+        cmsgpack.unpack(string.char(0x91):rep(1e5))
+        """.lines().toList();
+
+    private final ScriptedKeys keys = new ScriptedKeys();
+
+    @Test
+    void abortsExcessiveScriptsEvenInProtectedCalls() {
+        for (String script : EXCESSIVE) {
+            assertThrows(Aborted.class, () -> keys.eval("return {pcall(function() " + script + " end)}"), script);
+            assertEquals("1", keys.eval("return 1"));
+        }
+    }
+
+    @Test
+    void sharesTheStepsWithinATransaction() {
+        Request half = Request.of("EVAL", "for i = 1, " + Budget.STEPS_MAX / 2 + " do end", "0");
+        Workspace transaction = new Workspace(_ -> null, 0);
+        assertEquals(Replies.NULL, keys.engine.run(half, transaction, Client.in(0)));
+        assertThrows(Aborted.class, () -> keys.engine.run(half, transaction, Client.in(0)));
+    }
+
+    @Test
+    void nestsRepliesUpToTheLimit() {
+        String deepest = "{".repeat(14) + "}".repeat(14);
+        assertEquals("[".repeat(14) + "]".repeat(14), keys.eval("return " + deepest));
+        assertThrows(Aborted.class, () -> keys.eval("return {" + deepest + "}"));
+    }
+
+    @Test
+    void refusesSourcesThatAreInvalidOrTooComplex() {
+        for (String source : List.of(
+                "return (",
+                "return 1..2",
+                "break",
+                "\033Lua",
+                "return " + "(".repeat(10_000),
+                "local a " + "a,".repeat(100_000) + "a = 1",
+                "return " + "1,".repeat(300) + "1",
+                " ".repeat(Compiler.SOURCE_BYTES_MAX + 1))) {
+            String answer = keys.eval(source);
+            assertTrue(answer.startsWith("-ERR Error compiling script (new function): user_script:"), answer);
+        }
+        assertThrows(Aborted.class, () -> keys.eval("local a return " + "a or ".repeat(40_000) + "a"));
+        assertTrue(keys.stored.isEmpty());
+    }
+
+    @Test
+    void throwsOnlyErrorsOfLuaForRandomArguments() {
+        String script = """
+            math.randomseed(ARGV[1])
+            local values = {0, 1, -1, 2, 40, 0.5, 2^31, -2^31, 1/0, 0/0, 1e300, '', 'a', '%', '=', '%s%c%x', '(.)%1',
+              'i0c0s', 'get', '[1]', true, false, {}, {3, 2, 1}, {a={}}, type, cjson.null}
+            local function any(count)
+              if count > 0 then return values[math.random(#values + 1)], any(count - 1) end
+            end
+            local functions = {}
+            for _, library in ipairs{_G, string, table, math, bit, cjson, cmsgpack, struct, redis} do
+              for _, f in pairs(library) do table.insert(functions, f) end
+            end
+            for i = 1, 200 do pcall(functions[math.random(#functions)], any(math.random(0, 4))) end
+            return 1
+            """;
+        for (int seed = 0; seed < Integer.getInteger("murmur.scripts", 3_000) / 20; seed++) {
+            try {
+                assertEquals("1", keys.ask("EVAL", script, "0", Integer.toString(seed)), "seed " + seed);
+            } catch (Aborted _) {
+                // Some arguments ask for too much.
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.murmur.script;
+
+import io.murmur.core.machine.Key;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.Reply;
+import io.murmur.resp.ReplyEncoder;
+import io.murmur.resp.Request;
+import io.murmur.resp.RespVersion;
+import io.murmur.server.redis.fixture.ReplyReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/// An engine with scripts over keys in memory.
+final class ScriptedKeys {
+    private static final CommandTable TABLE = readTable();
+    final Engine engine = new Engine(16 << 20, new ScriptCommands(TABLE));
+    final TreeMap<Key, Item> stored = new TreeMap<>();
+    Client client = Client.in(0);
+    long wallMillis = 1_800_000_000_000L;
+
+    private static CommandTable readTable() {
+        try (InputStream in = Objects.requireNonNull(CommandTable.class.getResourceAsStream(CommandTable.RESOURCE))) {
+            return CommandTable.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException fault) {
+            throw new UncheckedIOException(fault);
+        }
+    }
+
+    String eval(String script) {
+        return ask("EVAL", script, "0");
+    }
+
+    /// Runs a command, keeps its changes, and shows its answer as [ReplyReader] does.
+    String ask(String... words) {
+        Workspace keys = new Workspace(stored::get, wallMillis);
+        Reply reply = engine.run(Request.of(words), keys, client);
+        keys.changes().forEach((key, item) -> stored.compute(key, (_, _) -> item));
+        byte[] bytes = ReplyEncoder.encode(reply, client.isResp3() ? RespVersion.RESP3 : RespVersion.RESP2);
+        try {
+            return new ReplyReader(new ByteArrayInputStream(bytes)).read();
+        } catch (IOException fault) {
+            throw new UncheckedIOException(fault);
+        }
+    }
+}
