@@ -230,4 +230,17 @@ class LaneExpiryTest {
                         TestLane.replies(decision.afterDurable()).getFirst())
                 .existed();
     }
+
+    @Test
+    void reportsAnExpiredKeyOnceWhenItIsPurged() {
+        write("v", SOON);
+        lane.requestsFrom(lane.self().node());
+        var purge = new ReplicaRequest.Purge(lane.routing(), Key.of("k"), ObjectDigest.contentOf(lane.row("k")));
+        assertEquals(List.of(), TestLane.notices(lane.handle(purge).afterDurable()));
+        lane.wallClock(LATER);
+        assertEquals(
+                List.of(new ReplicaNotice.KeyExpired(Key.of("k"))),
+                TestLane.notices(lane.handle(purge).afterDurable()));
+        assertEquals(List.of(), TestLane.notices(lane.handle(purge).afterDurable()));
+    }
 }
