@@ -7,6 +7,7 @@ import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandTable;
+import io.murmur.script.ScriptCommands;
 import io.murmur.shard.PartitionPlan;
 import io.murmur.shard.ShardContext;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.List;
 public record RaftContext(PartitionPlan plan, Broker broker, CommandTable table) implements ShardContext {
     @Override
     public Engine.Extension extension() {
-        return (_, _) -> {};
+        return new ScriptCommands(table);
     }
 
     @Override
