@@ -13,6 +13,7 @@ import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.list.ListCommands;
 import io.murmur.engine.set.SetCommands;
 import io.murmur.engine.sortedset.SortedSetCommands;
+import io.murmur.engine.stream.StreamCommands;
 import io.murmur.engine.text.TextCommands;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
@@ -47,6 +48,7 @@ public final class Engine {
         HashCommands.addTo(commands);
         SetCommands.addTo(commands);
         SortedSetCommands.addTo(commands);
+        StreamCommands.addTo(commands);
         PlainCommands.addTo(commands);
         commands.put(OnceCommand.NAME, new OnceCommand(commands));
         extension.addTo(commands, this);

@@ -80,12 +80,17 @@ public record Popping(CollectionType type, String first, String last) {
     public static long timeoutMillis(Call call, int index) {
         double millis = Math.ceil(
                 Reals.parse(call.request().at(index), "timeout is not a float or out of range") * MILLIS_PER_SECOND);
+        return checkedTimeout(call, (long) millis);
+    }
+
+    /// Returns `millis` if a client may wait so long.
+    public static long checkedTimeout(Call call, long millis) {
         if (millis < 0) {
             throw new MalformedBytes("timeout is negative");
         }
-        if ((long) millis > Long.MAX_VALUE - call.keys().wallMillis()) {
+        if (millis > Long.MAX_VALUE - call.keys().wallMillis()) {
             throw new MalformedBytes("timeout is out of range");
         }
-        return (long) millis;
+        return millis;
     }
 }

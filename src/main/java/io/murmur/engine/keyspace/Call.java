@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param valueBytesMax maximum length of a string
 public record Call(Request request, Workspace keys, Client client, int valueBytesMax) {
+    private static final int QUOTED_BYTES_MAX = 128;
+
     /// In which its keys are.
     public int database() {
         return client.database();
@@ -109,6 +111,11 @@ public record Call(Request request, Workspace keys, Client client, int valueByte
         return atLeast(0, index, "value is out of range, must be positive");
     }
 
+    /// Whether argument `index` is the word `option`, with at least so many arguments behind it.
+    public boolean hasOption(int index, String option, int arguments) {
+        return index + arguments < request.size() && request.is(index, option);
+    }
+
     /// The name of the command as errors and events have it.
     public String name() {
         return request.text(0).toLowerCase(Locale.ROOT);
@@ -122,5 +129,11 @@ public record Call(Request request, Workspace keys, Client client, int valueByte
     /// The error for arguments in no valid order.
     public static MalformedBytes syntaxError() {
         return new MalformedBytes("syntax error");
+    }
+
+    /// The error for a subcommand that does not exist, or not with these arguments.
+    public MalformedBytes subcommandError() {
+        return new MalformedBytes("unknown subcommand or wrong number of arguments for '"
+                + request.text(1, QUOTED_BYTES_MAX) + "'. Try " + name().toUpperCase(Locale.ROOT) + " HELP.");
     }
 }

@@ -1,0 +1,126 @@
+package io.murmur.engine.stream;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+
+/// One `XCLAIM` or `XAUTOCLAIM`: gives pending entries to a consumer, and forgets those that were deleted.
+final class ClaimCommand {
+    private static final int IDS_AT = 5;
+    private static final int COUNT_DEFAULT = 100;
+    private static final long COUNT_MAX = Long.MAX_VALUE / EntryId.BYTES;
+
+    /// `XAUTOCLAIM` looks at so many pending entries for each one that is wanted.
+    private static final int LOOKS_PER_ENTRY = 10;
+
+    private final Call call;
+    private final Request request;
+    private final long nowMillis;
+    private final List<Reply> claimed = new ArrayList<>();
+    private final List<Reply> deleted = new ArrayList<>();
+
+    private long idleMillisMin;
+    private long deliveredMillis;
+    private long deliveries = -1;
+    private boolean isForced;
+    private boolean showsIdsOnly;
+
+    ClaimCommand(Call call) {
+        this.call = call;
+        this.request = call.request();
+        this.nowMillis = call.keys().wallMillis();
+        this.deliveredMillis = nowMillis;
+    }
+
+    /// `XCLAIM key group consumer idle id... [option...]`.
+    Reply claimNamed() {
+        Group group = Group.at(call, 1, 2, "");
+        idleMillisMin = request.number(4, "Invalid min-idle-time argument for XCLAIM");
+        int optionsAt = IDS_AT;
+        while (optionsAt < request.size() && EntryId.orNullAt(request, optionsAt) != null) {
+            optionsAt++;
+        }
+        EntryId lastId = takeOptions(optionsAt);
+        if (group.lastId().isBefore(lastId)) {
+            group.moveTo(lastId, group.entriesRead());
+        }
+        for (int at = IDS_AT; at < optionsAt; at++) {
+            claim(group, EntryId.at(request, at));
+        }
+        group.save();
+        return new Reply.Listing(claimed);
+    }
+
+    /// Returns the id of the option `LASTID`.
+    private EntryId takeOptions(int from) {
+        EntryId lastId = EntryId.MIN;
+        for (int at = from; at < request.size(); at++) {
+            if (request.is(at, "FORCE")) {
+                isForced = true;
+            } else if (request.is(at, "JUSTID")) {
+                showsIdsOnly = true;
+            } else if (call.hasOption(at, "IDLE", 1)) {
+                deliveredMillis = nowMillis - request.number(++at, "Invalid IDLE option argument for XCLAIM");
+            } else if (call.hasOption(at, "TIME", 1)) {
+                deliveredMillis = request.number(++at, "Invalid TIME option argument for XCLAIM");
+            } else if (call.hasOption(at, "RETRYCOUNT", 1)) {
+                deliveries = request.number(++at, "Invalid RETRYCOUNT option argument for XCLAIM");
+            } else if (call.hasOption(at, "LASTID", 1)) {
+                lastId = EntryId.at(request, ++at);
+            } else {
+                throw new MalformedBytes("Unrecognized XCLAIM option '" + request.text(at) + "'");
+            }
+        }
+        // The client's clock may differ, so an impossible time is no error.
+        deliveredMillis = deliveredMillis < 0 ? nowMillis : Math.min(deliveredMillis, nowMillis);
+        return lastId;
+    }
+
+    /// `XAUTOCLAIM key group consumer idle start [COUNT count] [JUSTID]`.
+    Reply claimIdle() {
+        idleMillisMin = request.number(4, "Invalid min-idle-time argument for XAUTOCLAIM");
+        EntryId start = EntryId.startAt(request, IDS_AT);
+        long count = COUNT_DEFAULT;
+        for (int at = IDS_AT + 1; at < request.size(); at++) {
+            if (call.hasOption(at, "COUNT", 1)) {
+                count = call.atLeast(1, ++at, "COUNT must be > 0");
+            } else if (request.is(at, "JUSTID")) {
+                showsIdsOnly = true;
+            } else {
+                throw Call.syntaxError();
+            }
+            if (count > COUNT_MAX) {
+                throw new MalformedBytes("COUNT must be > 0");
+            }
+        }
+        Group group = Group.at(call, 1, 2, "");
+        List<Element> next = group.pending.first(1, group.pending.between(start, EntryId.MAX));
+        for (long looks = count * LOOKS_PER_ENTRY;
+                looks > 0 && !next.isEmpty() && claimed.size() + deleted.size() < count;
+                looks--) {
+            EntryId id = EntryId.of(next.getFirst());
+            claim(group, id);
+            next = group.pending.first(1, group.pending.after(id));
+        }
+        group.save();
+        EntryId cursor = next.isEmpty() ? EntryId.MIN : EntryId.of(next.getFirst());
+        return Reply.listing(cursor.shown(), new Reply.Listing(claimed), new Reply.Listing(deleted));
+    }
+
+    private void claim(Group group, EntryId id) {
+        Group.Delivery before = group.delivery(id);
+        if (!group.stream.has(id)) {
+            group.acknowledge(id);
+            deleted.add(id.shown());
+        } else if (before == null ? isForced : before.idleMillis(nowMillis) >= idleMillisMin) {
+            long counted = (before == null ? 1 : before.count()) + (showsIdsOnly ? 0 : 1);
+            group.deliver(
+                    id, group.see(request.at(3), nowMillis), deliveredMillis, deliveries < 0 ? counted : deliveries);
+            claimed.add(showsIdsOnly ? id.shown() : group.stream.shown(id));
+        }
+    }
+}

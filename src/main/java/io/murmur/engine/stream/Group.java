@@ -1,0 +1,230 @@
+package io.murmur.engine.stream;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.CommandError;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.resp.Request;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// A consumer group while a command works on it. Mutable.
+final class Group {
+    /// A consumer of the group.
+    record Reader(long number, Value name, long seenMillis) {}
+
+    /// An entry that was delivered and not acknowledged.
+    record Delivery(EntryId id, long readerNumber, Value readerName, long atMillis, long count) {
+        long idleMillis(long nowMillis) {
+            return Math.max(0, nowMillis - atMillis);
+        }
+    }
+
+    final StoredStream stream;
+    final byte[] name;
+    final Section consumers;
+    final Section pending;
+
+    private final long number;
+    private EntryId lastId = EntryId.MIN;
+    private long entriesRead;
+    private boolean isChanged;
+    private boolean hasNewConsumer;
+
+    private Group(StoredStream stream, byte[] name, long number) {
+        this.stream = stream;
+        this.name = name;
+        this.number = number;
+        this.consumers = new Section(stream.elements, Section.CONSUMERS, number);
+        this.pending = new Section(stream.elements, Section.PENDING, number);
+    }
+
+    static Group create(StoredStream stream, byte[] name, EntryId lastId, long entriesRead) {
+        if (find(stream, name) != null) {
+            throw new CommandError("BUSYGROUP", "Consumer Group name already exists");
+        }
+        Group group = new Group(stream, name, stream.nextNumber());
+        group.moveTo(lastId, entriesRead);
+        return group;
+    }
+
+    static @Nullable Group find(StoredStream stream, byte[] name) {
+        byte[] stored = stream.groups.get(name);
+        return stored == null ? null : read(stream, name, stored);
+    }
+
+    /// The group that two arguments name.
+    ///
+    /// @param context the end of the error if there is none
+    static Group at(Call call, int keyAt, int nameAt, String context) {
+        Request request = call.request();
+        Group group = find(StoredStream.at(call, keyAt), request.at(nameAt));
+        if (group == null) {
+            throw new CommandError(
+                    "NOGROUP",
+                    "No such key '" + request.text(keyAt) + "' or consumer group '" + request.text(nameAt) + "'"
+                            + context);
+        }
+        return group;
+    }
+
+    /// That of `COMMAND SUBCOMMAND key group`.
+    static Group ofSubcommand(StoredStream stream, Request request) {
+        Group group = find(stream, request.at(3));
+        if (group == null) {
+            throw new CommandError(
+                    "NOGROUP",
+                    "No such consumer group '" + request.text(3) + "' for key name '" + request.text(2) + "'");
+        }
+        return group;
+    }
+
+    static List<Group> allOf(StoredStream stream) {
+        return stream.groups.all().stream()
+                .map(one -> read(stream, stream.groups.nameOf(one), one.value()))
+                .toList();
+    }
+
+    private static Group read(StoredStream stream, byte[] name, byte[] stored) {
+        BytesReader in = new BytesReader(stored);
+        Group group = new Group(stream, name, in.varint());
+        group.lastId = EntryId.readFrom(in);
+        group.entriesRead = in.i64();
+        return group;
+    }
+
+    /// Entries behind this one are new to the group.
+    EntryId lastId() {
+        return lastId;
+    }
+
+    /// See [ReadCount].
+    long entriesRead() {
+        return entriesRead;
+    }
+
+    void moveTo(EntryId id, long read) {
+        lastId = id;
+        entriesRead = read;
+        stream.groups.put(
+                name,
+                new BytesWriter(2 * EntryId.BYTES)
+                        .varint(number)
+                        .raw(id.bytes())
+                        .i64(read)
+                        .toByteArray());
+        isChanged = true;
+    }
+
+    void destroy() {
+        new Section(stream.elements, Section.PENDING_BY_CONSUMER, number).clear();
+        pending.clear();
+        consumers.clear();
+        stream.groups.remove(name);
+    }
+
+    @Nullable
+    Reader reader(byte[] readerName) {
+        byte[] stored = consumers.get(readerName);
+        return stored == null ? null : readerOf(readerName, stored);
+    }
+
+    List<Reader> readers() {
+        return consumers.all().stream()
+                .map(one -> readerOf(consumers.nameOf(one), one.value()))
+                .toList();
+    }
+
+    private static Reader readerOf(byte[] name, byte[] stored) {
+        BytesReader in = new BytesReader(stored);
+        return new Reader(in.varint(), Value.ofOwned(name), in.i64());
+    }
+
+    /// Notes when a consumer was seen, and adds it if it is new.
+    Reader see(byte[] readerName, long millis) {
+        Reader known = reader(readerName);
+        Reader seen =
+                new Reader(known == null ? stream.nextNumber() : known.number(), Value.ofOwned(readerName), millis);
+        consumers.put(
+                readerName,
+                new BytesWriter(2 * Long.BYTES)
+                        .varint(seen.number())
+                        .i64(millis)
+                        .toByteArray());
+        hasNewConsumer |= known == null;
+        isChanged = true;
+        return seen;
+    }
+
+    /// Removes a consumer with its pending entries, and returns how many those were.
+    long remove(Reader reader) {
+        List<Element> owned = pendingOf(reader.number()).all();
+        owned.forEach(one -> pending.remove(EntryId.of(one).bytes()));
+        pendingOf(reader.number()).clear();
+        consumers.remove(reader.name().bytes());
+        return owned.size();
+    }
+
+    Section pendingOf(long readerNumber) {
+        return new Section(stream.elements, Section.PENDING_BY_CONSUMER, number, readerNumber);
+    }
+
+    /// Null if the entry is not pending.
+    @Nullable
+    Delivery delivery(EntryId id) {
+        byte[] stored = pending.get(id.bytes());
+        return stored == null ? null : deliveryOf(id, stored);
+    }
+
+    /// That of an element of [#pending] or [#pendingOf].
+    Delivery deliveryOf(Element element) {
+        EntryId id = EntryId.of(element);
+        return element.value().length == 0 ? Objects.requireNonNull(delivery(id)) : deliveryOf(id, element.value());
+    }
+
+    private static Delivery deliveryOf(EntryId id, byte[] stored) {
+        BytesReader in = new BytesReader(stored);
+        return new Delivery(id, in.varint(), Value.ofOwned(in.bytes()), in.i64(), in.varint());
+    }
+
+    /// Makes an entry pending for a consumer, and for no other one.
+    void deliver(EntryId id, Reader to, long atMillis, long count) {
+        Delivery before = delivery(id);
+        if (before != null) {
+            pendingOf(before.readerNumber()).remove(id.bytes());
+        }
+        pendingOf(to.number()).put(id.bytes(), Value.EMPTY.bytes());
+        pending.put(
+                id.bytes(),
+                new BytesWriter(2 * Long.BYTES + to.name().length())
+                        .varint(to.number())
+                        .bytes(to.name().bytes())
+                        .i64(atMillis)
+                        .varint(count)
+                        .toByteArray());
+        isChanged = true;
+    }
+
+    /// Returns whether the entry was pending.
+    boolean acknowledge(EntryId id) {
+        Delivery before = delivery(id);
+        if (before != null) {
+            pending.remove(id.bytes());
+            pendingOf(before.readerNumber()).remove(id.bytes());
+            isChanged = true;
+        }
+        return before != null;
+    }
+
+    /// Saves the stream after reading, claiming or acknowledging, if that has changed anything.
+    void save() {
+        if (hasNewConsumer) {
+            stream.save("xgroup-createconsumer");
+        } else if (isChanged) {
+            stream.save();
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.murmur.engine.stream;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+
+/// The subcommands of `XGROUP`.
+final class GroupCommands {
+    private static final int ID_AT = 4;
+    private static final int OPTIONS_AT = 5;
+
+    private GroupCommands() {}
+
+    static Reply run(Call call) {
+        if (call.hasOption(1, "CREATE", 3)) {
+            return create(call);
+        } else if (call.hasOption(1, "SETID", 3)) {
+            return setId(call);
+        } else if (call.hasOption(1, "DESTROY", 2)) {
+            return destroy(call);
+        } else if (call.hasOption(1, "CREATECONSUMER", 3)) {
+            return createConsumer(call);
+        } else if (call.hasOption(1, "DELCONSUMER", 3)) {
+            return deleteConsumer(call);
+        }
+        throw call.subcommandError();
+    }
+
+    private record Options(boolean makesStream, long entriesRead) {
+        static Options of(Call call, boolean mayMakeStream) {
+            boolean makesStream = false;
+            long read = ReadCount.UNKNOWN;
+            for (int at = OPTIONS_AT; at < call.request().size(); at++) {
+                if (mayMakeStream && call.hasOption(at, "MKSTREAM", 0)) {
+                    makesStream = true;
+                } else if (call.hasOption(at, "ENTRIESREAD", 1)) {
+                    read = call.request().number(++at);
+                } else {
+                    throw call.subcommandError();
+                }
+                if (read < ReadCount.UNKNOWN) {
+                    throw new MalformedBytes("value for ENTRIESREAD must be positive or -1");
+                }
+            }
+            return new Options(makesStream, read);
+        }
+    }
+
+    private static StoredStream existing(Call call) {
+        StoredStream stream = StoredStream.at(call, 2);
+        if (!stream.exists()) {
+            throw new MalformedBytes("The XGROUP subcommand requires the key to exist. Note that for CREATE you may"
+                    + " want to use the MKSTREAM option to create an empty stream automatically.");
+        }
+        return stream;
+    }
+
+    private static Reply create(Call call) {
+        Request request = call.request();
+        Options options = Options.of(call, true);
+        StoredStream stream = options.makesStream() ? StoredStream.at(call, 2) : existing(call);
+        if (request.size() > OPTIONS_AT + 3) {
+            throw call.subcommandError();
+        }
+        EntryId id = request.is(ID_AT, "$") ? stream.lastId : EntryId.at(request, ID_AT);
+        Group.create(stream, request.at(3), id, options.entriesRead());
+        stream.save("xgroup-create");
+        return Replies.OK;
+    }
+
+    private static Reply setId(Call call) {
+        Request request = call.request();
+        Options options = Options.of(call, false);
+        Group group = Group.ofSubcommand(existing(call), request);
+        if (request.size() > OPTIONS_AT + 2) {
+            throw call.subcommandError();
+        }
+        EntryId id =
+                request.is(ID_AT, "$") ? group.stream.lastId : EntryId.parseBound(EntryId.textAt(request, ID_AT), 0);
+        group.moveTo(id, options.entriesRead());
+        group.stream.save("xgroup-setid");
+        return Replies.OK;
+    }
+
+    private static Reply destroy(Call call) {
+        Group group = Group.find(existing(call), call.request().at(3));
+        if (group == null) {
+            return Replies.ZERO;
+        }
+        group.destroy();
+        group.stream.save("xgroup-destroy");
+        return Reply.number(1);
+    }
+
+    private static Reply createConsumer(Call call) {
+        Group group = Group.ofSubcommand(existing(call), call.request());
+        if (group.reader(call.request().at(4)) != null) {
+            return Replies.ZERO;
+        }
+        group.see(call.request().at(4), call.keys().wallMillis());
+        group.save();
+        return Reply.number(1);
+    }
+
+    private static Reply deleteConsumer(Call call) {
+        Group group = Group.ofSubcommand(existing(call), call.request());
+        Group.Reader reader = group.reader(call.request().at(4));
+        if (reader == null) {
+            return Replies.ZERO;
+        }
+        long pending = group.remove(reader);
+        group.stream.save("xgroup-delconsumer");
+        return Reply.number(pending);
+    }
+}

@@ -1,0 +1,123 @@
+package io.murmur.engine.stream;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.engine.collection.Ranks;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Elements;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The elements of a stream whose names have one prefix. A difference of two ranks counts them.
+///
+/// | prefix | rest of the name | value |
+/// |---|---|---|
+/// | 0 | id | fields and values of an entry |
+/// | 1 | name of a group | its number, last delivered id, entries read |
+/// | 2, group | name of a consumer | its number, when it was seen |
+/// | 3, group | id of a pending entry | number and name of its consumer, time and count of deliveries |
+/// | 4, group, consumer | id of a pending entry | nothing |
+///
+/// Prefixes have groups and consumers as numbers, since their names may be long.
+final class Section {
+    static final int ENTRIES = 0;
+    static final int GROUPS = 1;
+    static final int CONSUMERS = 2;
+    static final int PENDING = 3;
+    static final int PENDING_BY_CONSUMER = 4;
+
+    private final Elements elements;
+    private final byte[] prefix;
+
+    Section(Elements elements, int kind, long... numbers) {
+        BytesWriter out = new BytesWriter(Long.BYTES).u8(kind);
+        for (long number : numbers) {
+            out.varint(number);
+        }
+        this.elements = elements;
+        this.prefix = out.toByteArray();
+    }
+
+    private byte[] prefixed(byte[] name) {
+        return new BytesWriter(prefix.length + name.length)
+                .raw(prefix)
+                .raw(name)
+                .toByteArray();
+    }
+
+    /// The name of one of its elements, without the prefix.
+    byte[] nameOf(Element element) {
+        return Arrays.copyOfRange(element.name(), prefix.length, element.name().length);
+    }
+
+    byte @Nullable [] get(byte[] name) {
+        return elements.get(prefixed(name));
+    }
+
+    void put(byte[] name, byte[] value) {
+        elements.put(prefixed(name), value);
+    }
+
+    boolean remove(byte[] name) {
+        return elements.remove(prefixed(name));
+    }
+
+    void clear() {
+        Ranks all = ranks();
+        elements.remove(all.from(), all.to());
+    }
+
+    long size() {
+        return ranks().count();
+    }
+
+    Ranks ranks() {
+        return new Ranks(prefix[0] == ENTRIES ? 0 : elements.rankOf(prefix), end());
+    }
+
+    private long end() {
+        // The last byte of a varint is below 128, so nothing is carried.
+        byte[] behind = prefix.clone();
+        behind[behind.length - 1]++;
+        return elements.rankOf(behind);
+    }
+
+    long rankOf(EntryId id) {
+        return elements.rankOf(prefixed(id.bytes()));
+    }
+
+    /// Both ids are included.
+    Ranks between(EntryId first, EntryId last) {
+        return new Ranks(rankOf(first), last.equals(EntryId.MAX) ? end() : rankOf(last.next()));
+    }
+
+    Ranks after(EntryId id) {
+        return id.equals(EntryId.MAX) ? new Ranks(0, 0) : between(id.next(), EntryId.MAX);
+    }
+
+    List<Element> all() {
+        return first(Long.MAX_VALUE, ranks());
+    }
+
+    List<Element> first(long count, Ranks of) {
+        return elements.slice(of.from(), of.from() + Math.min(count, of.count()));
+    }
+
+    /// The last one comes first.
+    List<Element> last(long count, Ranks of) {
+        return elements.slice(of.to() - Math.min(count, of.count()), of.to()).reversed();
+    }
+
+    void visit(Ranks ranks, Elements.Visitor visitor) {
+        elements.visit(ranks.from(), ranks.to(), false, visitor);
+    }
+
+    /// The smallest or the greatest id; 0-0 if there is none.
+    EntryId idAtEnd(boolean isFirst) {
+        Ranks all = ranks();
+        List<EntryId> found = new ArrayList<>();
+        elements.visit(all.from(), all.to(), !isFirst, (_, element) -> !found.add(EntryId.of(element)));
+        return found.isEmpty() ? EntryId.MIN : found.getFirst();
+    }
+}

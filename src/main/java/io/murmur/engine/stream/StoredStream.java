@@ -1,0 +1,118 @@
+package io.murmur.engine.stream;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A stream while a command works on it. Mutable. Its ids and counters are the attributes of its elements.
+final class StoredStream {
+    final Elements elements;
+    final Section entries;
+    final Section groups;
+
+    /// New entries have greater ids.
+    EntryId lastId = EntryId.MIN;
+
+    /// The greatest one that `XDEL` has removed.
+    EntryId deletedIdMax = EntryId.MIN;
+
+    long entriesAdded;
+
+    private final Workspace keys;
+    private long lastNumber;
+
+    StoredStream(Workspace keys, Elements elements) {
+        this.keys = keys;
+        this.elements = elements;
+        this.entries = new Section(elements, Section.ENTRIES);
+        this.groups = new Section(elements, Section.GROUPS);
+        if (elements.exists()) {
+            BytesReader in = new BytesReader(elements.attributes());
+            lastId = EntryId.readFrom(in);
+            deletedIdMax = EntryId.readFrom(in);
+            entriesAdded = in.varint();
+            lastNumber = in.varint();
+        }
+    }
+
+    /// That of the key at argument `index`; an empty one if it does not exist.
+    static StoredStream at(Call call, int index) {
+        return new StoredStream(call.keys(), Elements.of(call.keys(), call.key(index), CollectionType.STREAM));
+    }
+
+    static StoredStream existingAt(Call call, int index) {
+        StoredStream stream = at(call, index);
+        if (!stream.exists()) {
+            throw new MalformedBytes("no such key");
+        }
+        return stream;
+    }
+
+    boolean exists() {
+        return elements.exists();
+    }
+
+    /// A number for a new group or consumer.
+    long nextNumber() {
+        return ++lastNumber;
+    }
+
+    /// @param words fields, each followed by its value
+    void put(EntryId id, List<byte[]> words) {
+        BytesWriter out = new BytesWriter(words.size() * Long.BYTES);
+        words.forEach(out::shared);
+        entries.put(id.bytes(), out.toByteArray());
+    }
+
+    /// The fields and values of a stored entry. Each takes memory beside its bytes.
+    List<byte[]> wordsOf(byte[] stored) {
+        List<byte[]> words = new ArrayList<>();
+        for (BytesReader in = new BytesReader(stored); !in.isAtEnd(); ) {
+            keys.gather(0);
+            words.add(in.bytes());
+        }
+        return words;
+    }
+
+    boolean has(EntryId id) {
+        return entries.get(id.bytes()) != null;
+    }
+
+    Reply shown(List<Element> found) {
+        return new Reply.Listing(found.stream()
+                .map(entry -> shown(EntryId.of(entry), entry.value()))
+                .toList());
+    }
+
+    /// An entry that was deleted has nil for its fields.
+    Reply shown(EntryId id) {
+        byte[] stored = entries.get(id.bytes());
+        keys.gather(stored == null ? 0 : stored.length);
+        return stored == null ? Reply.listing(id.shown(), Replies.NO_LISTING) : shown(id, stored);
+    }
+
+    private Reply shown(EntryId id, byte[] stored) {
+        return Reply.listing(
+                id.shown(),
+                new Reply.Listing(wordsOf(stored).stream().map(Reply::bulk).toList()));
+    }
+
+    void save(String... events) {
+        elements.setAttributes(new BytesWriter(3 * EntryId.BYTES)
+                .raw(lastId.bytes())
+                .raw(deletedIdMax.bytes())
+                .varint(entriesAdded)
+                .varint(lastNumber)
+                .toByteArray());
+        elements.save(events);
+    }
+}

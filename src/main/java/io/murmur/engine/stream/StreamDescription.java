@@ -1,0 +1,157 @@
+package io.murmur.engine.stream;
+
+import io.murmur.engine.keyspace.Call;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/// The subcommands of `XINFO`.
+final class StreamDescription {
+    private static final int COUNT_DEFAULT = 10;
+
+    /// A map in an answer, while it is put together.
+    private static final class Facts {
+        private final List<Reply> flat = new ArrayList<>();
+
+        Facts with(String name, Reply value) {
+            flat.add(Reply.bulk(name));
+            flat.add(value);
+            return this;
+        }
+
+        Facts with(String name, long value) {
+            return with(name, Reply.number(value));
+        }
+
+        Reply shown() {
+            return new Reply.Pairs(flat);
+        }
+    }
+
+    private final Call call;
+    private final StoredStream stream;
+    private final ReadCount counter;
+
+    private StreamDescription(Call call) {
+        this.call = call;
+        this.stream = StoredStream.existingAt(call, 2);
+        this.counter = ReadCount.of(stream);
+    }
+
+    static Reply run(Call call) {
+        if (call.hasOption(1, "STREAM", 1)) {
+            return new StreamDescription(call).ofStream();
+        } else if (call.hasOption(1, "GROUPS", 1)) {
+            return new StreamDescription(call).ofGroups();
+        } else if (call.hasOption(1, "CONSUMERS", 2)) {
+            return new StreamDescription(call).ofConsumers();
+        }
+        throw call.subcommandError();
+    }
+
+    private <T> Reply each(List<T> all, Function<T, Reply> describe) {
+        List<Reply> shown = new ArrayList<>();
+        for (T one : all) {
+            shown.add(describe.apply(one));
+            call.keys().gather(Replies.weightOf(shown.getLast()));
+        }
+        return new Reply.Listing(shown);
+    }
+
+    private static Facts named(byte[] name) {
+        return new Facts().with("name", Reply.bulk(name));
+    }
+
+    private Reply ofConsumers() {
+        Group group = Group.ofSubcommand(stream, call.request());
+        return each(
+                group.readers(),
+                reader -> named(reader.name().bytes())
+                        .with("pending", group.pendingOf(reader.number()).size())
+                        .with("idle", Math.max(0, call.keys().wallMillis() - reader.seenMillis()))
+                        .shown());
+    }
+
+    private Reply ofGroups() {
+        return each(Group.allOf(stream), group -> {
+            Facts counts =
+                    named(group.name).with("consumers", group.consumers.size()).with("pending", group.pending.size());
+            return withProgress(counts, group).shown();
+        });
+    }
+
+    private Facts withProgress(Facts facts, Group group) {
+        long read = group.entriesRead();
+        return facts.with("last-delivered-id", group.lastId().shown())
+                .with("entries-read", read == ReadCount.UNKNOWN ? Replies.NULL : Reply.number(read))
+                .with("lag", counter.lagOf(group));
+    }
+
+    private Reply ofStream() {
+        // There is no radix tree, but clients expect its numbers.
+        long nodes = Math.ceilDiv(counter.length(), Trimming.STEP);
+        Facts facts = new Facts()
+                .with("length", counter.length())
+                .with("radix-tree-keys", nodes)
+                .with("radix-tree-nodes", nodes + 1)
+                .with("last-generated-id", stream.lastId.shown())
+                .with("max-deleted-entry-id", stream.deletedIdMax.shown())
+                .with("entries-added", stream.entriesAdded)
+                .with("recorded-first-entry-id", counter.firstId().shown());
+        if (call.request().size() == 3) {
+            return facts.with("groups", stream.groups.size())
+                    .with("first-entry", entryAtEnd(true))
+                    .with("last-entry", entryAtEnd(false))
+                    .shown();
+        }
+        long count = countOfFull();
+        return facts.with("entries", stream.shown(stream.entries.first(count, stream.entries.ranks())))
+                .with("groups", each(Group.allOf(stream), group -> inFull(group, count)))
+                .shown();
+    }
+
+    private Reply entryAtEnd(boolean isFirst) {
+        return counter.length() == 0 ? Replies.NULL : stream.shown(stream.entries.idAtEnd(isFirst));
+    }
+
+    /// How long the lists of `FULL [COUNT count]` may be.
+    private long countOfFull() {
+        boolean hasCount = call.hasOption(4, "COUNT", 1);
+        if (!call.request().is(3, "FULL") || call.request().size() != (hasCount ? 6 : 4)) {
+            throw call.subcommandError();
+        }
+        long count = hasCount ? call.request().number(5) : COUNT_DEFAULT;
+        return count < 0 ? COUNT_DEFAULT : count == 0 ? Long.MAX_VALUE : count;
+    }
+
+    private Reply inFull(Group group, long count) {
+        Reply pending = each(group.pending.first(count, group.pending.ranks()), element -> {
+            Group.Delivery one = group.deliveryOf(element);
+            return Reply.listing(
+                    one.id().shown(),
+                    Reply.bulk(one.readerName().bytes()),
+                    Reply.number(one.atMillis()),
+                    Reply.number(one.count()));
+        });
+        return withProgress(named(group.name), group)
+                .with("pel-count", group.pending.size())
+                .with("pending", pending)
+                .with("consumers", each(group.readers(), reader -> inFull(group, reader, count)))
+                .shown();
+    }
+
+    private Reply inFull(Group group, Group.Reader reader, long count) {
+        Section owned = group.pendingOf(reader.number());
+        Reply pending = each(owned.first(count, owned.ranks()), element -> {
+            Group.Delivery one = group.deliveryOf(element);
+            return Reply.listing(one.id().shown(), Reply.number(one.atMillis()), Reply.number(one.count()));
+        });
+        return named(reader.name().bytes())
+                .with("seen-time", reader.seenMillis())
+                .with("pel-count", owned.size())
+                .with("pending", pending)
+                .shown();
+    }
+}

@@ -1,0 +1,182 @@
+package io.murmur.engine.stream;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.Popping;
+import io.murmur.engine.keyspace.Blocked;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// One `XREAD` or `XREADGROUP`. If it finds nothing it writes nothing but a new consumer, since a client that waits
+/// has it run again and again.
+final class StreamRead {
+    /// Stands for `>`, as it does in Redis.
+    private static final EntryId UNDELIVERED = EntryId.MAX;
+
+    private final Call call;
+    private final Request request;
+    private final boolean isOfGroup;
+
+    private long count = Long.MAX_VALUE;
+    private long timeoutMillis = -1;
+    private boolean keepsPending = true;
+    private int groupAt;
+    private int keysAt;
+
+    StreamRead(Call call, boolean isOfGroup) {
+        this.call = call;
+        this.request = call.request();
+        this.isOfGroup = isOfGroup;
+        for (int at = 1; keysAt == 0; ) {
+            at += takeOption(at);
+        }
+        if ((request.size() - keysAt) % 2 != 0) {
+            throw new MalformedBytes(
+                    "Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.");
+        } else if (isOfGroup && groupAt == 0) {
+            throw new MalformedBytes("Missing GROUP option for XREADGROUP");
+        }
+    }
+
+    /// Returns how many arguments the option has.
+    private int takeOption(int at) {
+        if (call.hasOption(at, "BLOCK", 1)) {
+            timeoutMillis =
+                    Popping.checkedTimeout(call, request.number(at + 1, "timeout is not an integer or out of range"));
+            return 2;
+        } else if (call.hasOption(at, "COUNT", 1)) {
+            count = request.number(at + 1) > 0 ? request.number(at + 1) : Long.MAX_VALUE;
+            return 2;
+        } else if (call.hasOption(at, "STREAMS", 1)) {
+            keysAt = at + 1;
+            return 1;
+        } else if (call.hasOption(at, "GROUP", 2)) {
+            requireGroup("GROUP");
+            groupAt = at + 1;
+            return 3;
+        } else if (call.hasOption(at, "NOACK", 0)) {
+            requireGroup("NOACK");
+            keepsPending = false;
+            return 1;
+        }
+        throw Call.syntaxError();
+    }
+
+    private void requireGroup(String option) {
+        if (!isOfGroup) {
+            throw new MalformedBytes(
+                    "The " + option + " option is only supported by XREADGROUP. You called XREAD instead.");
+        }
+    }
+
+    Reply run() {
+        int streams = (request.size() - keysAt) / 2;
+        // All are checked before the first is changed. Each is opened again then, since a key may be named twice.
+        List<EntryId> ids = IntStream.range(keysAt, keysAt + streams)
+                .mapToObj(at -> idOf(at, at + streams))
+                .toList();
+        List<Reply> found = new ArrayList<>();
+        for (int i = 0; i < streams; i++) {
+            Reply entries = isOfGroup
+                    ? readAsConsumer(group(keysAt + i), ids.get(i))
+                    : read(StoredStream.at(call, keysAt + i), ids.get(i));
+            if (entries != null) {
+                found.add(Reply.bulk(request.at(keysAt + i)));
+                found.add(entries);
+            }
+        }
+        if (!found.isEmpty()) {
+            return call.client().isResp3() ? new Reply.Pairs(found) : Answers.pairs(found, true);
+        } else if (timeoutMillis >= 0) {
+            call.keys()
+                    .block(new Blocked(
+                            call.keysAt(keysAt, keysAt + streams), timeoutMillis, isOfGroup ? request : withIds(ids)));
+        }
+        return Replies.NO_LISTING;
+    }
+
+    private Request withIds(List<EntryId> ids) {
+        int idsAt = request.size() - ids.size();
+        return Request.ofBytes(IntStream.range(0, request.size())
+                .mapToObj(at -> at < idsAt
+                        ? request.at(at)
+                        : Value.of(ids.get(at - idsAt).text()).bytes())
+                .toArray(byte[][]::new));
+    }
+
+    private Group group(int keyAt) {
+        return Group.at(call, keyAt, groupAt, " in XREADGROUP with GROUP option");
+    }
+
+    private EntryId idOf(int keyAt, int idAt) {
+        StoredStream stream = isOfGroup ? group(keyAt).stream : StoredStream.at(call, keyAt);
+        if (isOfGroup && request.is(idAt, "$")) {
+            throw new MalformedBytes("The $ ID is meaningless in the context of XREADGROUP: you want to read the"
+                    + " history of this consumer by specifying a proper ID, or use the > ID to get new messages."
+                    + " The $ ID would just return an empty result set.");
+        } else if (!isOfGroup && request.is(idAt, ">")) {
+            throw new MalformedBytes("The > ID can be specified only when calling XREADGROUP using the GROUP"
+                    + " <group> <consumer> option.");
+        }
+        return request.is(idAt, "$") ? stream.lastId : request.is(idAt, ">") ? UNDELIVERED : EntryId.at(request, idAt);
+    }
+
+    private @Nullable Reply read(StoredStream stream, EntryId after) {
+        List<Element> found = stream.entries.first(count, stream.entries.after(after));
+        return found.isEmpty() ? null : stream.shown(found);
+    }
+
+    private @Nullable Reply readAsConsumer(Group group, EntryId after) {
+        Reply entries = after.equals(UNDELIVERED) ? deliverNew(group) : deliverAgain(group, after);
+        group.save();
+        return entries;
+    }
+
+    private Group.Reader seeReader(Group group) {
+        return group.see(request.at(groupAt + 1), call.keys().wallMillis());
+    }
+
+    private @Nullable Reply deliverNew(Group group) {
+        Section entries = group.stream.entries;
+        List<Element> found = entries.first(count, entries.after(group.lastId()));
+        if (found.isEmpty()) {
+            if (group.reader(request.at(groupAt + 1)) == null) {
+                seeReader(group);
+            }
+            return null;
+        }
+        Group.Reader reader = seeReader(group);
+        ReadCount counter = ReadCount.of(group.stream);
+        long read = group.entriesRead();
+        for (Element entry : found) {
+            read = counter.afterReading(EntryId.of(entry), read);
+            if (keepsPending) {
+                group.deliver(EntryId.of(entry), reader, call.keys().wallMillis(), 1);
+            }
+        }
+        group.moveTo(EntryId.of(found.getLast()), read);
+        return group.stream.shown(found);
+    }
+
+    private Reply deliverAgain(Group group, EntryId after) {
+        Group.Reader reader = seeReader(group);
+        Section owned = group.pendingOf(reader.number());
+        List<Reply> shown = new ArrayList<>();
+        for (Element element : owned.first(count, owned.after(after))) {
+            Group.Delivery before = group.deliveryOf(element);
+            shown.add(group.stream.shown(before.id()));
+            if (group.stream.has(before.id())) {
+                group.deliver(before.id(), reader, call.keys().wallMillis(), before.count() + 1);
+            }
+        }
+        return new Reply.Listing(shown);
+    }
+}
