@@ -42,6 +42,8 @@ public final class Main {
     }
 
     public static void main(String[] arguments) {
+        // Netty would note the stack of every 128th buffer. Tests leave that on.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         HostNames.forgetQuickly();
         System.exit(new Main(new ThisProcess(), System.getenv())
                 .commandLine(Main.class)

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// written over only once the list has dropped it.
 final class SegmentSupply {
 
-    private static final int ZEROS_BYTES = 1 << 20;
+    /// Linux caches a file in pieces as large as its writes, and small writes into large pieces take longer.
+    private static final int ZEROS_BYTES = 32 << 10;
 
     private final LogDisk disk;
     private final LogSettings settings;

@@ -28,12 +28,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -81,16 +82,16 @@ public final class Shard implements AutoCloseable {
     private CompletableFuture<StoredShard> files;
     private StoredRows stored;
     private Log log;
-    private final TreeMap<Integer, HostedPartition> partitions = new TreeMap<>();
-    private final TreeMap<Integer, CalledPartition> called = new TreeMap<>();
+    private final Map<Integer, HostedPartition> partitions = new LinkedHashMap<>();
+    private final Map<Integer, CalledPartition> called = new LinkedHashMap<>();
     private final Audits audits;
     private volatile ShardStatistics statistics;
 
     // The turn.
     private final ArrayDeque<Addressed> arrived = new ArrayDeque<>();
     private long turnBytes;
-    private final Set<HostedPartition> touched = new LinkedHashSet<>();
-    private final Set<HostedPartition> writing = new LinkedHashSet<>();
+    private final PartitionSet touched = new PartitionSet();
+    private final PartitionSet writing = new PartitionSet();
     private final BytesWriter record = new BytesWriter(1 << 16);
     private final Outgoing outgoing = new Outgoing();
     private Now now;
@@ -102,7 +103,7 @@ public final class Shard implements AutoCloseable {
     private final Set<Ticking> ticking = new LinkedHashSet<>();
 
     /// Replicas that have done something since they last looked at the time.
-    private final Set<HostedPartition> active = new LinkedHashSet<>();
+    private final PartitionSet active = new PartitionSet();
 
     private boolean isTickDue;
     private long ticks;
@@ -212,9 +213,7 @@ public final class Shard implements AutoCloseable {
         return new Log.Listener() {
             @Override
             public void synced(long number) {
-                List<HostedPartition> done = List.copyOf(writing);
-                writing.clear();
-                done.forEach(one -> touch(one).synced());
+                writing.clear().forEach(one -> touch(one).synced());
             }
 
             @Override
@@ -479,9 +478,7 @@ public final class Shard implements AutoCloseable {
                 settler.add(one.message() instanceof PartitionMessage.Page ? one.bytes() : 0);
                 take(one);
             }
-            List<HostedPartition> some = List.copyOf(touched);
-            touched.clear();
-            for (HostedPartition one : some) {
+            for (HostedPartition one : touched.clear()) {
                 one.endBatch();
                 active.add(one);
                 if (one.hasFetched()) {
@@ -541,8 +538,7 @@ public final class Shard implements AutoCloseable {
     private void tick() {
         isTickDue = false;
         if (++ticks % REPLICA_TICKS == 0 && disk.takesPart()) {
-            active.stream().filter(HostedPartition::needsTicks).forEach(HostedPartition::tick);
-            active.clear();
+            active.clear().stream().filter(HostedPartition::needsTicks).forEach(HostedPartition::tick);
         }
         List<Ticking> some = List.copyOf(ticking);
         ticking.clear();
