@@ -20,6 +20,7 @@ final class Report {
             "server cores",
             "generator cores",
             "other cores",
+            "server MiB",
             "failed");
     private static final int COLUMNS_OF_TEXT = 2;
 
@@ -51,7 +52,7 @@ final class Report {
         boolean metered = rounds.stream().anyMatch(round -> round.serverMicros() > 0);
         return String.format(
                 Locale.ROOT,
-                "| %s | %s | %,.0f | %.2f | %.2f | %.2f | %.1f | %s | %s | %.2f | %.2f | %,d |%n",
+                "| %s | %s | %,.0f | %.2f | %.2f | %.2f | %.1f | %s | %s | %.2f | %.2f | %,d | %,d |%n",
                 scenario.name(),
                 target,
                 Measurement.median(rounds, Measurement::perSecond),
@@ -63,6 +64,7 @@ final class Report {
                 metered ? number(Measurement.median(rounds, Measurement::serverCores), 2) : "?",
                 Measurement.median(rounds, Measurement::ownCores),
                 Measurement.median(rounds, Measurement::otherCores),
+                rounds.stream().mapToLong(Measurement::memoryMib).max().orElse(0),
                 rounds.stream().mapToLong(Measurement::failures).sum());
     }
 
