@@ -71,7 +71,10 @@ final class Sandbox {
         } catch (ScriptError error) {
             return conversions.toFailure(
                     messageOf(error.value()), " script: " + script.digest() + ", on @" + error.position() + ".");
-        } finally {
+        } catch (StackOverflowError _) {
+// The limit of depth comes first, unless the JVM was started with small stacks.
+throw new Aborted("TOOLARGE", "a script has used up the stack of its thread; nothing was done");
+} finally {
             running = null;
             lua.globals().define("KEYS", NIL);
             lua.globals().define("ARGV", NIL);
