@@ -5,6 +5,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
+import java.util.List;
 import java.util.stream.LongStream;
 
 /// Estimates the steps of a command beyond copying its arguments and its reply: those for going through long strings,
@@ -14,9 +15,9 @@ final class CommandCost {
     private static final int COPIED_BYTES_PER_STEP = 128;
     private static final int SEARCHED_BYTES_PER_STEP = 16;
     private static final int CELLS_PER_STEP = 4;
-private static final long STEPS_PER_CHANGE = 220;
-private static final long STEPS_PER_LOOKUP = 60;
-private static final List<String> COLLECTIONS = List.of("hash", "list", "set", "sorted-set", "stream", "geo");
+    private static final long STEPS_PER_CHANGE = 220;
+    private static final long STEPS_PER_LOOKUP = 60;
+    private static final List<String> COLLECTIONS = List.of("hash", "list", "set", "sorted-set", "stream", "geo");
 
     private CommandCost() {}
 
@@ -28,7 +29,10 @@ private static final List<String> COLLECTIONS = List.of("hash", "list", "set", "
             case "BITCOUNT", "BITPOS", "BITOP", "PFCOUNT", "PFMERGE" ->
                 sizes(facts, request, keys, database).sum() / SEARCHED_BYTES_PER_STEP;
             case "LCS" -> sizes(facts, request, keys, database).reduce(1, Math::multiplyExact) / CELLS_PER_STEP;
-            default -> COLLECTIONS.contains(facts.group()) ? (request.size() - 1) * (facts.flags().contains("write") ? STEPS_PER_CHANGE : STEPS_PER_LOOKUP) : 0;
+            default ->
+                COLLECTIONS.contains(facts.group())
+                        ? (request.size() - 1) * (facts.flags().contains("write") ? STEPS_PER_CHANGE : STEPS_PER_LOOKUP)
+                        : 0;
         };
     }
 

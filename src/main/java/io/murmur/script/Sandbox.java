@@ -3,6 +3,7 @@ package io.murmur.script;
 import static io.murmur.script.lua.Values.NIL;
 
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandTable;
@@ -72,9 +73,9 @@ final class Sandbox {
             return conversions.toFailure(
                     messageOf(error.value()), " script: " + script.digest() + ", on @" + error.position() + ".");
         } catch (StackOverflowError _) {
-// The limit of depth comes first, unless the JVM was started with small stacks.
-throw new Aborted("TOOLARGE", "a script has used up the stack of its thread; nothing was done");
-} finally {
+            // The limit of depth comes first, unless the JVM was started with small stacks.
+            throw new Aborted("TOOLARGE", "a script has used up the stack of its thread; nothing was done");
+        } finally {
             running = null;
             lua.globals().define("KEYS", NIL);
             lua.globals().define("ARGV", NIL);

@@ -53,11 +53,12 @@ final class ScriptLimitsTest {
 
     @Test
     void abortsExcessiveScriptsEvenInProtectedCalls() {
-// Comparing a string with itself uses up most of the steps in no time, which keeps the test short.
-String start = "local s = ('a'):rep(1.6e6) for i = 1, 240 do local _ = s == s end ";
-assertEquals("nil", keys.eval(start));
-for (String script : EXCESSIVE) {
-            assertThrows(Aborted.class, () -> keys.eval(start + "return {pcall(function() " + script + " end)}"), script);
+        // Comparing a string with itself uses up most of the steps in no time, which keeps the test short.
+        String start = "local s = ('a'):rep(1.6e6) for i = 1, 150 do local _ = s == s end ";
+        assertEquals("nil", keys.eval(start));
+        for (String script : EXCESSIVE) {
+            assertThrows(
+                    Aborted.class, () -> keys.eval(start + "return {pcall(function() " + script + " end)}"), script);
             assertEquals("1", keys.eval("return 1"));
         }
     }
@@ -70,14 +71,19 @@ for (String script : EXCESSIVE) {
         assertThrows(Aborted.class, () -> keys.engine.run(half, transaction, Client.in(0)));
     }
 
-@Test void namesTheLimitThatWasPassed() {
-assertTrue(reasonFor("string.rep('a', 2^26)").contains("64 MiB of memory"));
-assertTrue(reasonFor("local function f() f() end f()").contains("200 levels"));
-}
+    @Test
+    void namesTheLimitThatWasPassed() {
+        assertTrue(reasonFor("string.rep('a', 2^26)").contains("64 MiB of memory"));
+        assertTrue(reasonFor("local function f() f() end f()").contains("200 levels"));
+    }
 
-private String reasonFor(String script) { return String.valueOf(assertThrows(Aborted.class, () -> keys.eval(script)).getMessage()); }
+    private String reasonFor(String script) {
+        return String.valueOf(
+                assertThrows(Aborted.class, () -> keys.eval(script)).getMessage());
+    }
 
-@Test void nestsRepliesUpToTheLimit() {
+    @Test
+    void nestsRepliesUpToTheLimit() {
         String deepest = "{".repeat(14) + "}".repeat(14);
         assertEquals("[".repeat(14) + "]".repeat(14), keys.eval("return " + deepest));
         assertThrows(Aborted.class, () -> keys.eval("return {" + deepest + "}"));

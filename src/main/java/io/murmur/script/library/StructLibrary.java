@@ -155,7 +155,7 @@ final class StructLibrary {
         if (length == null) {
             throw new ScriptError("format 'c0' needs a previous size");
         }
-        return length.isNaN() ? -1 : length.intValue();
+        return Math.clamp(Numbers.toUnsigned(length), -1, Integer.MAX_VALUE);
     }
 
     private Object readField(String bytes, int offset) {

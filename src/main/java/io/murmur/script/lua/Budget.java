@@ -6,7 +6,7 @@ import io.murmur.engine.keyspace.Aborted;
 ///
 /// A step is the work of one simple instruction. Memory counts when it is allocated, and until the script ends.
 public final class Budget {
-    public static final long STEPS_MAX = 30_000_000;
+    public static final long STEPS_MAX = 20_000_000;
     public static final long BYTES_MAX = 64L << 20;
     /// Calls, patterns and nested data recurse on the stack of the thread. A call takes more than 1 KiB of it.
     public static final int DEPTH_MAX = 200;

@@ -39,7 +39,10 @@ public final class Compiler {
         try {
             return new Code(LuaC.instance.compile(new ByteArrayInputStream(source), "="), name);
         } catch (LuaError invalid) {
-            String message = String.valueOf(invalid.getMessage());
+            // LuaJ shows a token by its number, and by the character with that number.
+            String message = String.valueOf(invalid.getMessage())
+                    .replaceFirst("symbol \\d+ \\(([!-~])\\)$", "symbol near '$1'")
+                    .replaceFirst("(?s)symbol \\d+ .*", "symbol");
             throw ScriptError.of(name + (message.startsWith(":") ? "" : ": ") + message);
         } catch (NumberFormatException _) {
             throw ScriptError.of(name + ": malformed number");

@@ -58,7 +58,9 @@ public final class Interpreter {
         } catch (ScriptError error) {
             budget.work((long) UNWIND_STEPS * (budget.depth() - depth));
             Frame frame = frames[depth];
-            if (frame != null) {
+            if (frame == null) {
+                error.leaveBuiltin();
+            } else {
                 error.locate(frame);
                 frame.closeFrom(0);
             }
@@ -174,7 +176,7 @@ public final class Interpreter {
         }
         String first = Values.typeOf(left);
         String second = Values.typeOf(right);
-        throw new ScriptError("attempt to compare "
+        throw ScriptError.ofOperation("attempt to compare "
                 + (first.equals(second) ? "two " + first + " values" : first + " with " + second));
     }
 

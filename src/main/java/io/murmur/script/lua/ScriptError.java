@@ -6,6 +6,7 @@ public final class ScriptError extends RuntimeException {
 
     private transient Object value;
     private boolean lacksPosition;
+    private boolean isOfOperation;
     private String position = "";
 
     /// An error whose message gets the source and the line in front when it reaches a function written in Lua.
@@ -24,6 +25,13 @@ public final class ScriptError extends RuntimeException {
         return new ScriptError(value, false);
     }
 
+    /// An error of an operator. As in Lua, its message gets no position if a [Builtin] has applied the operator.
+    static ScriptError ofOperation(String message) {
+        ScriptError error = new ScriptError(message);
+        error.isOfOperation = true;
+        return error;
+    }
+
     public Object value() {
         return value;
     }
@@ -31,6 +39,10 @@ public final class ScriptError extends RuntimeException {
     /// Source and line where it was raised; empty if no function written in Lua was running.
     public String position() {
         return position;
+    }
+
+    void leaveBuiltin() {
+        lacksPosition &= !isOfOperation;
     }
 
     void locate(Frame frame) {

@@ -66,7 +66,7 @@ public final class Table {
     public void put(Object key, Object value) {
         requireWritable();
         if (Values.isNil(key) || (key instanceof Double number && number.isNaN())) {
-            throw new ScriptError("table index is " + (Values.isNil(key) ? "nil" : "NaN"));
+            throw ScriptError.ofOperation("table index is " + (Values.isNil(key) ? "nil" : "NaN"));
         }
         define(key, value);
     }
@@ -292,7 +292,7 @@ public final class Table {
 
     private void requireWritable() {
         if (isReadOnly) {
-            throw new ScriptError("Attempt to modify a readonly table");
+            throw ScriptError.ofOperation("Attempt to modify a readonly table");
         }
     }
 }
