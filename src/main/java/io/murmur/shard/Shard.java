@@ -66,6 +66,10 @@ public final class Shard implements AutoCloseable {
     /// of young objects, and fill the heap.
     private static final long SETTLE_BYTES = 1 << 20;
 
+    /// After so long the thread looks at its sockets before it takes the next message. Slow scripts would else keep
+    /// back the heartbeats of the node.
+    private static final long WORK_NANOS = 20_000_000;
+
     /// A message for a partition.
     ///
     /// @param bytes about how much it may add to the log
@@ -90,6 +94,7 @@ public final class Shard implements AutoCloseable {
     // The turn.
     private final ArrayDeque<Addressed> arrived = new ArrayDeque<>();
     private long turnBytes;
+    private long workNanos;
     private final PartitionSet touched = new PartitionSet();
     private final PartitionSet writing = new PartitionSet();
     private final BytesWriter record = new BytesWriter(1 << 16);
@@ -461,8 +466,9 @@ public final class Shard implements AutoCloseable {
     private void goOn() {
         turnBytes = 0;
         settler.settleIfMuch();
-        if (record.size() > 0 || !arrived.isEmpty()) {
-            run(() -> {});
+        if (!arrived.isEmpty() && !isTurnOpen) {
+            isTurnOpen = true;
+            endTurnAfterReading();
         }
         tickLater();
     }
@@ -470,6 +476,8 @@ public final class Shard implements AutoCloseable {
     /// Hands out what has arrived and ends the batches of all partitions, until those of this node have nothing
     /// more to tell each other, or the record is long enough.
     private void handleArrived() {
+        now = currentTime();
+        workNanos = now.nanos() + WORK_NANOS;
         while (mayTake() || !touched.isEmpty()) {
             while (mayTake()) {
                 Addressed one = arrived.remove();
@@ -489,7 +497,9 @@ public final class Shard implements AutoCloseable {
     }
 
     private boolean mayTake() {
-        return !arrived.isEmpty() && Math.max(turnBytes, record.size()) < log.recordBytesMax() / TURN_PART;
+        return !arrived.isEmpty()
+                && Math.max(turnBytes, record.size()) < log.recordBytesMax() / TURN_PART
+                && System.nanoTime() - workNanos < 0;
     }
 
     private void append() {
