@@ -23,13 +23,13 @@ import java.util.function.Consumer;
 /// sockets in turn, so that a subscriber gets all that has come meanwhile with one system call.
 final class FanOut {
 
-    /// A slice is as long as the other work before it, within these bounds.
+    /// A slice is half as long as the other work before it, within these bounds.
     private static final long SLICE_NANOS_MIN = 50_000;
-    private static final long SLICE_NANOS_MAX = 500_000;
-    /// Mailboxes filled in one step. Subscribers of topics with no more than these are written to first.
+    private static final long SLICE_NANOS_MAX = 5_000_000;
+    /// Mailboxes filled in one step. Subscribers of topics with no more than these have a line of their own.
     private static final int FEW = 64;
-    /// After so many places in mailboxes or bytes of messages, the queue waits until all sockets had their turn. That
-    /// slows publishers down to the speed of this node, and never to that of a subscriber.
+    /// After so many places in mailboxes or bytes of messages, the queue waits until all sockets of a line had their
+    /// turn. That slows publishers down to the speed of this node, and never to that of a subscriber.
     private static final int ROUND_PLACES = 256 << 10;
     private static final int ROUND_BYTES = 256 << 10;
 
@@ -40,16 +40,16 @@ final class FanOut {
     private final AtomicLong backlogBytes = new AtomicLong();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final Set<Topic> overrun = ConcurrentHashMap.newKeySet();
-    private final Set<Subscriber> all = new LinkedHashSet<>();
+    /// Each subscriber with the line of its last message.
+    private final Map<Subscriber, Line> all = new HashMap<>();
     private final Map<Topic, Set<Subscriber>> subscribers = new HashMap<>();
-    private final LinkedHashSet<Subscriber> dueFirst = new LinkedHashSet<>();
-    private final LinkedHashSet<Subscriber> due = new LinkedHashSet<>();
+    private final Line ofSmallTopics = new Line();
+    private final Line ofLargeTopics = new Line();
     /// Subscribers that the current task of the queue has not come to, and what it does with each.
     private Iterator<Subscriber> rest = Collections.emptyIterator();
     private Consumer<Subscriber> visit = _ -> {};
     private long unreadBytes;
-    private long roundPlaces;
-    private long roundBytes;
+
     private volatile long scheduledNanos;
 
     FanOut(Loop loop, long unreadBytesMax, BrokerStatistics statistics) {
@@ -65,13 +65,14 @@ final class FanOut {
         enqueue(() -> {
             backlogBytes.addAndGet(-weight);
             int count = subscribers.getOrDefault(topic, Set.of()).size();
-            roundPlaces += count;
-            roundBytes += push.weight();
+
             statistics.delivered().add(count);
-            Set<Subscriber> line = count <= FEW ? dueFirst : due;
+            Line line = count <= FEW ? ofSmallTopics : ofLargeTopics;
+            line.count(count, push.weight());
             visitAll(topic, subscriber -> {
                 subscriber.mailbox().add(push);
                 line.add(subscriber);
+                all.put(subscriber, line);
             });
         });
     }
@@ -128,7 +129,7 @@ final class FanOut {
     }
 
     void add(Subscriber subscriber) {
-        all.add(subscriber);
+        all.put(subscriber, ofSmallTopics);
     }
 
     void remove(Subscriber subscriber) {
@@ -136,7 +137,7 @@ final class FanOut {
     }
 
     void wake(Subscriber subscriber) {
-        due.add(subscriber);
+        all.getOrDefault(subscriber, ofSmallTopics).add(subscriber);
         schedule();
     }
 
@@ -155,15 +156,15 @@ final class FanOut {
 
     private void runSlice() {
         long began = System.nanoTime();
-        long nanos = Math.clamp(began - scheduledNanos, SLICE_NANOS_MIN, SLICE_NANOS_MAX);
+        long nanos = Math.clamp((began - scheduledNanos) / 2, SLICE_NANOS_MIN, SLICE_NANOS_MAX);
         try {
             boolean goesOn = true;
             while (goesOn) {
                 goesOn = fillMailboxes() && System.nanoTime() - began < nanos / 2;
             }
             do {
-                goesOn = writeOne(dueFirst);
-                goesOn |= writeOne(due);
+                goesOn = ofSmallTopics.writeOne();
+                goesOn |= ofLargeTopics.writeOne();
             } while (goesOn && System.nanoTime() - began < nanos);
             if (unreadBytes > unreadBytesMax) {
                 cutSlowest();
@@ -177,17 +178,14 @@ final class FanOut {
     }
 
     private boolean isWriting() {
-        return !dueFirst.isEmpty() || !due.isEmpty();
+        return !ofSmallTopics.due.isEmpty() || !ofLargeTopics.due.isEmpty();
     }
 
     /// Does one step, and returns whether there was one to do.
     private boolean fillMailboxes() {
         if (!rest.hasNext()) {
-            if (!isWriting()) {
-                roundPlaces = 0;
-                roundBytes = 0;
-            }
-            boolean hasRoom = roundPlaces < ROUND_PLACES && roundBytes < ROUND_BYTES && unreadBytes <= unreadBytesMax;
+
+            boolean hasRoom = ofSmallTopics.hasRoom() && ofLargeTopics.hasRoom() && unreadBytes <= unreadBytesMax;
             Runnable task = hasRoom ? queue.poll() : null;
             if (task == null) {
                 return false;
@@ -207,19 +205,41 @@ final class FanOut {
         return true;
     }
 
-    private static boolean writeOne(SequencedSet<Subscriber> line) {
-        if (line.isEmpty()) {
-            return false;
-        }
-        line.removeFirst().outlet().writePushes();
-        return true;
-    }
-
     private void cutSlowest() {
         Subscriber slowest = Collections.max(
-                all, Comparator.comparingLong(subscriber -> subscriber.mailbox().bytes()));
+                all.keySet(),
+                Comparator.comparingLong(subscriber -> subscriber.mailbox().bytes()));
         slowest.outlet()
                 .cut("subscribers left too many messages unread, and it left most: "
                         + slowest.mailbox().bytes() + " bytes");
+    }
+
+    /// Subscribers that wait for their sockets to be written, and what was put into their mailboxes in this round.
+    private static final class Line {
+        private final SequencedSet<Subscriber> due = new LinkedHashSet<>();
+        private long places;
+        private long bytes;
+
+        void add(Subscriber subscriber) {
+            due.add(subscriber);
+        }
+
+        /// Counts a message. One that finds the line empty begins a round.
+        void count(int receivers, long weight) {
+            places = receivers + (due.isEmpty() ? 0 : places);
+            bytes = weight + (due.isEmpty() ? 0 : bytes);
+        }
+
+        boolean hasRoom() {
+            return due.isEmpty() || (places < ROUND_PLACES && bytes < ROUND_BYTES);
+        }
+
+        boolean writeOne() {
+            if (due.isEmpty()) {
+                return false;
+            }
+            due.removeFirst().outlet().writePushes();
+            return true;
+        }
     }
 }
