@@ -2,6 +2,7 @@ package io.murmur.engine;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.bits.BitCommands;
+import io.murmur.engine.geo.GeoCommands;
 import io.murmur.engine.hash.HashCommands;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.Aborted;
@@ -14,6 +15,7 @@ import io.murmur.engine.list.ListCommands;
 import io.murmur.engine.set.SetCommands;
 import io.murmur.engine.sortedset.SortedSetCommands;
 import io.murmur.engine.stream.StreamCommands;
+import io.murmur.engine.text.HyperLogLogCommands;
 import io.murmur.engine.text.TextCommands;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
@@ -49,6 +51,8 @@ public final class Engine {
         SetCommands.addTo(commands);
         SortedSetCommands.addTo(commands);
         StreamCommands.addTo(commands);
+        HyperLogLogCommands.addTo(commands);
+        GeoCommands.addTo(commands);
         PlainCommands.addTo(commands);
         commands.put(OnceCommand.NAME, new OnceCommand(commands));
         extension.addTo(commands, this);

@@ -5,7 +5,7 @@
 /// so far laid over it, and collects them. Nothing here reads a clock or a disk, sends or waits.
 ///
 /// Invariants: a command that answers with an error has changed nothing; the same workspace and command give the same
-/// changes and answer on every node. A folder for each type: `text`, `bits`; `keys` has what concerns keys of any type.
+/// changes and answer on every node. There is a folder for each type; `keys` has what concerns keys of any type.
 /// Source: the answers of Redis 7, with which a test compares them.
 @NullMarked
 package io.murmur.engine;

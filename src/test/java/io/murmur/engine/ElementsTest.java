@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -162,5 +164,38 @@ final class ElementsTest {
     void showsFieldsInTheOrderInWhichTheyCame() {
         keys.run("HSET", "key", "z", "1", "a", "2", "m", "3", "z", "4");
         assertEquals(Reply.texts(List.of("4", "2", "3")), keys.run("HVALS", "key"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RPUSH key", "LPUSH key", "HSET key f#", "XADD key * f"})
+    void doesNotWriteLongNeighboursAgain(String command) {
+        for (int i = 0; i < 20; i++) {
+            int length = i < 10 ? 100_000 : 1;
+            keys.run((command.replace("#", "" + i) + " " + "x".repeat(length)).split(" ", -1));
+            // The second element moves the first one out of the row of the key.
+            assertTrue(i == 1 || keys.last().changedBytes() < length + 2_000, "element " + i);
+        }
+    }
+
+    @Test
+    void countsAPageOnceThatAScriptChangesOften() {
+        fill(1_000);
+        Workspace open = keys.open();
+        long room = open.gatherableBytes();
+        for (int i = 0; i < 100; i++) {
+            new Engine(1).run(Request.of("LSET", "key", "500", "x"), open, Client.in(0));
+        }
+        assertEquals(room, open.gatherableBytes());
+        assertEquals(2, open.changes().size(), "the root and one leaf");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "5"})
+    void estimatesTheBytesOfAllPages(String samples) {
+        fill(10_000);
+        assertEquals(
+                100_000,
+                (double) ((Reply.Whole) keys.run("MEMORY", "USAGE", "key", "SAMPLES", samples)).value(),
+                10_000);
     }
 }

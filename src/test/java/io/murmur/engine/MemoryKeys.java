@@ -2,11 +2,13 @@ package io.murmur.engine;
 
 import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -21,6 +23,12 @@ public final class MemoryKeys implements Surroundings {
     @Override
     public boolean wantsEvents(char kind) {
         return true;
+    }
+
+    /// One key belongs to another partition.
+    @Override
+    public boolean holds(Key key) {
+        return !key.equals(Key.of("elsewhere"));
     }
 
     public Workspace open() {
@@ -57,5 +65,21 @@ public final class MemoryKeys implements Surroundings {
             commit(keys);
         } while (!last.changes().isEmpty());
         return rows.keySet();
+    }
+
+    /// Deletes all keys, and returns the pages that are left.
+    List<Key> pagesLeftWithoutKeys() {
+        Workspace keys = open();
+        rows.keySet().stream().filter(key -> !HiddenKeys.isHidden(key)).forEach(keys::delete);
+        commit(keys);
+        return rowsAfterExpiry().stream()
+                .filter(key -> !key.equals(HiddenKeys.LAST_PAGE))
+                .toList();
+    }
+
+    /// The command that replaces a key by a payload.
+    static Request restoring(String key, byte[] payload) {
+        Request words = Request.of("RESTORE", key, "0", "REPLACE");
+        return Request.ofBytes(words.at(0), words.at(1), words.at(2), payload, words.at(3));
     }
 }

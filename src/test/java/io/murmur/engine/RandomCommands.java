@@ -1,10 +1,17 @@
 package io.murmur.engine;
 
+import io.murmur.core.machine.Value;
+import io.murmur.core.value.dump.Content;
+import io.murmur.core.value.dump.DumpWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /// Draws commands, with arguments that are right, at the limit, or wrong.
 ///
@@ -91,6 +98,10 @@ final class RandomCommands {
         LMOVE list list side side
         BLMOVE list list side side timeout
         LLEN list
+        DUMP list
+        DUMP hash
+        DUMP set
+        DUMP zset
         LINDEX list rank
         LSET list rank member
         LRANGE list rank rank
@@ -175,6 +186,42 @@ final class RandomCommands {
         ZINTERCARD two zset zset | LIMIT small
         """.lines().toArray(String[]::new);
 
+    /// Left out, since Redis leaves the order open: `BY` with `ALPHA`, and a set that is not sorted.
+    private static final String OF_SORTING_AND_SKETCHES = """
+        RPUSH list rank rank bit
+        SADD set rank bit
+        ZADD zset score rank score bit
+        MSET w0 rank w1 float w2 value w-1 rank
+        HSET h1 f rank
+        SORT list | order; ALPHA; LIMIT rank rank; GET pattern; STORE list; LIMIT
+        SORT set | order; ALPHA; LIMIT rank rank; GET pattern; STORE key
+        SORT_RO zset | order; ALPHA; LIMIT rank rank; GET pattern; STORE key
+        SORT list0 BY pattern | order; LIMIT rank rank; GET pattern
+        SORT zset0 BY pattern | order; LIMIT rank rank; GET pattern
+        SORT set BY pattern STORE list | order; LIMIT rank rank; GET pattern
+        PFADD sketch | visitors; member
+        PFCOUNT sketch | sketch; bits
+        PFMERGE sketch | sketch
+        PFCOUNT key
+        DUMP sketch
+        DUMP key
+        RESTORE key ttl payload | REPLACE; IDLETIME small; x
+        RESTORE-ASKING key atMillis payload ABSTTL | REPLACE; FREQ number
+        RESTORE key 0 payload FREQ 1 IDLETIME 1
+        OBJECT ENCODING key
+        OBJECT REFCOUNT list
+        MEMORY USAGE zset | SAMPLES small; x
+        MOVE key database
+        """;
+
+    /// One whose checksum happens to be text, as all arguments here are.
+    private static final String PAYLOAD = IntStream.range(0, 100_000)
+            .mapToObj(i -> DumpWriter.write(new Content.Text(Value.of("v" + i))))
+            .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
+            .filter(text -> text.chars().allMatch(letter -> letter < 128))
+            .findFirst()
+            .orElseThrow();
+
     private static final String[] VALUES = {
         "",
         "0",
@@ -241,21 +288,34 @@ final class RandomCommands {
         "u1", "u2", "u8", "i8", "u16", "i5", "i64", "u63", "i63", "u64", "i65", "u0", "x8", "i", "i1",
     };
 
+    /// The templates by families of commands.
+    static final List<List<String>> FAMILIES = List.of(
+            List.of(TEMPLATES),
+            List.of(OF_COLLECTIONS),
+            OF_SORTING_AND_SKETCHES.lines().toList(),
+            GeoArguments.TEMPLATES.lines().toList(),
+            StreamArguments.TEMPLATES.lines().toList());
+
     private final Random random;
     private final Set<Long> spans = new HashSet<>();
-    private boolean hasBegun;
+    private final StreamArguments streams;
+    private final GeoArguments places;
+    private final List<String> favourite;
+    private final Deque<String> opening =
+            new ArrayDeque<>(List.of("SET bits begin", "XADD future 99999999999999-18446744073709551613 f v"));
 
     RandomCommands(Random random) {
         this.random = random;
+        this.places = new GeoArguments(random);
+        this.streams = new StreamArguments(random);
+        // Most commands of a program are of one family, so that they build on each other.
+        this.favourite = FAMILIES.get(random.nextInt(FAMILIES.size()));
     }
 
     List<String> next() {
-        if (!hasBegun) {
-            hasBegun = true;
-            return List.of("SET", "bits", "begin");
-        }
-        String[] parts =
-                one(random.nextInt(3) == 0 ? TEMPLATES : OF_COLLECTIONS).split(" \\| ", -1);
+        List<String> family = random.nextInt(4) == 0 ? FAMILIES.get(random.nextInt(FAMILIES.size())) : favourite;
+        String template = opening.isEmpty() ? family.get(random.nextInt(family.size())) : opening.remove();
+        String[] parts = template.split(" \\| ", -1);
         List<String> command = new ArrayList<>();
         draw(parts[0], command);
         for (int options = parts.length == 1 ? 0 : random.nextInt(4); options > 0; options--) {
@@ -268,6 +328,7 @@ final class RandomCommands {
         for (String kind : kinds.split(" ", -1)) {
             switch (kind) {
                 case "members" -> drawSeveral("member", into);
+                case "visitors" -> drawSeveral("visitor visitor visitor", into);
                 case "scored" -> drawSeveral("rank member", into);
                 default -> into.add(argument(kind));
             }
@@ -285,7 +346,8 @@ final class RandomCommands {
         long nowSeconds = System.currentTimeMillis() / 1000;
         return switch (kind) {
             case "key" -> "k" + random.nextInt(4);
-            case "list", "hash", "set", "zset" -> random.nextInt(10) == 0 ? argument("key") : kind + random.nextInt(2);
+            case "list", "hash", "set", "zset", "stream" ->
+                random.nextInt(10) == 0 ? argument("key") : kind + random.nextInt(2);
             case "member" ->
                 random.nextInt(30) == 0
                         ? one("", "7", "-3", "long".repeat(400))
@@ -320,7 +382,13 @@ final class RandomCommands {
             case "millis" -> Long.toString(1_000 * span());
             case "at" -> Long.toString(random.nextInt(5) == 0 ? 1 : nowSeconds + span());
             case "atMillis" -> Long.toString(random.nextInt(5) == 0 ? 1 : (nowSeconds + span()) * 1_000);
-            default -> kind;
+            case "sketch" -> kind + random.nextInt(3);
+            case "visitor" -> "v" + random.nextInt(100_000);
+            case "pattern" -> one("#", "w*", "h*->f", "h*", "w*->", "nosort");
+            case "ttl" -> one("0", "0", "-1", "x", argument("millis"));
+            case "payload" -> one(PAYLOAD, PAYLOAD, PAYLOAD, "", "x" + PAYLOAD);
+            case "database" -> one("0", "1", "2", "-1", "x");
+            default -> places.draw(streams.draw(kind));
         };
     }
 

@@ -53,7 +53,7 @@ public record Hash(Elements elements) {
                 .toList();
     }
 
-    static Element fieldOf(Element stored) {
+    public static Element fieldOf(Element stored) {
         return new Element(HashedNames.memberOf(stored), valueIn(stored.value()));
     }
 

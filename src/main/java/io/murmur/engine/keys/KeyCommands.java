@@ -28,13 +28,20 @@ public final class KeyCommands {
         commands.put("RENAMENX", call -> rename(call, false));
         commands.put("COPY", KeyCommands::copy);
         commands.put("MOVE", KeyCommands::move);
+        commands.put("SORT", call -> new SortCommand(call, true).run());
+        commands.put("SORT_RO", call -> new SortCommand(call, false).run());
+        commands.put("OBJECT", ObjectCommands::object);
+        commands.put("MEMORY", ObjectCommands::memory);
+        commands.put("DUMP", PayloadCommands::dump);
+        commands.put("RESTORE", PayloadCommands::restore);
+        commands.put("RESTORE-ASKING", PayloadCommands::restore);
         ExpiryCommands.addTo(commands);
     }
 
     private static Reply delete(Call call) {
         int deleted = 0;
-        for (int i = 1; i < call.request().size(); i++) {
-            deleted += call.delete(call.key(i)) ? 1 : 0;
+        for (Key key : call.keysAt(1, call.request().size())) {
+            deleted += call.delete(key) ? 1 : 0;
         }
         return Reply.number(deleted);
     }

@@ -30,6 +30,9 @@ public final class Elements {
     private long expiresAt = Item.NEVER;
     private boolean exists;
 
+    /// About the bytes of the changed leaves, which stay in memory until they are saved.
+    private long unsavedBytes;
+
     private Elements(Workspace keys, Key key, CollectionType type) {
         this.keys = keys;
         this.key = key;
@@ -129,10 +132,10 @@ public final class Elements {
     }
 
     /// Shows the elements from rank `from` on, up to before `to`, without keeping them in memory.
-    public void visit(long from, long to, boolean isBackward, Visitor visitor) {
-        if (from < to) {
-            visit(root, 0, from, to, isBackward, visitor);
-        }
+    ///
+    /// @return whether the visitor always wanted to go on
+    public boolean visit(long from, long to, boolean isBackward, Visitor visitor) {
+        return from >= to || visit(root, 0, from, to, isBackward, visitor);
     }
 
     private boolean visit(Page page, long first, long from, long to, boolean isBackward, Visitor visitor) {
@@ -153,6 +156,23 @@ public final class Elements {
         return goesOn;
     }
 
+    /// About how many bytes the elements outside the row of the key have, judged by about so many leaves.
+    public long bytesInPages(long samples) {
+        return root.isLeaf() ? 0 : (long) bytesBelow(root, samples);
+    }
+
+    private double bytesBelow(Page page, long samples) {
+        int looks = (int) Math.min(samples, page.children.size());
+        double bytes = (double) page.bytes();
+        long count = page.elements.size();
+        for (int i = 0; i < looks; i++) {
+            Page.Child child = page.children.get(i * page.children.size() / looks);
+            bytes += bytesBelow(read(child), samples / looks);
+            count += child.count;
+        }
+        return bytes * page.count() / count;
+    }
+
     /// Leaves are not kept, or a look at all elements would bring them all into memory.
     private Page read(Page.Child child) {
         Page page = child.page == null ? Pages.read(child.number, keys) : child.page;
@@ -163,9 +183,12 @@ public final class Elements {
     }
 
     private Page change(Page.Child child) {
-        Page page = read(child);
+        return change(child, read(child));
+    }
+
+    private Page change(Page.Child child, Page page) {
         if (!child.isChanged) {
-            keys.gather(Math.min(page.bytes(), Page.LEAF_BYTES_MAX));
+            unsavedBytes += page.bytes();
         }
         child.page = page;
         child.isChanged = true;
@@ -174,29 +197,39 @@ public final class Elements {
 
     /// Adds a name, or replaces its value.
     public void put(byte[] name, byte[] value) {
-        put(root, new Element(name, value));
-        balanceRoot();
+        Element element = new Element(name, value);
+        unsavedBytes += element.bytes();
+        put(root, element);
+        finishChange();
     }
 
     private void put(Page page, Element element) {
         if (!page.isLeaf()) {
             int at = page.childOf(element.name());
-            put(change(page.children.get(at)), element);
-            splitIfOverfull(page, at);
+            Page below = read(page.children.get(at));
+            int place = below.hasLongElement() ? below.placeOf(element.name()) : 0;
+            if (place < 0) {
+                page.addLeafBeside(at, below, element, place == -1);
+            } else {
+                put(change(page.children.get(at), below), element);
+                splitIfOverfull(page, at);
+            }
             return;
         }
         int at = page.placeOf(element.name());
         if (at < 0) {
             page.elements.add(-1 - at, element);
         } else {
-            page.elements.set(at, element);
+            unsavedBytes -= page.elements.set(at, element).bytes();
         }
     }
 
     /// Adds an element without a name before the one at `rank`, or at the end.
     public void insert(long rank, byte[] value) {
-        insert(root, rank, new Element(NOTHING, value));
-        balanceRoot();
+        Element element = new Element(NOTHING, value);
+        unsavedBytes += element.bytes();
+        insert(root, rank, element);
+        finishChange();
     }
 
     private void insert(Page page, long rank, Element element) {
@@ -209,8 +242,13 @@ public final class Elements {
         while (left > page.children.get(at).count) {
             left -= page.children.get(at++).count;
         }
-        insert(change(page.children.get(at)), left, element);
-        splitIfOverfull(page, at);
+        Page below = read(page.children.get(at));
+        if (below.hasLongElement()) {
+            page.addLeafBeside(at, below, element, left == 0);
+        } else {
+            insert(change(page.children.get(at), below), left, element);
+            splitIfOverfull(page, at);
+        }
     }
 
     private void splitIfOverfull(Page parent, int at) {
@@ -239,15 +277,16 @@ public final class Elements {
     public void remove(long from, long to) {
         if (from < to) {
             remove(root, from, to);
-            balanceRoot();
+            finishChange();
         }
     }
 
     private void remove(Page page, long from, long to) {
         if (page.isLeaf()) {
-            page.elements
-                    .subList((int) Math.max(0, from), (int) Math.min(to, page.elements.size()))
-                    .clear();
+            List<Element> gone =
+                    page.elements.subList((int) Math.max(0, from), (int) Math.min(to, page.elements.size()));
+            gone.forEach(element -> unsavedBytes -= element.bytes());
+            gone.clear();
             return;
         }
         long end = page.count();
@@ -273,7 +312,7 @@ public final class Elements {
         boolean isSparse = (first.isChanged && read(first).isSparse())
                 || (second.isChanged && read(second).isSparse());
         if (isSparse && read(first).hasRoomFor(read(second))) {
-            change(first).join(second.from, read(second));
+            change(first).join(second.from, change(second));
             first.count += second.count;
             freed.add(new Freed(parent.children.remove(at).number, false));
         }
@@ -283,11 +322,13 @@ public final class Elements {
     private void free(Page.Child child, int height) {
         freed.add(new Freed(child.number, height > 0 && !child.isChanged));
         if (child.isChanged) {
+            unsavedBytes -= read(child).bytes();
             read(child).children.forEach(below -> free(below, height - 1));
         }
     }
 
-    private void balanceRoot() {
+    private void finishChange() {
+        keys.requireRoom(unsavedBytes);
         while (root.isOverfull()) {
             Page above = new Page(root.height + 1);
             above.children.add(new Page.Child(NOTHING, root));
@@ -314,6 +355,7 @@ public final class Elements {
             }
         }
         freed.clear();
+        unsavedBytes = 0;
         boolean stays = size() > 0 || type == CollectionType.STREAM;
         if (stays || exists) {
             Pages.writeBelow(root, keys);

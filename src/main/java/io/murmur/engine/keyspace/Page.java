@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Pages are small, because each change writes one of every level to the log.
 final class Page {
-    static final int LEAF_BYTES_MAX = 1_024;
+    private static final int LEAF_BYTES_MAX = 1_024;
     private static final int LEAF_ELEMENTS_MAX = 64;
     private static final int CHILDREN_MAX = 32;
 
@@ -124,9 +124,30 @@ final class Page {
         if (!isLeaf()) {
             return new Child(second.children.getFirst().from, second);
         }
-        // The shortest beginning that tells the halves apart.
-        byte[] first = second.elements.getFirst().name();
-        return new Child(Arrays.copyOf(first, Arrays.mismatch(elements.getLast().name(), first) + 1), second);
+        return new Child(boundBetween(elements.getLast(), second.elements.getFirst()), second);
+    }
+
+    /// The shortest beginning of the second name that tells it from the first.
+    private static byte[] boundBetween(Element first, Element second) {
+        return Arrays.copyOf(second.name(), Arrays.mismatch(first.name(), second.name()) + 1);
+    }
+
+    boolean hasLongElement() {
+        return elements.size() == 1 && bytes() > LEAF_BYTES_MAX;
+    }
+
+    /// Gives an element a new leaf beside that of a long one, which so is not written again.
+    ///
+    /// @param full the page of child `at`
+    void addLeafBeside(int at, Page full, Element element, boolean isBefore) {
+        Page leaf = new Page(0);
+        leaf.elements.add(element);
+        if (isBefore) {
+            children.add(at, new Child(children.get(at).from, leaf));
+            children.get(at + 1).from = boundBetween(element, full.elements.getFirst());
+        } else {
+            children.add(at + 1, new Child(boundBetween(full.elements.getFirst(), element), leaf));
+        }
     }
 
     private static <T> void moveHalf(List<T> from, List<T> to) {

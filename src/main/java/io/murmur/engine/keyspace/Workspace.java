@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// A key whose time is over does not exist. Who finds it deletes it, so that the delete is recorded before anybody is
 /// told that the key is gone.
 public final class Workspace {
-    private static final int OVERHEAD_BYTES = 32;
+    /// What an element counts beside its bytes.
+    public static final int OVERHEAD_BYTES = 32;
 
     private final StoredKeys stored;
     private final long wallMillis;
@@ -154,6 +155,16 @@ public final class Workspace {
         if (gatheredBytes > bytesMax) {
             throw tooLarge();
         }
+    }
+
+    /// An element that was gathered is no longer kept.
+    public void release(long bytes) {
+        gatheredBytes -= OVERHEAD_BYTES + bytes;
+    }
+
+    /// How much more may be gathered.
+    public long gatherableBytes() {
+        return bytesMax - gatheredBytes;
     }
 
     /// Checks that the changes leave room for `bytes` more.

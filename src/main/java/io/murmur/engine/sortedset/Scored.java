@@ -10,7 +10,7 @@ import java.util.List;
 
 /// A member of a sorted set with its score.
 public record Scored(Value member, double score) {
-    static final Comparator<Scored> ORDER =
+    public static final Comparator<Scored> ORDER =
             Comparator.comparingDouble(Scored::score).thenComparing(Scored::member);
 
     /// Members, each followed by its score if that is wanted.

@@ -34,7 +34,7 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
     }
 
     /// The count at an id. Like Redis it tells that only at the ends of the stream.
-    long upTo(EntryId id) {
+    private long upTo(EntryId id) {
         if (stream.entriesAdded == 0 || id.equals(stream.lastId) || (length == 0 && id.isBefore(stream.lastId))) {
             return stream.entriesAdded;
         }

@@ -14,6 +14,7 @@ import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Strings: reading, replacing, and changing parts of them.
@@ -115,8 +116,12 @@ public final class TextCommands {
     }
 
     private static void putPairs(Call call) {
-        for (int i = 1; i < call.request().size(); i += 2) {
-            call.set(call.key(i), call.request().at(i + 1), Item.NEVER);
+        // A key may be refused, so all are made before the first is written.
+        List<Key> keys = IntStream.range(0, call.request().size() / 2)
+                .mapToObj(i -> call.key(1 + 2 * i))
+                .toList();
+        for (int i = 0; i < keys.size(); i++) {
+            call.set(keys.get(i), call.request().at(2 + 2 * i), Item.NEVER);
         }
     }
 

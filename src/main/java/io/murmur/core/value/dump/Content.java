@@ -2,10 +2,11 @@ package io.murmur.core.value.dump;
 
 import io.murmur.core.machine.Value;
 import io.murmur.core.value.KeyType;
-import java.util.SortedMap;
+import java.util.List;
+import java.util.SequencedMap;
 
 /// The content of a key as readers see it, without versions.
-public sealed interface Content {
+public sealed interface Content permits Content.Text, Content.Elements, Content.Items, StreamContent, Content.Unserved {
 
     /// A single value: a text, a number, or the bytes of a HyperLogLog.
     record Text(Value value) implements Content {}
@@ -14,7 +15,10 @@ public sealed interface Content {
     ///
     /// @param held the elements by name, at least one. The value is that of a field, the score of a member (an IEEE
     ///     754 double, big-endian), or [Value#EMPTY] for a member of a set.
-    record Elements(KeyType type, SortedMap<Value, Value> held) implements Content {}
+    record Elements(KeyType type, SequencedMap<Value, Value> held) implements Content {}
+
+    /// A list of at least one element.
+    record Items(List<Value> items) implements Content {}
 
     /// A Redis type that Murmur does not support.
     ///

@@ -4,10 +4,10 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.Value;
-import java.util.SortedMap;
+import java.util.SequencedMap;
 
 /// Writes payloads for `RESTORE` of Redis 5 and later. Redis refuses payloads of a newer version than its own, so this
-/// writes version 9 and uses no packed encodings.
+/// writes version 9 and uses no packed encodings. Only [streams][StreamWriter] need Redis 7.
 public final class DumpWriter {
 
     static final int VERSION = 9;
@@ -17,6 +17,7 @@ public final class DumpWriter {
     private static final int MIDDLE_MAX = 1 << 14;
     private static final int MIDDLE = 0x40;
     private static final int LONG = 0x80;
+    private static final int VERY_LONG = 0x81;
 
     private DumpWriter() {}
 
@@ -26,15 +27,21 @@ public final class DumpWriter {
         switch (content) {
             case Content.Text(var value) -> writeText(value, out.u8(RdbType.TEXT));
             case Content.Elements elements -> writeElements(elements, out);
+            case Content.Items(var items) -> {
+                writeLength(items.size(), out.u8(RdbType.LIST));
+                items.forEach(item -> writeText(item, out));
+            }
+            case StreamContent stream -> StreamWriter.write(stream, out);
             case Content.Unserved(var what) -> throw new InvariantViolation("no key holds " + what);
         }
-        out.u8(VERSION).u8(0);
+        out.u8(content instanceof StreamContent ? StreamWriter.VERSION : VERSION)
+                .u8(0);
         out.i64(Long.reverseBytes(Crc64.of(out.buffer(), out.size())));
         return out.size() == out.buffer().length ? out.buffer() : out.toByteArray();
     }
 
     private static void writeElements(Content.Elements elements, BytesWriter out) {
-        SortedMap<Value, Value> held = elements.held();
+        SequencedMap<Value, Value> held = elements.held();
         out.u8(
                 switch (elements.type()) {
                     case SET -> RdbType.SET;
@@ -53,13 +60,17 @@ public final class DumpWriter {
         });
     }
 
-    private static void writeText(Value text, BytesWriter out) {
+    static void writeText(Value text, BytesWriter out) {
         writeLength(text.length(), out);
         out.raw(text.bytes());
     }
 
-    private static void writeLength(int length, BytesWriter out) {
-        if (length < SHORT_MAX) {
+    /// Writes an unsigned number.
+    static void writeLength(long number, BytesWriter out) {
+        int length = (int) number;
+        if (length != number || length < 0) {
+            out.u8(VERY_LONG).i64(number);
+        } else if (length < SHORT_MAX) {
             out.u8(length);
         } else if (length < MIDDLE_MAX) {
             out.u8(MIDDLE | (length >>> Byte.SIZE)).u8(length & 0xFF);
@@ -68,7 +79,7 @@ public final class DumpWriter {
         }
     }
 
-    /// An upper bound of the payload's size. For a text it is exact, which avoids another copy of a long one.
+    /// The room to begin with. For a text it is exact, which avoids another copy of a long one.
     private static int sizeOf(Content content) {
         int most = 1 + 1 + Integer.BYTES;
         return switch (content) {
@@ -82,7 +93,7 @@ public final class DumpWriter {
                 }
                 yield size;
             }
-            case Content.Unserved _ -> 0;
+            case Content.Items _, StreamContent _, Content.Unserved _ -> 0;
         };
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// count, then the entries. Each entry is followed by its own length.
 final class Listpack implements PackedEntries {
 
-    private static final int END = 0xFF;
+    static final int END = 0xFF;
     private static final int NUMBER_BITS = 13;
 
     private final BytesReader in;
@@ -59,7 +59,7 @@ final class Listpack implements PackedEntries {
     }
 
     /// The size in bytes of the length field that follows an entry.
-    private static int lengthBytes(int length) {
+    static int lengthBytes(int length) {
         return length <= 127 ? 1 : length < 16_383 ? 2 : length < 2_097_151 ? 3 : length < 268_435_455 ? 4 : 5;
     }
 }

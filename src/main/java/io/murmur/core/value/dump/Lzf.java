@@ -11,12 +11,16 @@ final class Lzf {
     private static final int LENGTH_GOES_ON = 7;
     private static final int DISTANCE = 0x1F;
 
+    /// Three bytes stand for at most 264.
+    private static final int GROWTH_MAX = 88;
+
     private Lzf() {}
 
     /// Decompresses all remaining bytes.
     ///
     /// @param size the size after decompression
     static byte[] unpack(BytesReader in, int size) {
+        require(size / GROWTH_MAX <= in.remaining());
         byte[] out = new byte[size];
         int at = 0;
         while (!in.isAtEnd()) {

@@ -1,5 +1,6 @@
 package io.murmur.core.value.dump;
 
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.machine.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -11,4 +12,13 @@ interface PackedEntries {
     /// The next entry; null after the last.
     @Nullable
     Value next();
+
+    /// The next entry, which has to be there.
+    default Value required() {
+        Value next = next();
+        if (next == null) {
+            throw new MalformedBytes("too few entries");
+        }
+        return next;
+    }
 }

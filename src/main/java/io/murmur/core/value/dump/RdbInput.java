@@ -17,6 +17,7 @@ final class RdbInput {
     private final BytesReader in;
     private final DumpLimits limits;
     private long unpacked;
+    private long elements;
     private @Nullable String excess;
 
     /// Reads the first `length` bytes of `payload`.
@@ -105,14 +106,22 @@ final class RdbInput {
         return sized(length);
     }
 
-    /// The error for a collection with too many elements.
-    MalformedBytes tooManyElements() {
-        return tooMuch("the value has more than " + limits.elementsMax() + " elements; spread them over several keys");
+    /// Counts an element against the limit.
+    void countElement() {
+        if (++elements > limits.elementsMax()) {
+            throw tooMuch(
+                    "the value has more than " + limits.elementsMax() + " elements; spread them over several keys");
+        }
     }
 
     private MalformedBytes tooMuch(String sentence) {
         excess = sentence;
         return new MalformedBytes(sentence);
+    }
+
+    /// Eight bytes, big-endian.
+    long i64() {
+        return in.i64();
     }
 
     /// A floating-point number of 8 bytes.

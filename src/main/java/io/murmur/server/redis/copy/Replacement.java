@@ -8,6 +8,7 @@ import io.murmur.core.value.KeyType;
 import io.murmur.core.value.change.Lifetime;
 import io.murmur.core.value.change.Mutation;
 import io.murmur.core.value.dump.Content;
+import io.murmur.core.value.dump.StreamContent;
 import io.murmur.core.value.type.collection.PutElements;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
@@ -17,7 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Writes what is carried into a key, in the place of what is there.
@@ -68,12 +69,12 @@ final class Replacement {
                     replacement.steps.add(new Mutation.Expire(carried.expiry()));
                 }
             }
-            case Content.Unserved _ -> {}
+            case Content.Items _, StreamContent _, Content.Unserved _ -> {}
         }
         replacement.next();
     }
 
-    private static List<PutElements.Entry> entriesOf(KeyType type, SortedMap<Value, Value> held) {
+    private static List<PutElements.Entry> entriesOf(KeyType type, Map<Value, Value> held) {
         List<PutElements.Entry> entries = new ArrayList<>(held.size());
         held.forEach((name, value) -> entries.add(new PutElements.Entry(name, type == KeyType.SET ? null : value)));
         return entries;

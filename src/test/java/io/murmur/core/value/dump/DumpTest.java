@@ -36,6 +36,7 @@ final class DumpTest {
     private static String textOf(Content content) {
         return switch (content) {
             case Content.Text(var value) -> new String(value.bytes(), StandardCharsets.ISO_8859_1);
+            case Content.Items _, StreamContent _ -> content.toString();
             case Content.Unserved(var what) -> "refused: " + what;
             case Content.Elements(var type, var held) -> {
                 StringBuilder textOf = new StringBuilder(type.toString()).append('{');
@@ -56,6 +57,28 @@ final class DumpTest {
     @CsvFileSource(resources = FIXTURES, delimiter = '|', quoteCharacter = '\'', maxCharsPerColumn = 8_192)
     void readsDumpsWrittenByRedis(String form, String held, String dump) {
         assertEquals(held, textOf(DumpReader.read(bytes(dump), LIMITS)), form);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = FIXTURES, delimiter = '|', quoteCharacter = '\'', maxCharsPerColumn = 8_192)
+    void writesAgainWhateverItReadsOfAnyType(String form, String held, String dump) {
+        boolean isUnserved = held.matches("refused: (?!a list|a stream).*");
+        assertEquals(isUnserved, DumpReader.readAnyType(bytes(dump), LIMITS) instanceof Content.Unserved, form);
+        Random random = new Random(1);
+        for (int round = 0; round < 300; round++) {
+            byte[] damaged = bytes(dump);
+            damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
+            Checksums.sign(damaged);
+            Content content;
+            try {
+                content = DumpReader.readAnyType(damaged, LIMITS);
+            } catch (MalformedBytes _) {
+                continue;
+            }
+            if (!(content instanceof Content.Unserved)) {
+                assertEquals(content, DumpReader.readAnyType(DumpWriter.write(content), LIMITS), form);
+            }
+        }
     }
 
     /// Redis 5 and all later versions accept these bytes.
@@ -134,7 +157,7 @@ final class DumpTest {
             for (int changes = random.nextInt(4); changes >= 0; changes--) {
                 dump[random.nextInt(dump.length - DumpWriter.FOOTER_BYTES)] = (byte) random.nextInt();
             }
-            sign(dump);
+            Checksums.sign(dump);
             try {
                 if (DumpReader.read(dump, LIMITS) instanceof Content.Elements(_, var held)) {
                     assertTrue(held.size() <= LIMITS.elementsMax(), "round " + round);
@@ -146,11 +169,6 @@ final class DumpTest {
             }
         }
         assertTrue(read > ROUNDS / 20 && read < ROUNDS, "some are read, some are not: " + read);
-    }
-
-    private static void sign(byte[] dump) {
-        int end = dump.length - Long.BYTES;
-        ByteBuffer.wrap(dump).putLong(end, Long.reverseBytes(Crc64.of(dump, end)));
     }
 
     /// Small dumps that claim to unpack to 4 GiB, that do unpack to 64 KiB, or whose elements take almost no
@@ -169,7 +187,7 @@ final class DumpTest {
     })
     void refusesDumpsThatUnpackBeyondTheLimits(String body, String complaint) {
         byte[] dump = Arrays.copyOf(bytes(body), body.length() / 2 + DumpWriter.FOOTER_BYTES);
-        sign(dump);
+        Checksums.sign(dump);
         String message = assertThrows(MalformedBytes.class, () -> DumpReader.read(dump, LIMITS))
                 .getMessage();
         assertTrue(String.valueOf(message).startsWith(complaint), message);

@@ -44,4 +44,16 @@ final class DenseRegisters {
         }
         return registers;
     }
+
+    /// Raises one of the registers that begin at byte `from`, and returns whether that was a change.
+    static boolean raise(byte[] packed, int from, HyperLogLog.Register register) {
+        int at = from + ((register.index() * BITS) >>> 3);
+        int shift = (register.index() * BITS) & 7;
+        int next = shift > 8 - BITS ? at + 1 : at;
+        int before = (((packed[at] & 0xFF) | (packed[next] << 8)) >>> shift) & MASK;
+        int flipped = (before ^ Math.max(before, register.value())) << shift;
+        packed[at] ^= (byte) flipped;
+        packed[next] ^= (byte) (flipped >>> 8);
+        return flipped != 0;
+    }
 }

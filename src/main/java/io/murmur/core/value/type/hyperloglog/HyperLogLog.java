@@ -43,12 +43,27 @@ public final class HyperLogLog {
     public static HyperLogLog ofElements(Collection<byte[]> elements) {
         byte[] registers = new byte[REGISTERS];
         for (byte[] element : elements) {
-            long hash = MurmurHash64.hash(element, SEED);
-            int index = (int) hash & (REGISTERS - 1);
-            long rest = (hash >>> 14) | (1L << 50);
-            registers[index] = (byte) Math.max(registers[index], Long.numberOfTrailingZeros(rest) + 1);
+            Register.of(element).raise(registers);
         }
         return of(registers);
+    }
+
+    /// The register that an element selects, and the value that it has at least from then on.
+    record Register(int index, int value) {
+        static Register of(byte[] element) {
+            long hash = MurmurHash64.hash(element, SEED);
+            long rest = (hash >>> 14) | (1L << 50);
+            return new Register((int) hash & (REGISTERS - 1), Long.numberOfTrailingZeros(rest) + 1);
+        }
+
+        /// Returns whether that was a change.
+        boolean raise(byte[] registers) {
+            boolean rises = registers[index] < value;
+            if (rises) {
+                registers[index] = (byte) value;
+            }
+            return rises;
+        }
     }
 
     /// The union of these sketches.

@@ -1,8 +1,10 @@
 package io.murmur.core.value.type.hyperloglog;
 
+import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The encoding of a HyperLogLog in Redis, which clients read with `GET` and write back with `SET`. It holds `HYLL`,
@@ -15,34 +17,86 @@ public final class RedisForm {
     private static final int HEADER_BYTES = 16;
     private static final int DENSE = 0;
     private static final int SPARSE = 1;
+    private static final int SPARSE_VALUE_MAX = 32;
+    private static final int SPARSE_BYTES_MAX = 3_000;
 
     private RedisForm() {}
 
     /// The dense encoding. The cached cardinality is marked as outdated.
     public static byte[] write(HyperLogLog registers) {
-        byte[] bytes = new byte[HEADER_BYTES + HyperLogLog.PACKED_BYTES];
-        System.arraycopy(MAGIC, 0, bytes, 0, MAGIC.length);
-        bytes[FORM_AT] = DENSE;
+        return withHeader(DENSE, DenseRegisters.pack(registers.registers()));
+    }
+
+    private static byte[] withHeader(int form, byte[] registers) {
+        byte[] bytes = Arrays.copyOf(MAGIC, HEADER_BYTES + registers.length);
+        bytes[FORM_AT] = (byte) form;
         bytes[NOT_COUNTED_AT] = (byte) 0x80;
-        byte[] packed = DenseRegisters.pack(registers.registers());
-        System.arraycopy(packed, 0, bytes, HEADER_BYTES, packed.length);
+        System.arraycopy(registers, 0, bytes, HEADER_BYTES, registers.length);
         return bytes;
+    }
+
+    /// The sparse encoding while it is short, else the dense one.
+    public static byte[] writeShort(HyperLogLog registers) {
+        return writeShort(registers.registers());
+    }
+
+    private static byte[] writeShort(byte[] registers) {
+        BytesWriter runs = new BytesWriter(HEADER_BYTES);
+        for (int at = 0; at < registers.length; ) {
+            int value = registers[at];
+            int limit = value == 0 ? registers.length : Math.min(registers.length, at + 4);
+            int differing = Arrays.mismatch(registers, at, limit - 1, registers, at + 1, limit);
+            int repeats = differing < 0 ? limit - 1 - at : differing;
+            if (value > SPARSE_VALUE_MAX || HEADER_BYTES + runs.size() >= SPARSE_BYTES_MAX) {
+                return withHeader(DENSE, DenseRegisters.pack(registers));
+            } else if (value > 0) {
+                runs.u8(0x80 | ((value - 1) << 2) | repeats);
+            } else if (repeats < 0x40) {
+                runs.u8(repeats);
+            } else {
+                runs.u16(0x4000 | repeats);
+            }
+            at += repeats + 1;
+        }
+        return withHeader(SPARSE, runs.toByteArray());
+    }
+
+    /// Adds elements to bytes that [have a header][#hasHeader], without unpacking dense ones.
+    ///
+    /// @return new bytes, or `bytes` if no register changes; null if they are damaged
+    public static byte @Nullable [] add(byte[] bytes, List<byte[]> elements) {
+        boolean isDense = bytes[FORM_AT] == DENSE;
+        byte[] raised = isDense ? bytes.clone() : sparse(bytes);
+        if (raised == null) {
+            return null;
+        }
+        boolean isChanged = false;
+        for (byte[] element : elements) {
+            HyperLogLog.Register register = HyperLogLog.Register.of(element);
+            isChanged |= isDense ? DenseRegisters.raise(raised, HEADER_BYTES, register) : register.raise(raised);
+        }
+        if (isDense) {
+            raised[NOT_COUNTED_AT] |= (byte) 0x80;
+        }
+        return !isChanged ? bytes : isDense ? raised : writeShort(raised);
+    }
+
+    /// Whether the bytes begin as a HyperLogLog of their length does.
+    public static boolean hasHeader(byte[] bytes) {
+        return bytes.length >= HEADER_BYTES
+                && Arrays.equals(MAGIC, 0, MAGIC.length, bytes, 0, MAGIC.length)
+                && (bytes[FORM_AT] == SPARSE
+                        || (bytes[FORM_AT] == DENSE && bytes.length == HEADER_BYTES + HyperLogLog.PACKED_BYTES));
     }
 
     /// Reads either encoding; null if the bytes are not a HyperLogLog.
     public static @Nullable HyperLogLog read(byte[] bytes) {
-        if (bytes.length < HEADER_BYTES || !Arrays.equals(MAGIC, 0, MAGIC.length, bytes, 0, MAGIC.length)) {
+        if (!hasHeader(bytes)) {
             return null;
         }
         try {
-            return switch (bytes[FORM_AT]) {
-                case DENSE ->
-                    bytes.length == HEADER_BYTES + HyperLogLog.PACKED_BYTES
-                            ? HyperLogLog.of(DenseRegisters.unpack(bytes, HEADER_BYTES))
-                            : null;
-                case SPARSE -> sparse(bytes);
-                default -> null;
-            };
+            byte[] registers = bytes[FORM_AT] == DENSE ? DenseRegisters.unpack(bytes, HEADER_BYTES) : sparse(bytes);
+            return registers == null ? null : HyperLogLog.of(registers);
         } catch (MalformedBytes _) {
             return null;
         }
@@ -50,7 +104,7 @@ public final class RedisForm {
 
     /// Reads the sparse encoding, a list of runs: `00zzzzzz` and `01zzzzzz zzzzzzzz` stand for z + 1 zeros, `1vvvvvnn`
     /// stands for n + 1 registers of value v + 1.
-    private static @Nullable HyperLogLog sparse(byte[] bytes) {
+    private static byte @Nullable [] sparse(byte[] bytes) {
         byte[] registers = new byte[HyperLogLog.REGISTERS];
         int index = 0;
         for (int at = HEADER_BYTES; at < bytes.length; at++) {
@@ -73,6 +127,6 @@ public final class RedisForm {
             }
             index = end;
         }
-        return index == HyperLogLog.REGISTERS ? HyperLogLog.of(registers) : null;
+        return index == HyperLogLog.REGISTERS ? registers : null;
     }
 }

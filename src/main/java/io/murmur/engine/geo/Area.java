@@ -1,0 +1,81 @@
+package io.murmur.engine.geo;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.collection.Ranks;
+import io.murmur.engine.sortedset.Ranking;
+import io.murmur.resp.Reals;
+import io.murmur.resp.Request;
+import java.util.List;
+import java.util.TreeSet;
+
+/// A circle or box to search in, by how far it reaches from its centre.
+record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit unit) {
+    /// More cells fit the area better, and each costs two searches in the tree.
+    private static final int CELLS_ACROSS_MAX = 4;
+
+    /// Added against errors of rounding.
+    private static final double MARGIN_DEGREES = 1e-5;
+
+    /// `radius unit` from argument `index` on.
+    static Area circleAt(Request request, int index) {
+        double radius = Reals.parse(request.at(index), "need numeric radius");
+        if (radius < 0) {
+            throw new MalformedBytes("radius cannot be negative");
+        }
+        LengthUnit unit = LengthUnit.at(request, index + 1);
+        return new Area(false, radius * unit.meters, radius * unit.meters, unit);
+    }
+
+    /// `width height unit` from argument `index` on.
+    static Area boxAt(Request request, int index) {
+        double width = Reals.parse(request.at(index), "need numeric width");
+        double height = Reals.parse(request.at(index + 1), "need numeric height");
+        if (width < 0 || height < 0) {
+            throw new MalformedBytes("height or width cannot be negative");
+        }
+        LengthUnit unit = LengthUnit.at(request, index + 2);
+        return new Area(true, width * unit.meters / 2, height * unit.meters / 2, unit);
+    }
+
+    boolean contains(Position centre, Position point) {
+        if (!isBox) {
+            return centre.metersTo(point) <= eastMeters;
+        }
+        Position corner = new Position(centre.longitude(), point.latitude());
+        return centre.metersTo(corner) <= northMeters && corner.metersTo(point) <= eastMeters;
+    }
+
+    /// The ranks of the places in a few cells that cover the area, in order.
+    List<Ranks> candidates(Position centre, Ranking places) {
+        double up = Math.toDegrees(northMeters / Position.EARTH_METERS) + MARGIN_DEGREES;
+        double south = Math.max(centre.latitude() - up, -Position.LATITUDE_MAX);
+        double north = Math.min(centre.latitude() + up, Position.LATITUDE_MAX);
+        double across = degreesEastAt(Math.max(-south, north));
+        long left = Position.cellOf(centre.longitude() - across, Position.LONGITUDE_MAX);
+        long right = Position.cellOf(centre.longitude() + across, Position.LONGITUDE_MAX);
+        long bottom = Position.cellOf(south, Position.LATITUDE_MAX);
+        long top = Position.cellOf(north, Position.LATITUDE_MAX);
+        long side = 2 * Long.highestOneBit(Math.max(1, Math.max(right - left, top - bottom) / CELLS_ACROSS_MAX));
+        long columns = 1L << Position.BITS;
+        TreeSet<Long> starts = new TreeSet<>();
+        for (long column = left & -side; column <= right; column += side) {
+            long wrapped = Math.floorMod(column, columns);
+            for (long row = bottom & -side; row <= top; row += side) {
+                starts.add(Position.hashOf(wrapped, row));
+                // 180 degrees east has a column of its own, and is the same as 180 degrees west.
+                starts.add(Position.hashOf(wrapped == 0 ? columns : wrapped, row));
+            }
+        }
+        return starts.stream()
+                .map(start -> new Ranks(
+                        places.countBelow(start.doubleValue(), false),
+                        places.countBelow((double) (start + side * side), false)))
+                .toList();
+    }
+
+    private double degreesEastAt(double latitude) {
+        double sine = Math.sin(Math.min(eastMeters / Position.EARTH_METERS, Math.PI) / 2)
+                / Math.cos(Math.toRadians(latitude));
+        return Math.toDegrees(2 * Math.asin(Math.min(1, sine))) + MARGIN_DEGREES;
+    }
+}

@@ -1,0 +1,34 @@
+package io.murmur.engine.geo;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+
+/// The units in which clients give and get distances.
+enum LengthUnit {
+    M(1),
+    KM(1_000),
+    FT(0.3048),
+    MI(1_609.34);
+
+    private static final int DECIMALS = 4;
+
+    final double meters;
+
+    LengthUnit(double meters) {
+        this.meters = meters;
+    }
+
+    static LengthUnit at(Request request, int index) {
+        for (LengthUnit unit : values()) {
+            if (request.is(index, unit.name())) {
+                return unit;
+            }
+        }
+        throw new MalformedBytes("unsupported unit provided. please use M, KM, FT, MI");
+    }
+
+    Reply shown(double distanceMeters) {
+        return Reply.bulk(Position.rounded(distanceMeters / meters, DECIMALS).toPlainString());
+    }
+}

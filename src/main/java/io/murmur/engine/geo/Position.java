@@ -1,0 +1,115 @@
+package io.murmur.engine.geo;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.sortedset.Ranking;
+import io.murmur.resp.Reals;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import org.jspecify.annotations.Nullable;
+
+/// A point on the earth, in degrees. Its geohash has 26 bits of each coordinate in turns, so that each cell of a
+/// coarser grid is one range of scores.
+record Position(double longitude, double latitude) {
+    static final int BITS = 26;
+    static final double LONGITUDE_MAX = 180;
+
+    /// Where the Web Mercator map ends.
+    static final double LATITUDE_MAX = 85.05112878;
+
+    /// The radius that Redis assumes.
+    static final double EARTH_METERS = 6_372_797.560856;
+
+    private static final double POLE = 90;
+    private static final String DIGITS = "0123456789bcdefghjkmnpqrstuvwxyz";
+    private static final int DIGIT_BITS = 5;
+    private static final long EVEN_BITS = 0x5555_5555_5555_5555L;
+    private static final int DECIMALS = 17;
+    private static final int DECIMALS_IN_ERRORS = 6;
+
+    /// That of argument `index` and the next one.
+    static Position at(Request request, int index) {
+        double longitude = Reals.parse(request.at(index), "value is not a valid float");
+        double latitude = Reals.parse(request.at(index + 1), "value is not a valid float");
+        if (Math.abs(longitude) > LONGITUDE_MAX || Math.abs(latitude) > LATITUDE_MAX) {
+            throw new MalformedBytes("invalid longitude,latitude pair " + quoted(longitude) + "," + quoted(latitude));
+        }
+        return new Position(longitude, latitude);
+    }
+
+    private static String quoted(double degrees) {
+        return Double.isInfinite(degrees)
+                ? new Reply.Real(degrees).text()
+                : rounded(degrees, DECIMALS_IN_ERRORS).toPlainString();
+    }
+
+    static BigDecimal rounded(double number, int decimals) {
+        return new BigDecimal(number).setScale(decimals, RoundingMode.HALF_EVEN);
+    }
+
+    /// That of a member; null if it is none.
+    static @Nullable Position of(Ranking places, byte[] member) {
+        Double score = places.scoreOf(member);
+        return score == null ? null : ofScore(score);
+    }
+
+    static Position ofScore(double score) {
+        return new Position(
+                middleOf(Long.compress((long) score, ~EVEN_BITS), LONGITUDE_MAX),
+                middleOf(Long.compress((long) score, EVEN_BITS), LATITUDE_MAX));
+    }
+
+    private static double middleOf(long cell, double max) {
+        return Math.clamp((edgeOf(cell, max) + edgeOf(cell + 1, max)) / 2, -max, max);
+    }
+
+    private static double edgeOf(long cell, double max) {
+        return -max + Math.scalb((double) cell, -BITS) * (2 * max);
+    }
+
+    /// The column or row of a coordinate in the finest grid.
+    static long cellOf(double degrees, double max) {
+        return (long) Math.scalb((degrees + max) / (2 * max), BITS);
+    }
+
+    static long hashOf(long column, long row) {
+        return Long.expand(column, ~EVEN_BITS) | Long.expand(row, EVEN_BITS);
+    }
+
+    long score() {
+        return hashOf(cellOf(longitude, LONGITUDE_MAX), cellOf(latitude, LATITUDE_MAX));
+    }
+
+    /// The standard geohash, whose grid reaches the poles. The bits are too few for its eleventh digit.
+    String geohash() {
+        long hash = hashOf(cellOf(longitude, LONGITUDE_MAX), cellOf(latitude, POLE));
+        StringBuilder text = new StringBuilder();
+        for (int shift = 2 * BITS - DIGIT_BITS; shift >= 0; shift -= DIGIT_BITS) {
+            text.append(DIGITS.charAt((int) ((hash >>> shift) % DIGITS.length())));
+        }
+        return text.append('0').toString();
+    }
+
+    /// By the haversine formula.
+    double metersTo(Position other) {
+        double from = Math.toRadians(latitude);
+        double to = Math.toRadians(other.latitude);
+        double east = Math.sin((Math.toRadians(other.longitude) - Math.toRadians(longitude)) / 2);
+        double north = Math.sin((to - from) / 2);
+        return 2
+                * EARTH_METERS
+                * Math.asin(Math.min(1, Math.sqrt(north * north + Math.cos(from) * Math.cos(to) * east * east)));
+    }
+
+    Reply shown(Call call) {
+        return Reply.listing(shown(call, longitude), shown(call, latitude));
+    }
+
+    private static Reply shown(Call call, double degrees) {
+        return call.client().isResp3()
+                ? new Reply.Real(degrees)
+                : Reply.bulk(rounded(degrees, DECIMALS).stripTrailingZeros().toPlainString());
+    }
+}

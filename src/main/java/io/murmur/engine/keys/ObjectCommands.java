@@ -1,0 +1,103 @@
+package io.murmur.engine.keys;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Key;
+import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.hash.Hash;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.sortedset.Ranking;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.function.Predicate;
+
+/// `OBJECT` and `MEMORY USAGE`. The encoding is the one that Redis 7.0 would choose on loading the key; here all
+/// collections are stored alike.
+final class ObjectCommands {
+    private static final int EMBEDDED_BYTES_MAX = 44;
+    private static final int PACKED_BYTES_MAX = 64;
+    private static final int PACKED_ELEMENTS_MAX = 512;
+    private static final int PACKED_SCORES_MAX = 128;
+    private static final int SAMPLES_DEFAULT = 5;
+
+    private ObjectCommands() {}
+
+    static Reply object(Call call) {
+        boolean isEncoding = call.hasOption(1, "ENCODING", 1);
+        if (!isEncoding && !call.hasOption(1, "REFCOUNT", 1)) {
+            throw call.subcommandError();
+        }
+        Item item = call.keys().find(call.key(2));
+        return item == null ? Replies.NULL : isEncoding ? Reply.bulk(encodingOf(call, item)) : Reply.number(1);
+    }
+
+    private static String encodingOf(Call call, Item item) {
+        if (!(item.content() instanceof Content.Head(var type, _))) {
+            byte[] text = item.content().value().bytes();
+            return isWhole(text) ? "int" : text.length <= EMBEDDED_BYTES_MAX ? "embstr" : "raw";
+        }
+        Elements elements = Elements.of(call.keys(), call.key(2), type);
+        return switch (type) {
+            case LIST -> "quicklist";
+            case STREAM -> "stream";
+            case SET ->
+                areFew(elements, PACKED_ELEMENTS_MAX, one -> isWhole(HashedNames.memberOf(one)))
+                        ? "intset"
+                        : "hashtable";
+            case HASH ->
+                areFew(elements, PACKED_ELEMENTS_MAX, one -> isShort(Hash.fieldOf(one))) ? "listpack" : "hashtable";
+            case SORTED_SET ->
+                areFew(
+                                elements,
+                                2 * PACKED_SCORES_MAX,
+                                one -> Ranking.scored(one).member().length() <= PACKED_BYTES_MAX)
+                        ? "listpack"
+                        : "skiplist";
+        };
+    }
+
+    /// Whether there are at most so many, and all of them fit.
+    private static boolean areFew(Elements elements, int max, Predicate<Element> fits) {
+        return elements.size() <= max && elements.visit(0, elements.size(), false, (_, one) -> fits.test(one));
+    }
+
+    private static boolean isShort(Element field) {
+        return Math.max(field.name().length, field.value().length) <= PACKED_BYTES_MAX;
+    }
+
+    private static boolean isWhole(byte[] text) {
+        try {
+            Request.ofBytes(text).number(0);
+            return true;
+        } catch (MalformedBytes _) {
+            return false;
+        }
+    }
+
+    /// `MEMORY USAGE key [SAMPLES count]`: about how many bytes its rows have.
+    static Reply memory(Call call) {
+        if (!call.hasOption(1, "USAGE", 1)) {
+            throw call.subcommandError();
+        }
+        long samples = SAMPLES_DEFAULT;
+        for (int at = 3; at < call.request().size(); at += 2) {
+            samples = call.hasOption(at, "SAMPLES", 1) ? call.request().number(at + 1) : -1;
+            if (samples < 0) {
+                throw Call.syntaxError();
+            }
+        }
+        Key key = call.key(2);
+        Item item = call.keys().find(key);
+        if (item == null) {
+            return Replies.NULL;
+        }
+        long below = item.content() instanceof Content.Head(var type, _)
+                ? Elements.of(call.keys(), key, type).bytesInPages(samples == 0 ? Long.MAX_VALUE : samples)
+                : 0;
+        return Reply.number(key.length() + item.weight() + below);
+    }
+}

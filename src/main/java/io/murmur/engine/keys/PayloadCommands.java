@@ -1,0 +1,136 @@
+package io.murmur.engine.keys;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Value;
+import io.murmur.core.value.KeyType;
+import io.murmur.core.value.dump.Content;
+import io.murmur.core.value.dump.DumpLimits;
+import io.murmur.core.value.dump.DumpReader;
+import io.murmur.core.value.dump.DumpWriter;
+import io.murmur.core.value.dump.StreamContent;
+import io.murmur.engine.collection.Ranks;
+import io.murmur.engine.hash.Hash;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.CommandError;
+import io.murmur.engine.keyspace.Content.Head;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.engine.set.Members;
+import io.murmur.engine.sortedset.Ranking;
+import io.murmur.engine.stream.StreamPayload;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
+/// `DUMP` and `RESTORE`, in the format of Redis.
+final class PayloadCommands {
+    private PayloadCommands() {}
+
+    static Reply dump(Call call) {
+        Item item = call.keys().find(call.key(1));
+        if (item == null) {
+            return Replies.NULL;
+        }
+        return Reply.bulk(DumpWriter.write(
+                item.content() instanceof Head(var type, _)
+                        ? contentOf(call, type)
+                        : new Content.Text(item.content().value())));
+    }
+
+    private static Content contentOf(Call call, CollectionType type) {
+        Elements elements = Elements.of(call.keys(), call.key(1), type);
+        SequencedMap<Value, Value> held = new LinkedHashMap<>();
+        return switch (type) {
+            case STREAM -> StreamPayload.contentOf(call.keys(), elements);
+            case LIST ->
+                new Content.Items(elements.slice(0, elements.size()).stream()
+                        .map(one -> Value.ofOwned(one.value()))
+                        .toList());
+            case HASH -> {
+                new Hash(elements)
+                        .all()
+                        .forEach(one -> held.put(Value.ofOwned(one.name()), Value.ofOwned(one.value())));
+                yield new Content.Elements(KeyType.HASH, held);
+            }
+            case SET -> {
+                new Members(elements).all().forEach(one -> held.put(Value.ofOwned(one), Value.EMPTY));
+                yield new Content.Elements(KeyType.SET, held);
+            }
+            case SORTED_SET -> {
+                Ranking ranking = new Ranking(elements);
+                ranking.slice(new Ranks(0, ranking.size()))
+                        .forEach(one -> held.put(one.member(), DumpReader.score(one.score())));
+                yield new Content.Elements(KeyType.SORTED_SET, held);
+            }
+        };
+    }
+
+    static Reply restore(Call call) {
+        Workspace keys = call.keys();
+        Key key = call.key(1);
+        RestoreOptions options = RestoreOptions.of(call.request());
+        if (options.hasBothOfEviction()) {
+            throw Call.syntaxError();
+        } else if (!options.replaces() && keys.has(key)) {
+            throw new CommandError("BUSYKEY", "Target key name already exists.");
+        }
+        long end = options.endOf(call.request(), keys.wallMillis(), Item.NEVER);
+        int room = Math.clamp(keys.gatherableBytes(), 0, Integer.MAX_VALUE);
+        Runnable store = prepare(
+                call,
+                DumpReader.readAnyType(call.request().at(3), new DumpLimits(room, room / Workspace.OVERHEAD_BYTES)));
+        if (end <= keys.wallMillis()) {
+            call.delete(key);
+        } else {
+            keys.delete(key);
+            store.run();
+            keys.setEnd(key, end);
+            keys.tell(Notice.GENERIC, "restore", key);
+        }
+        return Replies.OK;
+    }
+
+    /// Does all that may end in an error, and returns the step that stores the content.
+    private static Runnable prepare(Call call, Content content) {
+        return switch (content) {
+            case Content.Text(var value) -> {
+                call.requireRoom(value.length());
+                yield () -> call.keys().put(call.key(1), Item.text(value.bytes()));
+            }
+            case Content.Items(var items) -> {
+                Elements list = empty(call, CollectionType.LIST);
+                items.forEach(item -> list.insert(list.size(), item.bytes()));
+                yield list::save;
+            }
+            case Content.Elements(var type, var held) -> filled(call, type, held)::save;
+            case StreamContent stream -> StreamPayload.prepare(call.keys(), empty(call, CollectionType.STREAM), stream);
+            case Content.Unserved(var what) ->
+                throw new CommandError("NOTSUPPORTED", "the payload holds " + what + ", which Murmur does not keep");
+        };
+    }
+
+    private static Elements empty(Call call, CollectionType type) {
+        return Elements.replacing(call.keys(), call.key(1), type);
+    }
+
+    private static Elements filled(Call call, KeyType type, SequencedMap<Value, Value> held) {
+        if (type == KeyType.HASH) {
+            Hash hash = new Hash(empty(call, CollectionType.HASH));
+            held.forEach((field, value) -> hash.put(field.bytes(), value.bytes()));
+            return hash.elements();
+        } else if (type == KeyType.SET) {
+            Members set = new Members(empty(call, CollectionType.SET));
+            held.keySet().forEach(member -> set.add(member.bytes()));
+            return set.elements();
+        }
+        Ranking ranking = new Ranking(empty(call, CollectionType.SORTED_SET));
+        held.forEach((member, score) ->
+                ranking.put(member.bytes(), Double.longBitsToDouble(new BytesReader(score.bytes()).i64())));
+        return ranking.elements();
+    }
+}

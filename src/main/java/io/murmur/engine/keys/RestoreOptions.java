@@ -1,0 +1,50 @@
+package io.murmur.engine.keys;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.resp.Request;
+
+/// The options of `RESTORE`: `[REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]`. The last two concern eviction,
+/// and have no effect.
+///
+/// @param hasBothOfEviction which Redis refuses
+public record RestoreOptions(boolean replaces, boolean isAbsolute, boolean hasBothOfEviction) {
+    private static final int FREQUENCY_MAX = 255;
+
+    public static RestoreOptions of(Request request) {
+        boolean replaces = false;
+        boolean isAbsolute = false;
+        boolean hasIdleTime = false;
+        boolean hasFrequency = false;
+        for (int at = 4; at < request.size(); at++) {
+            boolean hasNumber = at + 1 < request.size();
+            if (request.is(at, "REPLACE")) {
+                replaces = true;
+            } else if (request.is(at, "ABSTTL")) {
+                isAbsolute = true;
+            } else if (hasNumber && request.is(at, "IDLETIME")) {
+                upTo(Long.MAX_VALUE, request.number(++at), "Invalid IDLETIME value, must be >= 0");
+                hasIdleTime = true;
+            } else if (hasNumber && request.is(at, "FREQ")) {
+                upTo(FREQUENCY_MAX, request.number(++at), "Invalid FREQ value, must be >= 0 and <= 255");
+                hasFrequency = true;
+            } else {
+                throw Call.syntaxError();
+            }
+        }
+        return new RestoreOptions(replaces, isAbsolute, hasIdleTime && hasFrequency);
+    }
+
+    /// When the key expires, in wall milliseconds; `never` if it does not.
+    public long endOf(Request request, long nowMillis, long never) {
+        long ttl = upTo(Long.MAX_VALUE / 2 - 1, request.number(2), "Invalid TTL value, must be >= 0");
+        return ttl == 0 ? never : isAbsolute ? ttl : nowMillis + ttl;
+    }
+
+    private static long upTo(long max, long number, String complaint) {
+        if (number < 0 || number > max) {
+            throw new MalformedBytes(complaint);
+        }
+        return number;
+    }
+}

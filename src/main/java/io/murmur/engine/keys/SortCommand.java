@@ -1,0 +1,163 @@
+package io.murmur.engine.keys;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Value;
+import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.CommandError;
+import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.sortedset.Ranking;
+import io.murmur.resp.Reals;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// One `SORT key [BY pattern] [LIMIT offset count] [GET pattern]... [ASC | DESC] [ALPHA] [STORE key]`. `ALPHA` compares
+/// bytes, whatever the locale is.
+final class SortCommand {
+    /// An element with what it is sorted by: a number, or with `ALPHA` a text.
+    private record Weighted(
+            Value element, double number, @Nullable Value text) {}
+
+    private static final Comparator<Weighted> ORDER = Comparator.comparingDouble(Weighted::number)
+            .thenComparing(one -> one.text() != null)
+            .thenComparing(one -> Objects.requireNonNullElse(one.text(), Value.EMPTY));
+
+    private final Call call;
+    private final List<SortPattern> shown = new ArrayList<>();
+
+    private SortPattern by = SortPattern.ELEMENT;
+    private boolean sorts = true;
+    private boolean isDescending;
+    private boolean isAlphabetic;
+    private long offset;
+    private long count = -1;
+    private @Nullable Key target;
+
+    SortCommand(Call call, boolean mayStore) {
+        this.call = call;
+        Request request = call.request();
+        for (int at = 2; at < request.size(); at++) {
+            if (request.is(at, "ASC") || request.is(at, "DESC")) {
+                isDescending = request.is(at, "DESC");
+            } else if (request.is(at, "ALPHA")) {
+                isAlphabetic = true;
+            } else if (call.hasOption(at, "LIMIT", 2)) {
+                offset = request.number(++at);
+                count = request.number(++at);
+            } else if (mayStore && call.hasOption(at, "STORE", 1)) {
+                target = call.key(++at);
+            } else if (call.hasOption(at, "BY", 1)) {
+                sortBy(SortPattern.of(request.at(++at)));
+            } else if (call.hasOption(at, "GET", 1)) {
+                requireAllKeys("GET");
+                shown.add(SortPattern.of(request.at(++at)));
+            } else {
+                throw Call.syntaxError();
+            }
+        }
+    }
+
+    private void sortBy(SortPattern pattern) {
+        by = pattern;
+        if (pattern.namesKeys()) {
+            requireAllKeys("BY");
+        } else {
+            sorts = false;
+        }
+    }
+
+    /// Nobody can check beforehand which keys a pattern will name.
+    private void requireAllKeys(String option) {
+        String rules = call.client().userRules();
+        if (!rules.isEmpty() && !(" " + rules + " ").contains(" ~* ")) {
+            throw new MalformedBytes(option + " option of SORT denied due to insufficient ACL permissions.");
+        }
+    }
+
+    Reply run() {
+        List<Reply> answers = new ArrayList<>();
+        for (byte[] element : chosen()) {
+            if (shown.isEmpty()) {
+                answers.add(Reply.bulk(element));
+            }
+            shown.forEach(pattern -> answers.add(Answers.orNull(pattern.lookUp(call, element))));
+        }
+        if (target == null) {
+            return new Reply.Listing(answers);
+        }
+        Elements list = Elements.replacing(call.keys(), target, CollectionType.LIST);
+        answers.forEach(one ->
+                list.insert(list.size(), one instanceof Reply.Bulk bulk ? bulk.bytes() : Value.EMPTY.bytes()));
+        list.save("sortstore");
+        return Reply.number(list.size());
+    }
+
+    /// The elements within the limit, in their order.
+    private List<byte[]> chosen() {
+        Item item = call.keys().find(call.key(1));
+        CollectionType type =
+                item != null && item.content() instanceof Content.Head head ? head.type() : CollectionType.LIST;
+        Elements source = Elements.of(call.keys(), call.key(1), type);
+        long size = type == CollectionType.SORTED_SET ? new Ranking(source).size() : source.size();
+        long from = Math.clamp(offset, 0, size);
+        long to = count < 0 ? size : from + Math.min(count, size - from);
+        if (!sorts && type == CollectionType.SET) {
+            // A set has no order. This is the one that Redis takes for scripts and for STORE.
+            by = SortPattern.ELEMENT;
+            isAlphabetic = true;
+        } else if (!sorts) {
+            return isDescending
+                    ? slice(source, type, size - to, size - from).reversed()
+                    : slice(source, type, from, to);
+        }
+        List<Weighted> all =
+                slice(source, type, 0, size).stream().map(this::weighted).toList();
+        Comparator<Weighted> order = isAlphabetic ? ORDER : ORDER.thenComparing(Weighted::element);
+        return all.stream()
+                .sorted(isDescending ? order.reversed() : order)
+                .skip(from)
+                .limit(to - from)
+                .map(one -> one.element().bytes())
+                .toList();
+    }
+
+    private static List<byte[]> slice(Elements source, CollectionType type, long from, long to) {
+        Function<Element, byte[]> member = switch (type) {
+            case LIST -> Element::value;
+            case SET -> HashedNames::memberOf;
+            case SORTED_SET -> element -> Ranking.scored(element).member().bytes();
+            case HASH, STREAM -> throw CommandError.wrongType();
+        };
+        return source.slice(from, to).stream().map(member).toList();
+    }
+
+    private Weighted weighted(byte[] element) {
+        byte[] weight = by.namesKeys() ? by.lookUp(call, element) : element;
+        return new Weighted(
+                Value.ofOwned(element),
+                weight == null || isAlphabetic ? 0 : numberIn(weight),
+                weight != null && isAlphabetic ? Value.ofOwned(weight) : null);
+    }
+
+    /// As in C, spaces may come before the number, a zero byte ends it, and an empty text is 0.
+    private static double numberIn(byte[] weight) {
+        String text = new String(weight, StandardCharsets.US_ASCII).split("\0", 2)[0];
+        return text.isEmpty()
+                ? 0
+                : Reals.parse(
+                        Value.of(text.stripLeading()).bytes(), "One or more scores can't be converted into double");
+    }
+}

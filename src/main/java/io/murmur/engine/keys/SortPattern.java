@@ -1,0 +1,64 @@
+package io.murmur.engine.keys;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.core.machine.Key;
+import io.murmur.engine.hash.Hash;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.Item;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/// What `SORT` looks up for an element: `#` is the element, `name:*` a string, `name:*->field` a field of a hash.
+///
+/// @param text one character for each byte
+/// @param starAt where the element goes; negative if nowhere
+/// @param keyEnd where the name of the key ends
+record SortPattern(String text, int starAt, int keyEnd) {
+    static final SortPattern ELEMENT = of(new byte[] {'#'});
+
+    private static final String ARROW = "->";
+
+    static SortPattern of(byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        int starAt = text.indexOf('*');
+        int arrowAt = text.indexOf(ARROW, starAt);
+        return new SortPattern(
+                text, starAt, arrowAt < 0 || arrowAt + ARROW.length() == text.length() ? text.length() : arrowAt);
+    }
+
+    boolean namesKeys() {
+        return starAt >= 0;
+    }
+
+    /// Null if there is nothing, or a key of another type. The result counts as gathered.
+    byte @Nullable [] lookUp(Call call, byte[] element) {
+        byte[] found = namesKeys() ? read(call, element) : equals(ELEMENT) ? element : null;
+        call.keys().gather(found == null ? 0 : found.length);
+        return found;
+    }
+
+    private byte @Nullable [] read(Call call, byte[] element) {
+        BytesWriter name = new BytesWriter(keyEnd + element.length)
+                .raw(part(0, starAt))
+                .raw(element)
+                .raw(part(starAt + 1, keyEnd));
+        Key key = call.key(call.database(), name.toByteArray());
+        Item item = call.keys().find(key);
+        boolean hasField = keyEnd < text.length();
+        return item == null
+                ? null
+                : switch (item.content()) {
+                    case Content.Text(var value) -> hasField ? null : value.bytes();
+                    case Content.Head(var type, _) ->
+                        hasField && type == CollectionType.HASH
+                                ? Hash.of(call.keys(), key).get(part(keyEnd + ARROW.length(), text.length()))
+                                : null;
+                };
+    }
+
+    private byte[] part(int from, int to) {
+        return text.substring(from, to).getBytes(StandardCharsets.ISO_8859_1);
+    }
+}

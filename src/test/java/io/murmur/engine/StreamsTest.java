@@ -1,0 +1,89 @@
+package io.murmur.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.core.machine.Key;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Blocked;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// What a comparison with Redis cannot show of streams: costs, limits and waiting.
+final class StreamsTest {
+    /// `-Dmurmur.entries=1000000` tries a longer stream.
+    private static final int ENTRIES = Integer.getInteger("murmur.entries", 10_000);
+
+    private final MemoryKeys keys = new MemoryKeys();
+
+    private Reply run(String command) {
+        return keys.run(command.split(" ", -1));
+    }
+
+    private void fill(int count) {
+        run("XGROUP CREATE s g 0 MKSTREAM");
+        IntStream.rangeClosed(1, count).forEach(i -> run("XADD s " + i + " job " + i));
+    }
+
+    @Test
+    void writesAFewPagesForOneChange() {
+        fill(ENTRIES);
+        IntStream.range(0, ENTRIES / 1_000).forEach(_ -> run("XREADGROUP GROUP g c COUNT 1000 STREAMS s >"));
+        for (String command : List.of(
+                "XADD s * job new",
+                "XREADGROUP GROUP g c STREAMS s >",
+                "XACK s g 5000",
+                "XCLAIM s g d 0 7000",
+                "XDEL s 3000",
+                "XTRIM s MAXLEN 10",
+                "XGROUP DESTROY s g")) {
+            run(command);
+            long bytes = keys.last().changedBytes();
+
+            assertTrue(bytes > 0 && bytes < 12_000, command + " wrote " + bytes);
+        }
+        assertEquals(List.of(), keys.pagesLeftWithoutKeys());
+    }
+
+    @Test
+    void waitsForWhatComesAfterTheFirstAttempt() {
+        fill(2);
+        assertEquals(Replies.NO_LISTING, run("XREAD BLOCK 50 STREAMS s none $ $"));
+        Blocked wait = Objects.requireNonNull(keys.last().takeBlocked());
+        assertEquals(List.of(Key.of("s"), Key.of("none")), wait.keys());
+        assertEquals(50, wait.timeoutMillis());
+        run("XADD s 3 job 3");
+        assertEquals(run("XREAD STREAMS s 2"), keys.run(wait.again(), Client.in(0)));
+    }
+
+    @Test
+    void writesNothingWhileAConsumerWaits() {
+        fill(0);
+        run("XREADGROUP GROUP g c BLOCK 0 STREAMS s >");
+        keys.run(Objects.requireNonNull(keys.last().takeBlocked()).again(), Client.in(0));
+        assertEquals(0, keys.last().changedBytes());
+        assertEquals(Replies.ZERO, run("XGROUP CREATECONSUMER s g c"));
+    }
+
+    @Test
+    void trimsRoughlyInHundredsAlsoAfterARestore() {
+        fill(450);
+        keys.run(MemoryKeys.restoring("s", ((Reply.Bulk) run("DUMP s")).bytes()), Client.in(0));
+        assertEquals(Reply.number(100), run("XTRIM s MAXLEN ~ 10 LIMIT 199"));
+        assertEquals(Reply.number(200), run("XTRIM s MINID ~ 400"));
+        assertEquals(Reply.number(0), run("XTRIM s MAXLEN ~ 51"));
+        assertEquals(Reply.number(150), run("XTRIM s MAXLEN ~ 0"));
+    }
+
+    @Test
+    void stopsBeforeALongNameInEachPendingEntryFillsTheHeap() {
+        fill(5_000);
+        assertThrows(Aborted.class, () -> run("XREADGROUP GROUP g " + "c".repeat(1 << 20) + " STREAMS s >"));
+    }
+}
