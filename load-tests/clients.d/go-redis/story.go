@@ -117,7 +117,7 @@ func main() {
 	passed("scan")
 
 	refusal := db.LPush(prefix+"list", "x").Err()
-	expect(true, refusal != nil && strings.Contains(refusal.Error(), "is not served"))
+	expect(true, refusal != nil && strings.Contains(refusal.Error(), "protocol = raft"))
 	expect(values[1], db.Get(keys[1]).Val())
 	passed("refusal")
 

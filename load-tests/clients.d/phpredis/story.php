@@ -101,7 +101,7 @@ expect(sorted($keys), found($prefix . "key:*"));
 passed("scan");
 
 expect(false, $db->lPush($prefix . "list", "x"));
-expect(true, str_contains($db->getLastError(), "is not served"));
+expect(true, str_contains($db->getLastError(), "protocol = raft"));
 expect("value of $keys[1]", $db->get($keys[1]));
 passed("refusal");
 

@@ -92,7 +92,7 @@ def main(prefix, addresses):
         db.lpush(prefix + "list", "x")
         raise AssertionError("a list was taken")
     except redis.ResponseError as refusal:
-        assert "is not served" in str(refusal), refusal
+        assert "protocol = raft" in str(refusal), refusal
     assert db.get(keys[1]) == "value of " + keys[1]
     passed("refusal")
 

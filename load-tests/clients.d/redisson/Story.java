@@ -20,7 +20,7 @@ import org.redisson.config.Config;
 
 /// The story of load-tests/clients, told by Redisson. Arguments: a prefix for its keys, and the addresses of nodes.
 ///
-/// Its locks, semaphores, rate limiters and `expire` are Lua scripts, which Murmur does not run. What is here does
+/// Its locks, semaphores, rate limiters and `expire` are Lua scripts, which need a raft namespace. What is here does
 /// without: `set` with a duration, and `getAndExpire`.
 final class Story {
 
@@ -113,7 +113,7 @@ final class Story {
             db.getList(prefix + "list").add("x");
             throw new AssertionError("a list was taken");
         } catch (RedisException refusal) {
-            expect(true, refusal.getMessage().contains("is not served"));
+            expect(true, refusal.getMessage().contains("protocol = raft"));
         }
         expect("value of " + keys.get(1), db.getBucket(keys.get(1)).get());
         passed("refusal");

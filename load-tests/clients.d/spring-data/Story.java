@@ -140,8 +140,8 @@ final class Story {
         } catch (DataAccessException refusal) {
             expect(
                     true,
-                    refusal.toString().contains("is not served")
-                            || String.valueOf(refusal.getCause()).contains("is not served"));
+                    refusal.toString().contains("protocol = raft")
+                            || String.valueOf(refusal.getCause()).contains("protocol = raft"));
         }
         expect(values.get(1), db.opsForValue().get(keys.get(1)));
         passed("refusal");
