@@ -15,8 +15,8 @@ if celery.VERSION < (5, 5):
 
 
 @app.task(ignore_result=True)
-def work(turn):
-    note("done", turn)
+def work(name):
+    note("done", name)
 
 
 @app.task
@@ -47,8 +47,9 @@ def check(_round):
 
 
 def take_turn(turn):
-    work.delay(turn)
-    note("accepted", turn)
+    name = f"job-{turn}"
+    work.delay(name)
+    note("accepted", name)
 
 
 def main():

@@ -35,8 +35,9 @@ def check(round):
 
 
 def take_turn(turn):
-    queue.enqueue(note, "done", turn, retry=rq.Retry(max=3))
-    note("accepted", turn)
+    name = f"job-{turn}"
+    queue.enqueue(note, "done", name, job_id=name, retry=rq.Retry(max=3))
+    note("accepted", name)
 
 
 def main():

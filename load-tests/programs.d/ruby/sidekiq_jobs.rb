@@ -50,7 +50,7 @@ unless Sidekiq.server?
   note "version Sidekiq", Sidekiq::VERSION
   spawn "sidekiq", "--require", File.expand_path(__FILE__), "--concurrency", "3"
   run(method(:check)) do |turn|
-    Note.perform_async("done", turn)
-    note "accepted", turn
+    Note.perform_async("done", "job-#{turn}")
+    note "accepted", "job-#{turn}"
   end
 end

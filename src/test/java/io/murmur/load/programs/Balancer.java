@@ -13,11 +13,13 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// A TCP load balancer for one program: each connection goes to the next node that takes it. It changes and repeats
-/// nothing. It notes error replies, which libraries may hide, and the connections that a killed node had.
+/// nothing. It notes error replies, which libraries may hide, the jobs that workers pop, and the connections that a
+/// killed node had.
 final class Balancer implements AutoCloseable {
-    // These are looked for in what one read returns. Commands and errors this short arrive in one piece.
-    private static final Pattern POP = Pattern.compile("(?i)\r\nB[LR]POP\r\n");
+    // These are looked for in what one read returns. Commands and replies this short arrive in one piece.
+    private static final Pattern POP = Pattern.compile("(?i)\r\n(BRPOP|B?LPOP|B?LMOVE)\r\n");
     private static final Pattern QUIT = Pattern.compile("(?i)\r\nQUIT\r\n");
+    private static final Pattern JOB = Pattern.compile("job-\\d+");
     private static final Pattern ERROR = Pattern.compile("(?:^|\r\n)-([A-Z]{3,} [ -~]{1,160})");
     private static final int BUFFER_BYTES = 16_384;
 
@@ -62,7 +64,9 @@ final class Balancer implements AutoCloseable {
                 endOutput(node);
             });
             boolean hasNodeEnded = pass(node, client, reply -> {
-                isPopping.set(false);
+                if (isPopping.getAndSet(false)) {
+                    JOB.matcher(reply).results().limit(1).forEach(job -> notes.accept("popped " + job.group()));
+                }
                 ERROR.matcher(reply).results().forEach(error -> notes.accept("refused " + error.group(1)));
             });
             if (hasNodeEnded && !hasLeft.get()) {

@@ -33,6 +33,12 @@ record Evidence(List<String> lines) {
         return of("accepted").stream().filter(id -> !done.contains(id)).toList();
     }
 
+    /// How many of the missing jobs the server has sent to a worker.
+    long dropped() {
+        Set<String> popped = new HashSet<>(of("popped"));
+        return missing().stream().filter(popped::contains).count();
+    }
+
     /// How often work was done again.
     int repeats() {
         return count("done") - new HashSet<>(of("done")).size();
@@ -40,12 +46,11 @@ record Evidence(List<String> lines) {
 
     /// Whether more is missing than the library allows.
     boolean lacksWork(Program.Delivery delivery) {
-        int allowed = switch (delivery) {
-            case DIRECT, RESERVED -> 0;
-            case POPPED -> count("cut pop");
-            case PUBLISHED -> count("killed") == 0 ? 0 : count("accepted") / 4;
+        return switch (delivery) {
+            case DIRECT, RESERVED -> !missing().isEmpty();
+            case POPPED -> dropped() > count("cut") || missing().size() - dropped() > count("cut pop");
+            case PUBLISHED -> missing().size() > (count("killed") == 0 ? 0 : count("accepted") / 4);
         };
-        return missing().size() > allowed;
     }
 
     /// The broken promises. Only a cut connection excuses a repeat or an error: the library cannot know then whether

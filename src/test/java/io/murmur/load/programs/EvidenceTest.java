@@ -21,6 +21,13 @@ final class EvidenceTest {
     }
 
     @Test
+    void aWorkerMayDropAJobOnlyWhenAConnectionIsCut() {
+        String notes = "done 1, accepted 2, popped 2, killed";
+        assertEquals(List.of("accepted and never done: [2]"), judge(Delivery.POPPED, notes));
+        assertEquals(List.of(), judge(Delivery.POPPED, notes + ", cut"));
+    }
+
+    @Test
     void onlyAKillExcusesAMissedMessage() {
         String notes = "accepted 1, accepted 2, accepted 3, accepted 4, done 1, done 2, done 4";
         assertEquals(List.of("accepted and never done: [3]"), judge(Delivery.PUBLISHED, notes));

@@ -23,7 +23,7 @@ enum Program {
         DIRECT,
         /// A job stays at the server until it is done, so none may be lost.
         RESERVED,
-        /// A blocking pop removes the job. The job is lost if the connection breaks before the worker has the answer.
+        /// A pop removes the job. It is lost if a connection breaks before the worker has it, or has registered it.
         POPPED,
         /// A message is not stored. Subscribers miss what is under way when a node dies.
         PUBLISHED

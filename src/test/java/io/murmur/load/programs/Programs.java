@@ -158,6 +158,10 @@ public final class Programs implements Callable<Integer> {
 
     /// A node of Murmur stays down until every program has gone on without it.
     private void killAndRestart(Fleet fleet, int node) throws IOException {
+        if (fleet instanceof MurmurFleet murmur) {
+            // Fleet.kill suspends the process for a moment first, which a crash does not.
+            ProcessHandle.of(murmur.pid(node)).ifPresent(ProcessHandle::destroyForcibly);
+        }
         fleet.kill(node);
         programs.forEach(program -> program.note("killed"));
         if (isRedis) {

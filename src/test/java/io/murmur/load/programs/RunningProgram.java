@@ -112,6 +112,10 @@ final class RunningProgram implements AutoCloseable {
                 evidence.count("error"),
                 String.join("", evidence.of("version"))));
         wrong.forEach(text -> out.accept(text.indent(4).stripTrailing()));
+        if (program.delivery() == Program.Delivery.POPPED && !evidence.missing().isEmpty()) {
+            out.accept("    of the missing jobs the worker was sent " + evidence.dropped() + "; pops that were cut: "
+                    + evidence.count("cut pop"));
+        }
         // Libraries expect two errors: for a script that they have yet to send, and for a greeting of a newer Redis.
         evidence.of("refused").stream()
                 .filter(error ->
