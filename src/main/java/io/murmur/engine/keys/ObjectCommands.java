@@ -1,6 +1,5 @@
 package io.murmur.engine.keys;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.machine.Key;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.hash.Hash;
@@ -9,10 +8,10 @@ import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.set.Members;
 import io.murmur.engine.sortedset.Ranking;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import java.util.function.Predicate;
 
 /// `OBJECT` and `MEMORY USAGE`. The encoding is the one that Redis 7.0 would choose on loading the key; here all
@@ -38,14 +37,14 @@ final class ObjectCommands {
     private static String encodingOf(Call call, Item item) {
         if (!(item.content() instanceof Content.Head(var type, _))) {
             byte[] text = item.content().value().bytes();
-            return isWhole(text) ? "int" : text.length <= EMBEDDED_BYTES_MAX ? "embstr" : "raw";
+            return Members.isWhole(text) ? "int" : text.length <= EMBEDDED_BYTES_MAX ? "embstr" : "raw";
         }
         Elements elements = Elements.of(call.keys(), call.key(2), type);
         return switch (type) {
             case LIST -> "quicklist";
             case STREAM -> "stream";
             case SET ->
-                areFew(elements, PACKED_ELEMENTS_MAX, one -> isWhole(HashedNames.memberOf(one)))
+                areFew(elements, PACKED_ELEMENTS_MAX, one -> Members.isWhole(HashedNames.memberOf(one)))
                         ? "intset"
                         : "hashtable";
             case HASH ->
@@ -67,15 +66,6 @@ final class ObjectCommands {
 
     private static boolean isShort(Element field) {
         return Math.max(field.name().length, field.value().length) <= PACKED_BYTES_MAX;
-    }
-
-    private static boolean isWhole(byte[] text) {
-        try {
-            Request.ofBytes(text).number(0);
-            return true;
-        } catch (MalformedBytes _) {
-            return false;
-        }
     }
 
     /// `MEMORY USAGE key [SAMPLES count]`: about how many bytes its rows have.

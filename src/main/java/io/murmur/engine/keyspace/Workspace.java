@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +30,9 @@ public final class Workspace {
     private long gatheredBytes;
     private @Nullable Blocked blocked;
 
-    /// One without limits or subscribers.
+    /// One without limits, subscribers or chance: a random choice takes the first element.
     public Workspace(StoredKeys stored, long wallMillis) {
-        this(stored, wallMillis, Surroundings.ALONE, new SplittableRandom(wallMillis), Long.MAX_VALUE);
+        this(stored, wallMillis, Surroundings.ALONE, () -> 0, Long.MAX_VALUE);
     }
 
     /// @param wallMillis the time that decides what has expired, the same for all its commands

@@ -1,5 +1,6 @@
 package io.murmur.engine.set;
 
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Value;
 import io.murmur.engine.collection.HashedNames;
@@ -7,17 +8,15 @@ import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /// The members of a set: [hashed names][HashedNames] without values.
 public record Members(Elements elements) {
     /// Redis shows so many whole numbers in their order, and some programs rely on it.
     private static final int SORTED_MAX = 512;
-
-    private static final Pattern WHOLE = Pattern.compile("0|-?[1-9][0-9]{0,17}");
 
     public static Members of(Workspace keys, Key key) {
         return new Members(Elements.of(keys, key, CollectionType.SET));
@@ -48,9 +47,7 @@ public record Members(Elements elements) {
 
     static List<byte[]> membersOf(List<Element> stored) {
         List<byte[]> members = stored.stream().map(HashedNames::memberOf).toList();
-        boolean areNumbers = members.size() <= SORTED_MAX
-                && members.stream()
-                        .allMatch(member -> WHOLE.matcher(textOf(member)).matches());
+        boolean areNumbers = members.size() <= SORTED_MAX && members.stream().allMatch(Members::isWhole);
         return areNumbers
                 ? members.stream()
                         .sorted(Comparator.comparingLong(member -> Long.parseLong(textOf(member))))
@@ -60,5 +57,19 @@ public record Members(Elements elements) {
 
     private static String textOf(byte[] member) {
         return new String(member, StandardCharsets.ISO_8859_1);
+    }
+
+    /// Whether a text is a number of 64 bits, as Redis writes it.
+    public static boolean isWhole(byte[] text) {
+        // Most texts fail here, which is cheaper than an exception.
+        if (text.length == 0 || text[0] > '9') {
+            return false;
+        }
+        try {
+            Request.ofBytes(text).number(0);
+            return true;
+        } catch (MalformedBytes _) {
+            return false;
+        }
     }
 }
