@@ -41,7 +41,8 @@ final class WaitCommand {
         int waitMillis = timeout == 0 ? Integer.MAX_VALUE : timeout;
         int all = cluster.current().snapshot().replicas().getFirst().size();
         List<Integer> partitions = call.session().writes().unconfirmed(replicas);
-        Round round = new Round(call, replicas, all, partitions.size());
+        // A leader answers when a majority holds a write, and nobody asks the others.
+int known = call.session().order().hasWritten() ? Quorums.majorityOf(all) : all; Round round = new Round(call, replicas, known, partitions.size());
         if (partitions.isEmpty()) {
             round.finish();
         }
