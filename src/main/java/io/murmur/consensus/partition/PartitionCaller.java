@@ -228,6 +228,8 @@ public final class PartitionCaller {
 
     private void decline(NodeId from, @Nullable NodeId leader, CallerStep step) {
         if (isDeclined || !from.equals(target)) {
+            // What an earlier target declines late has to be sent again, too.
+            isDeclined = true;
             return;
         }
         isDeclined = true;

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.data;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.resp.Reply;
@@ -42,7 +43,8 @@ final class WaitCommand {
         int all = cluster.current().snapshot().replicas().getFirst().size();
         List<Integer> partitions = call.session().writes().unconfirmed(replicas);
         // A leader answers when a majority holds a write, and nobody asks the others.
-int known = call.session().order().hasWritten() ? Quorums.majorityOf(all) : all; Round round = new Round(call, replicas, known, partitions.size());
+        int known = call.session().order().hasWritten() ? Quorums.majorityOf(all) : all;
+        Round round = new Round(call, replicas, known, partitions.size());
         if (partitions.isEmpty()) {
             round.finish();
         }

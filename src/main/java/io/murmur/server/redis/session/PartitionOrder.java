@@ -18,12 +18,14 @@ public final class PartitionOrder {
     private int open;
     /// Where they are, or [#SEVERAL].
     private int partition;
-    private boolean areReads; private boolean hasWritten;
+    private boolean areReads;
+    private boolean hasWritten;
 
     /// Runs `start` when it is the turn of the command, perhaps at once. [#ended] says that the command is
     /// answered.
     public void submit(int wanted, boolean isRead, Runnable start) {
-        hasWritten |= !isRead; Waiting one = new Waiting(wanted, isRead, start);
+        hasWritten |= !isRead;
+        Waiting one = new Waiting(wanted, isRead, start);
         if (waiting.isEmpty() && mayStart(one)) {
             start(one);
         } else {
@@ -50,6 +52,8 @@ public final class PartitionOrder {
         }
     }
 
-/// Whether a leader was ever sent more than reads.
-public boolean hasWritten() { return hasWritten; }
+    /// Whether a leader was ever sent more than reads.
+    public boolean hasWritten() {
+        return hasWritten;
+    }
 }

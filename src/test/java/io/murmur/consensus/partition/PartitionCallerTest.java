@@ -1,0 +1,82 @@
+package io.murmur.consensus.partition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Message;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Now;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+final class PartitionCallerTest implements CallerStep {
+    private static final NodeId OLD = new NodeId(1);
+    private static final NodeId NEW = new NodeId(2);
+
+    private final Caller self = new Caller(NEW, 1);
+    private final PartitionCaller caller = new PartitionCaller(self, List.of(OLD, NEW), new CallerSettings(10, 1_000));
+    private final List<Long> sentToNew = new ArrayList<>();
+    private final List<Notice> delivered = new ArrayList<>();
+
+    @Test
+    void sendsAgainWhatTheLastLeaderDeclinesLate() {
+        for (long id = 1; id <= 2; id++) {
+            caller.submit(
+                    new PartitionCaller.Call(id, id, 0, false, List.of(), List.of(Request.of("PING"))), 5_000, this);
+        }
+        for (long number = 1; number <= 2; number++) {
+            caller.receive(
+                    OLD, new PartitionMessage.Declined(new PartitionMessage.Name(self, number, 1), false, NEW), this);
+            caller.tick(this);
+        }
+        assertEquals(List.of(1L, 2L), sentToNew);
+    }
+
+    @Test
+    void deliversOnceWhatTwoLeadersAnnounce() {
+        List<Notice> notices = List.of(new Notice.KeyEvent(Notice.GENERIC, "del", Key.of("k")));
+        for (NodeId leader : List.of(OLD, NEW)) {
+            LongStream.range(0, 500)
+                    .forEach(index -> caller.receive(leader, new PartitionMessage.Announced(index, 1, notices), this));
+        }
+        assertEquals(500, delivered.size());
+    }
+
+    @Override
+    public Now now() {
+        return new Now(0, 0);
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return true;
+    }
+
+    @Override
+    public void send(NodeId to, Message message) {
+        if (to.equals(NEW)) {
+            sentToNew.add(((PartitionMessage.Submit) message).name().number());
+        }
+    }
+
+    @Override
+    public void answer(long id, Reply reply, Served served) {}
+
+    @Override
+    public void giveUp(long id, boolean mayHaveRun) {}
+
+    @Override
+    public boolean isAwaited(long id) {
+        return true;
+    }
+
+    @Override
+    public void deliver(Notice notice) {
+        delivered.add(notice);
+    }
+}
