@@ -16,6 +16,9 @@ public final class LinearizabilityChecker {
     /// Enough for a million operations, and some seconds at most for a group that leads nowhere.
     public static final long RUNS_MAX = 10_000_000;
 
+    /// Runs for each operation in a first search.
+    private static final long QUICK_RUNS = 30;
+
     private final long runsMax;
 
     /// @param runsMax how many operations may be run for one group of keys. One that fits at once is run two to four
@@ -32,6 +35,10 @@ public final class LinearizabilityChecker {
         Failure earliest = null;
         int others = 0;
         for (List<Operation> group : groupsOf(history)) {
+            // Most histories are right, and their order is found sooner than those of all their parts.
+            if (new Search(group, Math.min(runsMax, QUICK_RUNS * group.size())).run() == Search.Result.FOUND) {
+                continue;
+            }
             Failure failure = new Projections(group).find(runsMax);
             Search search = new Search(group, runsMax);
             Search.Result result = failure == null ? search.run() : Search.Result.NOT_THERE;
