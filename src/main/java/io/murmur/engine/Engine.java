@@ -54,6 +54,7 @@ public final class Engine {
         HyperLogLogCommands.addTo(commands);
         GeoCommands.addTo(commands);
         PlainCommands.addTo(commands);
+        ContextCommands.addTo(commands);
         commands.put(OnceCommand.NAME, new OnceCommand(commands));
         extension.addTo(commands, this);
     }

@@ -131,4 +131,9 @@ public final class PartitionPlan {
     public List<NodeId> nodes() {
         return nodes;
     }
+
+    /// Whether some namespace has no leader.
+    public boolean hasOthers() {
+        return !namespaces.all().stream().allMatch(Namespace::isLed);
+    }
 }

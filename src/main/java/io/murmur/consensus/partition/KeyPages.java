@@ -13,14 +13,17 @@ import java.util.List;
 /// | request | answer |
 /// |---|---|
 /// | [#LIST] hash limit database | the hash behind the page, whether it is the last one, keys |
-/// | [#COUNT] hash | the same, then how many keys each database has from `hash` on |
+/// | [#COUNT] hash rows | the same, then how many keys each database has from `hash` on |
 public final class KeyPages {
 
     public static final String LIST = "KV.LIST";
     public static final String COUNT = "KV.COUNT";
 
     /// How many rows one request looks at, so that it keeps others waiting for a few milliseconds only.
-    private static final int ROWS_MAX = 2_000;
+    public static final int ROWS_MAX = 2_000;
+
+    /// A short list is looked for in pages of so many rows.
+    private static final int PAGE_ROWS_MIN = 250;
 
     private KeyPages() {}
 
@@ -32,12 +35,13 @@ public final class KeyPages {
         boolean isList = request.is(0, LIST);
         long limit = isList ? request.number(2) : Long.MAX_VALUE;
         long database = isList ? request.number(3) : 0;
+        int rowsMax = isList ? ROWS_MAX : (int) Math.min(request.number(2), ROWS_MAX);
         long[] counts = new long[Key.DATABASES];
         List<Reply> keys = new ArrayList<>();
         Key at = Key.beforeHash(request.number(1));
         List<KeyedRow> page = List.of();
-        for (int looked = 0; looked < ROWS_MAX && keys.size() < limit; looked += page.size()) {
-            page = rows.afterInMemory(at, ROWS_MAX - looked);
+        for (int looked = 0; looked < rowsMax && keys.size() < limit; looked += page.size()) {
+            page = rows.afterInMemory(at, (int) Math.min(rowsMax - looked, Math.max(limit, PAGE_ROWS_MIN)));
             if (page.isEmpty()) {
                 return answer(0, true, isList, keys, counts);
             }

@@ -137,7 +137,13 @@ public sealed interface ClientOperation extends Message {
     record List(int partition, long fromHash, int limit, int database) implements ClientOperation {}
 
     /// Count the keys of a partition that have a visible value.
-    record Count(int partition) implements ClientOperation {}
+    ///
+    /// @param mayEstimate whether keys with a leader need not all be read. It does not leave the node
+    record Count(int partition, boolean mayEstimate) implements ClientOperation {
+        public Count(int partition) {
+            this(partition, false);
+        }
+    }
 
     /// Count the replicas of a partition that durably hold these events (`WAIT`).
     ///

@@ -54,7 +54,8 @@ final class DumpCommands {
         if (content instanceof Content.Unserved(var what)) {
             call.answer(new Reply.Failure(
                     "NOTSUPPORTED",
-                    "the payload holds " + what + ", which Murmur does not keep; src/docs/commands.md says why. Nothing"
+                    "the payload holds " + what
+                            + ", which this namespace does not keep; src/docs/commands.md says why. Nothing"
                             + " was written."));
             return;
         }

@@ -19,11 +19,12 @@ public final class KeyCount {
 
     /// Counts the keys for `call`.
     ///
+    /// @param mayEstimate see [ClientOperation.Count]
     /// @param then gets [Outcome.Counted], or the error of a partition that could not be counted
-    public void count(Call call, Consumer<Outcome> then) {
+    public void count(Call call, boolean mayEstimate, Consumer<Outcome> then) {
         List<Integer> partitions = cluster.current().mine();
         Sum sum = new Sum(partitions.size(), then);
-        partitions.forEach(partition -> call.submit(new ClientOperation.Count(partition), sum::add));
+        partitions.forEach(partition -> call.submit(new ClientOperation.Count(partition, mayEstimate), sum::add));
         if (partitions.isEmpty()) {
             then.accept(new Outcome.Counted(0));
         }

@@ -49,6 +49,7 @@ public final class KeyspaceCommands {
     private void databaseSize(Call call) {
         keyCount.count(
                 call,
+                false,
                 outcome -> call.answer(
                         outcome instanceof Outcome.Counted(var keys)
                                 ? Reply.number(keys.in(call.session().database()))

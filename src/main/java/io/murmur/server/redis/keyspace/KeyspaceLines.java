@@ -58,7 +58,7 @@ public final class KeyspaceLines {
     ///
     /// @param then gets an empty text if there are no keys, as in Redis; null if they could not be counted
     public void find(Call call, Consumer<@Nullable String> then) {
-        keyCount.count(call, outcome -> {
+        keyCount.count(call, true, outcome -> {
             if (outcome instanceof Outcome.Counted(var keys)) {
                 addLines(call, keys, 0, "", then);
             } else {

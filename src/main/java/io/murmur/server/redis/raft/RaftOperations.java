@@ -41,6 +41,9 @@ public final class RaftOperations implements ClientOperations {
     /// Stands for the one event that a key of a `raft` namespace shows.
     private static final Dot SHOWN = new Dot(new ActorId(new NodeId(0), 0), 1);
 
+    /// An estimate reads so many rows of each partition of a spread namespace.
+    private static final int SAMPLE_ROWS = 32;
+
     private final ClientOperations others;
     private final PartitionPlan plan;
     private final ClientCommands commands;
@@ -65,14 +68,22 @@ public final class RaftOperations implements ClientOperations {
             case ClientOperation.List list -> {
                 List<Integer> led = plan.at(list.partition());
                 MergedPages pages = new MergedPages(1 + led.size(), outcome -> receiver.answered(outcome, null));
-                others.submit(list, timeoutMillis, (outcome, _) -> pages.add(outcome));
+                if (plan.hasOthers()) {
+                    others.submit(list, timeoutMillis, (outcome, _) -> pages.add(outcome));
+                } else {
+                    pages.add(new Outcome.Listed(List.of(), 0, true));
+                }
                 led.forEach(partition -> list(partition, list, timeout, pages));
             }
             case ClientOperation.Count count -> {
                 List<Integer> led = plan.at(count.partition());
                 Sum sum = new Sum(1 + led.size(), outcome -> receiver.answered(outcome, null));
-                others.submit(count, timeoutMillis, (outcome, _) -> sum.add(outcome));
-                led.forEach(partition -> count(partition, 0, KeyCounts.NONE, timeout, sum));
+                if (plan.hasOthers()) {
+                    others.submit(count, timeoutMillis, (outcome, _) -> sum.add(outcome));
+                } else {
+                    sum.add(new Outcome.Counted(KeyCounts.NONE));
+                }
+                led.forEach(partition -> count(partition, count.mayEstimate(), 0, KeyCounts.NONE, timeout, sum));
             }
             case ClientOperation.OfKey ofKey
             when plan.partitionOf(ofKey.key()) != PartitionPlan.NONE -> carryOut(ofKey, timeout, receiver);
@@ -99,19 +110,24 @@ public final class RaftOperations implements ClientOperations {
         });
     }
 
-    private void count(int partition, long fromHash, KeyCounts before, int timeout, Sum sum) {
-        Request request = Request.of(KeyPages.COUNT, Long.toString(fromHash));
+    private void count(int partition, boolean mayEstimate, long fromHash, KeyCounts before, int timeout, Sum sum) {
+        int rows = mayEstimate && !plan.isTogether(partition) ? SAMPLE_ROWS : KeyPages.ROWS_MAX;
+        Request request = Request.of(KeyPages.COUNT, Long.toString(fromHash), Integer.toString(rows));
         ask(partition, 0, request, timeout, (reply, failure) -> {
             if (reply instanceof Reply.Listing(var parts)) {
+                // Rows stand in the order of a hash, so the first ones tell by how far they reach how many there are.
+                double share = mayEstimate && !isLast(parts)
+                        ? (numberIn(parts.get(0)) >>> 1) * 0x1p-63 * rows / (rows - 1)
+                        : 1;
                 long[] counts = new long[Key.DATABASES];
                 for (int database = 0; database < counts.length; database++) {
-                    counts[database] = numberIn(parts.get(2 + database));
+                    counts[database] = Math.round(numberIn(parts.get(2 + database)) / share);
                 }
                 KeyCounts known = before.plus(KeyCounts.of(counts));
-                if (isLast(parts)) {
+                if (mayEstimate || isLast(parts)) {
                     sum.add(new Outcome.Counted(known));
                 } else {
-                    count(partition, numberIn(parts.get(0)), known, timeout, sum);
+                    count(partition, false, numberIn(parts.get(0)), known, timeout, sum);
                 }
             } else {
                 sum.add(new Outcome.Failed(failure));

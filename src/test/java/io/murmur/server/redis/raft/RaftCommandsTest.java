@@ -346,4 +346,26 @@ final class RaftCommandsTest {
         assertTrue(client.ask("KV.DEL", "raft:a", "CONTEXT", context).startsWith("-CONFLICT"));
         assertEquals("\"2\"", client.ask("GET", "raft:a"));
     }
+
+    /// Clients send `INFO` when they connect, so it must not read all keys.
+    @Test
+    void estimatesManyKeysForInfo() throws IOException {
+        client.ask("EVAL", "for i = 1, 10000 do redis.call('SET', 'raft:' .. i, '') end", "0");
+        assertEquals("10000", client.ask("DBSIZE"));
+        long shown = Long.parseLong(client.ask("INFO", "keyspace").replaceAll("(?s).*keys=([0-9]+).*", "$1"));
+        assertTrue(shown != 10_000 && Math.abs(shown - 10_000) < 700, "estimated " + shown);
+    }
+
+    @Test
+    void waitsForWhatIsAddedToAStreamFromNowOn() throws IOException {
+        other.ask("XGROUP", "CREATE", "raft:log", "workers", "$", "MKSTREAM");
+        other.ask("XADD", "raft:log", "1-1", "f", "old");
+        client.send("XREAD BLOCK 0 STREAMS raft:log $\r\n");
+        while (!other.ask("CLIENT", "LIST").contains("cmd=xread")) {
+            Thread.onSpinWait();
+        }
+        other.ask("XADD", "raft:log", "1-2", "f", "new");
+        assertEquals("[[\"raft:log\", [[\"1-2\", [\"f\", \"new\"]]]]]", client.read());
+        assertEquals("\"stream\"", client.ask("OBJECT", "ENCODING", "raft:log"));
+    }
 }
