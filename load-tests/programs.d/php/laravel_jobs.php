@@ -64,7 +64,7 @@ function check($queue, string $round): void {
     || throw new LogicException('clearing a queue has failed');
 }
 
-$app = new Application(__DIR__);
+$app = new Application(dirname(getenv('EVIDENCE')));
 $app->instance('config', new Illuminate\Config\Repository([
   'database' => ['redis' => ['client' => 'phpredis', 'default' => ['host' => '127.0.0.1', 'port' => getenv('PORT')]]],
   'queue' => ['connections' => ['redis' => [

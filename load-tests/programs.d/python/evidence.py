@@ -28,7 +28,7 @@ def expect(what, wanted, found):
 
 
 def wait_for(what, condition):
-    for _ in range(600):
+    for _ in range(900):
         if condition():
             return
         time.sleep(0.1)

@@ -5,6 +5,7 @@ from datetime import timedelta
 import redis
 import rq
 from evidence import URL, expect, note, noted, run, supervise, wait_for
+from rq.scheduler import RQScheduler
 
 queue = rq.Queue(connection=redis.Redis.from_url(URL))
 
@@ -14,6 +15,13 @@ def flaky(name, failures):
     if noted("tried", name) <= failures:
         raise ValueError("fails on purpose")
     return noted("tried", name)
+
+
+def schedule():
+    """Instead of --with-scheduler, which replaces a scheduler that has lost its connection only after ten minutes."""
+    scheduler = RQScheduler([queue], queue.connection)
+    wait_for("the lock of the last scheduler to expire, within 61 s", scheduler.acquire_locks)
+    scheduler.work()
 
 
 def result(job):
@@ -42,6 +50,7 @@ def take_turn(turn):
 
 def main():
     note("version RQ", rq.VERSION)
-    supervise("-c", "from rq.cli import main; main()", "worker", "--with-scheduler", "--url", URL)
+    supervise("-c", "from rq.cli import main; main()", "worker", "--url", URL)
+    supervise("-c", "import rq_jobs; rq_jobs.schedule()")
     # The worker forks for each job, so it takes fewer than the others.
     run(check, take_turn, redis.RedisError, pause=0.25)
