@@ -41,8 +41,8 @@ record OnceCommand(NameTable<Command> commands) implements Command {
 
     /// Runs a command unless it has run under this id.
     static Reply run(byte[] id, Command command, Call call) {
-        if (id.length == 0) {
-            throw new MalformedBytes("the operation id is empty");
+        if (id.length == 0 || id.length > Call.KEY_BYTES_MAX) {
+            throw new MalformedBytes("the operation id is empty, or longer than 64 KiB");
         }
         Key key = HiddenKeys.answer(id);
         byte[] mark = markOf(call.request(), call.database());

@@ -20,17 +20,13 @@ public final class Replies {
     public static long weightOf(Reply reply) {
         return switch (reply) {
             case Reply.Bulk bulk -> SMALL + (long) bulk.bytes().length;
-            case Reply.Verbatim(var text) -> SMALL + (long) text.length();
+            case Reply.Verbatim(var text) -> weightOf(text);
+            case Reply.Simple(var text) -> weightOf(text);
+            case Reply.Failure(var code, var sentence) -> weightOf(code) + weightOf(sentence);
             case Reply.Listing(var elements) -> weightOf(elements);
             case Reply.Unordered(var elements) -> weightOf(elements);
             case Reply.Pairs(var elements) -> weightOf(elements);
-            case Reply.Simple _,
-                    Reply.Failure _,
-                    Reply.Whole _,
-                    Reply.Real _,
-                    Reply.Truth _,
-                    Reply.Null _,
-                    Reply.NoListing _ -> SMALL;
+            case Reply.Whole _, Reply.Real _, Reply.Truth _, Reply.Null _, Reply.NoListing _ -> SMALL;
         };
     }
 
@@ -38,6 +34,15 @@ public final class Replies {
         long weight = SMALL;
         for (Reply element : elements) {
             weight += weightOf(element);
+        }
+        return weight;
+    }
+
+    /// A character beyond ASCII has up to three bytes.
+    private static long weightOf(String text) {
+        long weight = SMALL;
+        for (int i = 0; i < text.length(); i++) {
+            weight += text.charAt(i) < 0x80 ? 1 : 3;
         }
         return weight;
     }

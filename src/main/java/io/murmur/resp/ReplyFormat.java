@@ -28,12 +28,16 @@ public final class ReplyFormat {
     private static final int PAIRS = 12;
     private static final int BULK = 13;
 
+    /// The answer to most writes, which each replica reads and keeps.
+    private static final int OK = 14;
+
     private ReplyFormat() {}
 
     public static void write(Reply reply, BytesWriter out) {
         switch (reply) {
             case Reply.Whole(var value) -> out.u8(WHOLE).i64(value);
             case Reply.Real(var value) -> out.u8(REAL).i64(Double.doubleToRawLongBits(value));
+            case Reply.Simple _ when reply.equals(Replies.OK) -> out.u8(OK);
             case Reply.Simple(var text) -> text(SIMPLE, text, out);
             case Reply.Failure(var code, var sentence) -> {
                 text(FAILURE, code, out);
@@ -68,6 +72,7 @@ public final class ReplyFormat {
         return switch (kind) {
             case WHOLE -> new Reply.Whole(in.i64());
             case REAL -> new Reply.Real(Double.longBitsToDouble(in.i64()));
+            case OK -> Replies.OK;
             case SIMPLE -> new Reply.Simple(text(in));
             case FAILURE -> new Reply.Failure(text(in), text(in));
             case TRUE -> new Reply.Truth(true);

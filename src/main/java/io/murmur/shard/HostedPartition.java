@@ -66,8 +66,8 @@ final class HostedPartition implements PartitionStep {
 
     void endBatch() {
         if (hasLoaded) {
-            hasLoaded = false;
             replica.loaded(this);
+            hasLoaded = replica.isHolding() && !hasRoom();
             if (!replica.isHolding()) {
                 rows.forgetLoaded();
             }
@@ -76,7 +76,7 @@ final class HostedPartition implements PartitionStep {
     }
 
     boolean needsTicks() {
-        return replica.needsTicks(this) || rows.hasManyEnded();
+        return hasLoaded || replica.needsTicks(this) || rows.hasManyEnded();
     }
 
     void tick() {
@@ -167,5 +167,15 @@ final class HostedPartition implements PartitionStep {
     @Override
     public void announce(PartitionMessage.Announced announced) {
         shard.context().nodes().forEach(node -> send(node, announced));
+    }
+
+    @Override
+    public void grew(long bytes) {
+        shard.grew(bytes);
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return shard.hasRoom();
     }
 }

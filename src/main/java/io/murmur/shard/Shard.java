@@ -95,6 +95,7 @@ public final class Shard implements AutoCloseable {
     private final ArrayDeque<Addressed> arrived = new ArrayDeque<>();
     private long turnBytes;
     private long workNanos;
+    private boolean isLate;
     private final PartitionSet touched = new PartitionSet();
     private final PartitionSet writing = new PartitionSet();
     private final BytesWriter record = new BytesWriter(1 << 16);
@@ -180,12 +181,14 @@ public final class Shard implements AutoCloseable {
     }
 
     boolean mayExpire() {
-        return disk.takesPart() && log.hasRoom();
+        return disk.takesPart() && log.hasRoom() && isRecordShort();
     }
 
     private void expire() {
-        if (mayExpire()) {
-            partitions.values().forEach(one -> touch(one).expire());
+        for (HostedPartition one : partitions.values()) {
+            if (mayExpire()) {
+                touch(one).expire();
+            }
         }
     }
 
@@ -445,6 +448,9 @@ public final class Shard implements AutoCloseable {
     private void sync() {
         hasReadAgain = false;
         if (!isClosed) {
+            // What follows from the sync shares its frames with what arrives meanwhile. Ordered first, so that turns
+            // go on if the replicas come across damage.
+            endTurnAfterReading();
             append();
             if (bytesSinceSettling > SETTLE_BYTES) {
                 bytesSinceSettling = 0;
@@ -452,8 +458,6 @@ public final class Shard implements AutoCloseable {
             }
             settler.settleIfMuch();
             tickLater();
-            // What follows from the sync shares its frames with what has arrived meanwhile.
-            endTurnAfterReading();
         }
     }
 
@@ -478,6 +482,7 @@ public final class Shard implements AutoCloseable {
     private void handleArrived() {
         now = currentTime();
         workNanos = now.nanos() + WORK_NANOS;
+        isLate = false;
         while (mayTake() || !touched.isEmpty()) {
             while (mayTake()) {
                 Addressed one = arrived.remove();
@@ -485,6 +490,7 @@ public final class Shard implements AutoCloseable {
                 // Fetched rows are in no log, but in memory, too.
                 settler.add(one.message() instanceof PartitionMessage.Page ? one.bytes() : 0);
                 take(one);
+                isLate = one.message() instanceof PartitionMessage.Submit && System.nanoTime() - workNanos > 0;
             }
             for (HostedPartition one : touched.clear()) {
                 one.endBatch();
@@ -497,9 +503,21 @@ public final class Shard implements AutoCloseable {
     }
 
     private boolean mayTake() {
-        return !arrived.isEmpty()
-                && Math.max(turnBytes, record.size()) < log.recordBytesMax() / TURN_PART
-                && System.nanoTime() - workNanos < 0;
+        return !arrived.isEmpty() && isRecordShort() && !isLate;
+    }
+
+    private boolean isRecordShort() {
+        return Math.max(turnBytes, record.size()) < log.recordBytesMax() / TURN_PART;
+    }
+
+    /// Whether a command may run that has waited for the disk. These have as much time again as those that arrive.
+    boolean hasRoom() {
+        return isRecordShort() && System.nanoTime() - workNanos < WORK_NANOS;
+    }
+
+    /// The record will have so much more when the open batches end.
+    void grew(long bytes) {
+        turnBytes += bytes;
     }
 
     private void append() {
@@ -639,20 +657,10 @@ public final class Shard implements AutoCloseable {
 
     void send(int partition, NodeId to, Message message) {
         if (to.equals(supplies.self())) {
-            arrived.add(new Addressed(to, partition, message, bytesOf(message)));
+            arrived.add(new Addressed(to, partition, message, 0));
         } else {
             outgoing.add(to, partition, message, supplies.links());
         }
-    }
-
-    private static long bytesOf(Message message) {
-        long bytes = 0;
-        if (message instanceof PartitionMessage.Submit submit) {
-            for (Request command : submit.commands()) {
-                bytes += command.weight();
-            }
-        }
-        return bytes;
     }
 
     /// Closes the files. What clients were told is on the disk; nothing else has to be.

@@ -22,7 +22,7 @@ public final class ShardStatistics {
     /// How much is read for that, if values are large.
     private static final long BYTES_MAX = 128L << 20;
     /// The time between two counts is so much longer than the last one took.
-    private static final int PAUSE = 100;
+    private static final int PAUSE = 500;
 
     private final StoredRows stored;
     private final Executor readers;

@@ -199,12 +199,18 @@ final class LeaderTerm {
         return !held.isEmpty();
     }
 
-    /// A row is there that a command has waited for.
+    /// A row is there that a command has waited for. Commands for which the step has no room wait for the next call.
     void loaded(PartitionStep step) {
         supply.loaded();
         List<Held> waiting = List.copyOf(held);
         held.clear();
-        waiting.forEach(one -> submit(one, step));
+        for (Held one : waiting) {
+            if (step.hasRoom()) {
+                submit(one, step);
+            } else {
+                held.add(one);
+            }
+        }
     }
 
     private void run(Submit submit, boolean readsDisk, PartitionStep step) {
@@ -253,7 +259,9 @@ final class LeaderTerm {
             step.send(name.caller().node(), new Declined(name, false, raft.leader()));
         } else {
             log(submit, reply, keys, step.now().nanos());
-            batchBytes += keys.changedBytes() + Replies.weightOf(reply);
+            long bytes = keys.changedBytes() + Replies.weightOf(reply);
+            step.grew(bytes);
+            batchBytes += bytes;
             if (batchBytes > BATCH_BYTES) {
                 endBatch(step);
             }
@@ -360,7 +368,9 @@ final class LeaderTerm {
     /// Deletes keys that have expired.
     void expire(List<Key> ended, PartitionStep step) {
         Workspace keys = open(true, Long.MAX_VALUE, step);
-        for (int i = 0; i < ended.size() && keys.changes().size() < EXPIRED_ROWS_MAX; i++) {
+        for (int i = 0;
+                i < ended.size() && keys.changes().size() < EXPIRED_ROWS_MAX && keys.changedBytes() < BATCH_BYTES;
+                i++) {
             keys.has(ended.get(i));
         }
         change(keys, raft.lastIndex() + 1);

@@ -8,6 +8,7 @@ import io.murmur.consensus.partition.PartitionMessage.Watched;
 import io.murmur.core.machine.LookupTable;
 import io.murmur.core.machine.NodeId;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -97,6 +98,13 @@ public final class PartitionCaller {
 
     private record Entry(long term, long index) {}
 
+    /// Replicas keep an answer until a later command of its caller is logged. After one this large, that is seen to.
+    private static final long LARGE_ANSWER_BYTES = 128 << 10;
+
+    /// No client has its id or its connection.
+    private static final Call RELEASE =
+            new Call(Long.MIN_VALUE, Long.MIN_VALUE, 0, false, List.of(), List.of(Request.of("PING")));
+
     private static final int VAIN_MAX = 5;
     private static final int ANNOUNCED_MAX = 128;
     private static final long NANOS_PER_MICRO = 1_000;
@@ -117,6 +125,10 @@ public final class PartitionCaller {
 
     private NodeId target;
     private long lastNumber;
+
+    /// The number of a command whose large answer replicas may still keep; 0 if there is none.
+    private long lastLarge;
+
     private boolean isDeclined;
     /// How often the target has declined without naming a leader.
     private int vainly;
@@ -134,7 +146,7 @@ public final class PartitionCaller {
 
     /// Whether it wants to be told that time passes.
     public boolean needsTicks() {
-        return !open.isEmpty() || !blocked.isEmpty();
+        return !open.isEmpty() || !blocked.isEmpty() || lastLarge != 0;
     }
 
     public void submit(Call call, int timeoutMillis, CallerStep step) {
@@ -151,6 +163,8 @@ public final class PartitionCaller {
             againNanos = heardNanos;
         }
         Open one = new Open(call, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis));
+        // What may have run is logged, though it changes nothing.
+        one.mayHaveRun = call.id() == RELEASE.id();
         Open previous = lastOfConnection.put(call.connection(), one);
         if (previous != null) {
             previous.next = one;
@@ -255,10 +269,11 @@ public final class PartitionCaller {
         Open one = first;
         while (one != null && one.previous == null && one.reply != null && one.served != null) {
             Open next = remove(one);
-            if (one.waiter == null) {
-                step.answer(one.call.id(), one.reply, one.served);
-            } else {
+            lastLarge = Replies.weightOf(one.reply) > LARGE_ANSWER_BYTES ? Math.max(lastLarge, one.number) : lastLarge;
+            if (one.waiter != null) {
                 blocked.answered(one.call.id(), one.reply, one.served, one.mayHaveRun, step);
+            } else if (one.call.id() != RELEASE.id()) {
+                step.answer(one.call.id(), one.reply, one.served);
             }
             one = next;
         }
@@ -295,7 +310,9 @@ public final class PartitionCaller {
         for (Open one : new ArrayList<>(open.values())) {
             if (step.now().hasReached(one.untilNanos)) {
                 blocked.end(one.call.id());
-                step.giveUp(one.call.id(), one.mayHaveRun || one.isSent);
+                if (one.call.id() != RELEASE.id()) {
+                    step.giveUp(one.call.id(), one.mayHaveRun || one.isSent);
+                }
                 Open next = remove(one);
                 if (next != null) {
                     answerInOrder(next, step);
@@ -314,6 +331,10 @@ public final class PartitionCaller {
             sendOpen(step);
         }
         blocked.tick(target, step);
+        if (lastLarge != 0 && (open.isEmpty() || open.firstKey() > lastLarge)) {
+            lastLarge = 0;
+            begin(RELEASE, null, LOST_AFTER * settings.patienceMillis(), step);
+        }
     }
 
     private long patienceNanos() {

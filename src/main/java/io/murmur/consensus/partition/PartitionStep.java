@@ -10,4 +10,12 @@ public interface PartitionStep extends RaftStep {
 
     /// Sends a message to all nodes, this one included.
     void announce(PartitionMessage.Announced announced);
+
+    /// A command has added about so much to the open batch.
+    default void grew(long bytes) {}
+
+    /// Whether another command may run before the log is written.
+    default boolean hasRoom() {
+        return true;
+    }
 }

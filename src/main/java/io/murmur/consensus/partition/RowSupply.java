@@ -103,7 +103,9 @@ final class RowSupply {
 
     /// A key has changed.
     void note(Key key) {
-        receivers.values().forEach(receiver -> receiver.note(key));
+        if (!receivers.isEmpty()) {
+            receivers.values().forEach(receiver -> receiver.note(key));
+        }
     }
 
     /// Rows were read from disk.

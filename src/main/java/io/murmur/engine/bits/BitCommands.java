@@ -111,20 +111,19 @@ public final class BitCommands {
         } else if (isNot && request.size() != 4) {
             throw new MalformedBytes("BITOP NOT must be called with a single source key.");
         }
-        byte[][] sources = new byte[request.size() - 3][];
-        int length = 0;
-        for (int i = 0; i < sources.length; i++) {
-            sources[i] = bytesOf(call.text(call.key(i + 3)));
-            length = Math.max(length, sources[i].length);
-        }
-        byte[] result = Arrays.copyOf(sources[0], length);
-        for (int at = 0; at < length; at++) {
-            int bits = isNot ? ~result[at] : result[at];
-            for (int i = 1; i < sources.length; i++) {
-                int next = at < sources[i].length ? sources[i][at] : 0;
-                bits = isAnd ? bits & next : isOr ? bits | next : bits ^ next;
+        byte[] result = bytesOf(call.text(call.key(3))).clone();
+        // One source at a time, since there may be more than the heap holds.
+        for (int i = 4; i < request.size(); i++) {
+            byte[] source = bytesOf(call.text(call.key(i)));
+            result = source.length > result.length ? Arrays.copyOf(result, source.length) : result;
+            for (int at = 0; at < result.length; at++) {
+                int next = at < source.length ? source[at] : 0;
+                result[at] = (byte) (isAnd ? result[at] & next : isOr ? result[at] | next : result[at] ^ next);
             }
-            result[at] = (byte) bits;
+        }
+        int length = result.length;
+        for (int at = 0; isNot && at < length; at++) {
+            result[at] = (byte) ~result[at];
         }
         Key destination = call.key(2);
         if (length == 0) {

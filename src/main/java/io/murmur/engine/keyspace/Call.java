@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public record Call(Request request, Workspace keys, Client client, int valueBytesMax) {
     private static final int QUOTED_BYTES_MAX = 128;
 
+    /// The most that servers can be set to take. Scripts make keys that no server has seen.
+    public static final int KEY_BYTES_MAX = 64 << 10;
+
     /// In which its keys are.
     public int database() {
         return client.database();
@@ -27,6 +30,9 @@ public record Call(Request request, Workspace keys, Client client, int valueByte
 
     /// A key by its name, which has to be one of this partition.
     public Key key(int database, byte[] name) {
+        if (name.length > KEY_BYTES_MAX) {
+            throw new MalformedBytes("a key of " + name.length + " bytes is too large");
+        }
         if (database == 0 && Key.isReserved(name)) {
             throw new MalformedBytes("the key begins with bytes that are reserved");
         }
@@ -40,6 +46,13 @@ public record Call(Request request, Workspace keys, Client client, int valueByte
     /// The keys from argument `from` on, up to before `to`.
     public List<Key> keysAt(int from, int to) {
         return IntStream.range(from, to).mapToObj(this::key).toList();
+    }
+
+    /// The item of one of many keys that a command keeps in memory together; null if it does not exist.
+    public @Nullable Item gather(Key key) {
+        Item item = keys.find(key);
+        keys.gather(item == null ? 0 : item.content().value().length());
+        return item;
     }
 
     /// The string that a key holds; null if it does not exist.

@@ -1,6 +1,7 @@
 package io.murmur.engine.set;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
@@ -62,8 +63,10 @@ enum SetAlgebra {
     /// @param limit how many are enough; 0 for all
     private List<Element> result(Call call, int from, int to, long limit) {
         List<Elements> sets = new ArrayList<>();
-        call.keysAt(from, to)
-                .forEach(key -> sets.add(Members.of(call.keys(), key).elements()));
+        for (Key key : call.keysAt(from, to)) {
+            call.gather(key);
+            sets.add(Members.of(call.keys(), key).elements());
+        }
         if (this == SINTER) {
             sets.sort(Comparator.comparingLong(Elements::size));
         }

@@ -136,7 +136,7 @@ final class Combination {
             throw Call.syntaxError();
         }
         for (Key key : call.keysAt(keysAt, keysAt + (int) count)) {
-            Item item = call.keys().find(key);
+            Item item = call.gather(key);
             boolean isPlain =
                     item != null && item.content() instanceof Content.Head head && head.type() == CollectionType.SET;
             sources.add(new Source(

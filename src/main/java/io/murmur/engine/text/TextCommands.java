@@ -86,7 +86,7 @@ public final class TextCommands {
     private static Reply getMany(Call call) {
         List<Reply> values = new ArrayList<>();
         for (int i = 1; i < call.request().size(); i++) {
-            Item item = call.keys().find(call.key(i));
+            Item item = call.gather(call.key(i));
             values.add(item != null && item.content() instanceof Content.Text(var value) ? shown(value) : Replies.NULL);
         }
         return new Reply.Listing(values);

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractImmutableNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -109,6 +110,7 @@ public final class StoredRows implements AutoCloseable {
         Options options = own(new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
+                .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setWriteBufferSize(bufferBytes)
                 .setMaxOpenFiles(OPEN_FILES_MAX)
                 .setTableFormatConfig(new BlockBasedTableConfig()
@@ -214,7 +216,8 @@ public final class StoredRows implements AutoCloseable {
             batch.delete(place);
             return;
         }
-        BytesWriter value = new BytesWriter(64).varint(row.index());
+        BytesWriter value =
+                new BytesWriter(BytesWriter.copiedOf((int) row.item().weight())).varint(row.index());
         row.item().writeTo(value);
         batch.put(place, value.toByteArray());
         if (row.item().expires()) {

@@ -3,6 +3,7 @@ package io.murmur.consensus.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
@@ -146,6 +147,17 @@ final class BlockingTest implements PartitionStep, CallerStep {
         isDiskSlow = false;
         pass(1);
         assertEquals(popped("a"), answers.get(served));
+    }
+
+    @Test
+    void letsReplicasForgetALargeAnswer() {
+        call("RPUSH queue " + "x".repeat(200_000));
+        call("BLPOP queue 0");
+        pass(10);
+        BytesWriter kept = new BytesWriter(64);
+        replica.state().writeTo(kept);
+        assertTrue(kept.size() < 1_000);
+        assertFalse(caller.needsTicks());
     }
 
     @Override

@@ -270,4 +270,33 @@ class PartitionReplicaTest {
                 List.of(List.of(new Notice.Published(Value.of("news"), Value.of("done"), false))),
                 b.announced.stream().map(PartitionMessage.Announced::notices).toList());
     }
+
+    @Test
+    void runsNoMoreWaitingCommandsThanTheLogHasRoomFor() {
+        a.lead(b, c);
+        a.onDisk.add(Key.of("n"));
+        a.submit(1, 1, "INCR", "n");
+        a.submit(2, 1, "INCR", "n");
+        a.roomBytes = 1;
+        a.loaded();
+        TestPartition.settle(a, b, c);
+        assertEquals(Reply.number(1), a.answer(1, 1));
+        assertNull(a.answer(2, 1));
+        a.roomBytes = 1;
+        a.loaded();
+        TestPartition.settle(a, b, c);
+        assertEquals(Reply.number(2), a.answer(2, 1));
+    }
+
+    @Test
+    void expiresLongKeysInEntriesOfBoundedSize() {
+        a.lead(b, c);
+        for (int i = 1; i <= 100; i++) {
+            a.submit(1, i, "SET", i + "k".repeat(60_000), "v", "PX", "1");
+        }
+        TestPartition.settle(a, b, c);
+        a.wallMillis++;
+        a.expire();
+        assertEquals(1, a.raft.entry(a.entries()).payload().length() >> 20);
+    }
 }

@@ -46,6 +46,7 @@ final class TestPartition implements PartitionStep {
     private final List<Key> loading = new ArrayList<>();
     private final List<Answered> answers = new ArrayList<>();
     final List<PartitionMessage.Announced> announced = new ArrayList<>();
+    long roomBytes = Long.MAX_VALUE;
     private int unsynced;
 
     private TestPartition(NodeId node, List<NodeId> members, Safeguards safeguards) {
@@ -255,5 +256,15 @@ final class TestPartition implements PartitionStep {
     @Override
     public void announce(PartitionMessage.Announced entry) {
         announced.add(entry);
+    }
+
+    @Override
+    public void grew(long bytes) {
+        roomBytes -= bytes;
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return roomBytes > 0;
     }
 }

@@ -59,6 +59,11 @@ public final class RaftCommands implements CommandRoute {
             "NOTSUPPORTED",
             "KV.ONCE is for single commands on keys of namespaces with protocol = raft; not executed. Elsewhere KV.SET"
                     + " and KV.DEL take an ID.");
+    private static final long WATCHED_BYTES_MAX = 2 << 20;
+    private static final long WATCHED_KEY_BYTES = 24;
+    private static final Reply WATCHES_TOO_MUCH = new Reply.Failure(
+            "TOOLARGE", "a connection may watch " + (WATCHED_BYTES_MAX >> 20) + " MiB of keys; these are not watched");
+
     static final String ONCE = "KV.ONCE";
     private static final int ONCE_COMMAND_AT = 2;
     private static final String WATCH = "WATCH";
@@ -267,6 +272,14 @@ public final class RaftCommands implements CommandRoute {
             call.answer(Transaction.SPREAD);
             return;
         }
+        if (call.request().weight()
+                        + before.keys().stream()
+                                .mapToLong(one -> one.key().length() + WATCHED_KEY_BYTES)
+                                .sum()
+                > WATCHED_BYTES_MAX) {
+            call.answer(WATCHES_TOO_MUCH);
+            return;
+        }
         send(call, partition, true, callOf(call, false, List.of(), List.of(call.request())), reply -> {
             if (reply instanceof Reply.Listing(var versions)) {
                 List<Watched> watched = new ArrayList<>();
@@ -302,18 +315,15 @@ public final class RaftCommands implements CommandRoute {
             call.answer(Transaction.SPREAD);
             return;
         }
+        List<Request> requests =
+                transaction.commands().stream().map(Transaction.Queued::request).toList();
+        // An empty transaction still tells whether watched keys have changed.
         send(
                 call,
                 partition == WatchedKeys.ANY ? plan.members().firstKey() : partition,
                 false,
-                callOf(
-                        call,
-                        true,
-                        watched.keys(),
-                        transaction.commands().stream()
-                                .map(Transaction.Queued::request)
-                                .toList()),
-                call::answer);
+                callOf(call, true, watched.keys(), requests.isEmpty() ? List.of(Request.of("PING")) : requests),
+                reply -> call.answer(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply));
     }
 
     private void send(Call call, int partition, boolean isRead, PartitionCaller.Call sent, Consumer<Reply> then) {

@@ -59,7 +59,7 @@ public final class TransactionCommands {
         boolean isEmpty = raft != null && open.isEmpty();
         Reply refusal = isEmpty ? null : open.refusal();
         session.endTransaction(refusal != null);
-        if (isEmpty) {
+        if (isEmpty && watched.keys().isEmpty()) {
             call.answer(Replies.EMPTY);
         } else if (refusal == null && raft != null) {
             raft.execute(call, open, watched);

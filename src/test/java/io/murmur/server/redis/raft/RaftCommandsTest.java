@@ -368,4 +368,27 @@ final class RaftCommandsTest {
         assertEquals("[[\"raft:log\", [[\"1-2\", [\"f\", \"new\"]]]]]", client.read());
         assertEquals("\"stream\"", client.ask("OBJECT", "ENCODING", "raft:log"));
     }
+
+    @Test
+    void refusesWhatWouldFillTheMemoryOfTheLeader() throws IOException {
+        client.ask("SADD", "raft:s", "m".repeat(400_000));
+        assertTrue(client.ask("SINTERCARD", "4", "raft:s", "raft:s", "raft:s", "raft:none")
+                .startsWith("-TOOLARGE"));
+        assertTrue(client.ask("EVAL", "local t = {} for i = 1, 20 do t[i] = {ok = ('x'):rep(60000)} end return t", "0")
+                .startsWith("-TOOLARGE"));
+        assertTrue(client.ask("EVAL", "return redis.call('SET', ('raft:'):rep(20000), 1)", "0")
+                .contains("too large"));
+        String[] watch = ("WATCH" + (" raft:" + "k".repeat(4_000)).repeat(300)).split(" ", -1);
+        assertEquals("OK", client.ask(watch));
+        assertTrue(client.ask(watch).startsWith("-TOOLARGE"));
+    }
+
+    @Test
+    void tellsAnEmptyTransactionThatAWatchedKeyChanged() throws IOException {
+        client.ask("WATCH", "raft:a");
+        assertEquals("[OK, []]", transact());
+        client.ask("WATCH", "raft:a");
+        other.ask("SET", "raft:a", "1");
+        assertEquals("[OK, nil]", transact());
+    }
 }
