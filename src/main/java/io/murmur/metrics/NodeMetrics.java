@@ -12,7 +12,6 @@ import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.core.sync.message.Flaw;
-import io.murmur.pubsub.BrokerStatistics;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.storage.partition.RowScrub;
 import io.murmur.storage.rocks.StorageCounters;
@@ -223,20 +222,6 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.counter("murmur.redis.errors", "Commands answered with an error", server.errors()::sum);
         bindings.bytesCounter("murmur.redis.received", "Bytes received from clients", server.bytesIn()::sum);
         bindings.bytesCounter("murmur.redis.sent", "Bytes sent to clients", server.bytesOut()::sum);
-    }
-
-    /// Registers the metrics of publish and subscribe.
-    public void bindBroker(BrokerStatistics broker) {
-        bindings.gauge(
-                "murmur.pubsub.subscriptions", "Subscriptions of this node's clients now", broker.subscriptions()::sum);
-        bindings.bytes(
-                "murmur.pubsub.unread", "Memory of messages that subscribers have not read", broker.unreadBytes()::sum);
-        bindings.counter(
-                "murmur.pubsub.published", "Messages taken from PUBLISH and SPUBLISH", broker.published()::sum);
-        bindings.counter(
-                "murmur.pubsub.delivered", "Messages queued for subscribers, once for each", broker.delivered()::sum);
-        bindings.counter(
-                "murmur.pubsub.dropped", "Messages given up on their way to subscribers", broker.dropped()::sum);
     }
 
     /// Registers the metrics of certificates.

@@ -167,7 +167,6 @@ final class ServingNode implements AutoCloseable {
                 Loop.of(actors.linkThread().executor()),
                 new BrokerHost(new Outbox(actors.ways(), settings.frames()), opened.dataDirectory()));
         tracker.whenUpdated(view -> BrokerHost.show(view, actors.self().node(), made));
-        metrics.bindBroker(made.statistics());
         return made;
     }
 

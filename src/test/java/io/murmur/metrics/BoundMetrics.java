@@ -9,8 +9,6 @@ import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.trace.Span;
 import io.murmur.core.trace.Stage;
-import io.murmur.pubsub.BrokerSettings;
-import io.murmur.pubsub.MemoryHost;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.wire.DropReason;
@@ -26,7 +24,6 @@ final class BoundMetrics {
         NodeMetrics metrics = new NodeMetrics();
         metrics.bindNode(
                 new NodeSource(() -> true, () -> 2, () -> 1, () -> 7, () -> 4, () -> 300, () -> 100, () -> 0.25));
-        metrics.bindBroker(MemoryHost.alone(BrokerSettings.DEFAULT).statistics());
         metrics.bindServer(() -> 11, served());
         metrics.bindFrames(exchanged(), () -> 45);
         metrics.bindStorage(committed());

@@ -20,7 +20,7 @@ final class ReportTest {
         String report = Report.of(results, List.of(), List.of());
         String row =
                 "| set, 50 connections, closed | murmur | 3,000 | 1.00 | 2.00 | 3.00 | 4.0 | 100 | 0.30 | 0.10 | 1.60"
-                        + " | 3 |";
+                        + " | 300 | 3 |";
         assertTrue(report.contains(row), report);
     }
 

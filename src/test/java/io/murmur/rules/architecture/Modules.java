@@ -179,7 +179,6 @@ final class Modules {
         module(
                 "metrics",
                 ANY_CORE,
-                "pubsub",
                 "wire",
                 "actor",
                 "actor.background",

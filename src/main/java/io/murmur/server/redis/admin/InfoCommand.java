@@ -1,5 +1,6 @@
 package io.murmur.server.redis.admin;
 
+import io.murmur.pubsub.BrokerStatistics;
 import io.murmur.pubsub.Topic;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -107,7 +108,14 @@ final class InfoCommand {
                 + statistics.garbage() + "\r\nevicted_keys:0\r\npubsub_channels:"
                 + server.broker().topicsHere(Topic.Kind.CHANNEL) + "\r\npubsub_patterns:"
                 + server.broker().topicsHere(Topic.Kind.PATTERN) + "\r\npubsubshard_channels:"
-                + server.broker().topicsHere(Topic.Kind.SHARD_CHANNEL) + "\r\n";
+                + server.broker().topicsHere(Topic.Kind.SHARD_CHANNEL) + "\r\n"
+                + messageLines(server.broker().statistics());
+    }
+
+    private static String messageLines(BrokerStatistics broker) {
+        return "pubsub_subscriptions:" + broker.subscriptions() + "\r\npubsub_published:" + broker.published()
+                + "\r\npubsub_delivered:" + broker.delivered() + "\r\npubsub_dropped:" + broker.dropped()
+                + "\r\npubsub_unread_bytes:" + broker.unreadBytes() + "\r\n";
     }
 
     private String clusterLines() {
