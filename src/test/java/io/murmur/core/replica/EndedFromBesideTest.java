@@ -126,7 +126,9 @@ class EndedFromBesideTest {
         assertTrue(first.row(KEY).siblings().getFirst().isDelete());
         assertEquals(1, first.row(KEY).siblings().size());
         assertEquals(
-                List.of(new ReplicaNotice.KeyDied(0, Key.of(KEY), ObjectDigest.contentOf(first.row(KEY)))),
+                List.of(
+                        new ReplicaNotice.KeyDied(0, Key.of(KEY), ObjectDigest.contentOf(first.row(KEY))),
+                        new ReplicaNotice.KeyExpired(Key.of(KEY))),
                 TestLane.notices(decision.afterDurable()));
     }
 
