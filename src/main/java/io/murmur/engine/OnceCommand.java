@@ -5,6 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
 import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Content;
@@ -15,6 +16,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.ReplyFormat;
 import io.murmur.resp.Request;
 import java.util.Arrays;
+import java.util.Locale;
 
 /// `KV.ONCE operation-id command [argument...]`: the first time it runs the command and keeps the answer, later it
 /// gives that answer again. So a client that was told nothing can repeat what must not happen twice.
@@ -68,7 +70,8 @@ record OnceCommand(NameTable<Command> commands) implements Command {
     /// The beginning of the command, where its keys are, and a hash of all.
     private static byte[] markOf(Request command, int database) {
         BytesWriter words = new BytesWriter(64).varint(database);
-        for (int i = 0; i < command.size(); i++) {
+        words.bytes(Value.of(command.text(0).toUpperCase(Locale.ROOT)).bytes());
+        for (int i = 1; i < command.size(); i++) {
             words.bytes(command.at(i));
         }
         byte[] all = words.toByteArray();

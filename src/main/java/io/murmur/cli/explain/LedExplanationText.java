@@ -19,7 +19,9 @@ final class LedExplanationText {
         text.append("namespace " + explained.namespace().name() + ": "
                 + (led.leader() == null ? "nobody leads" : led.leader() + " leads") + "\n");
         text.append("asked " + explained.node() + ", " + explained.at() + "\n\n");
-        String shown = explained.shown() == null ? "nothing" : "\"" + explained.shown() + "\"";
+        String shown = explained.shown() == null
+                ? (explained.type().equals("nothing") ? "" : "a ") + explained.type()
+                : "\"" + explained.shown() + "\"";
         int silent = explained.silent().size();
         boolean isServed = 2 * silent < explained.owners().size();
         text.append(

@@ -18,6 +18,8 @@ public record Call(Request request, Workspace keys, Client client, int valueByte
     /// The most that servers can be set to take. Scripts make keys that no server has seen.
     public static final int KEY_BYTES_MAX = 64 << 10;
 
+    private static final int SHOWN_BYTES = 64;
+
     /// In which its keys are.
     public int database() {
         return client.database();
@@ -38,7 +40,10 @@ public record Call(Request request, Workspace keys, Client client, int valueByte
         }
         Key key = Key.in(database, name);
         if (!keys.surroundings().holds(key)) {
-            throw new CommandError("CROSSSLOT", "a key is in another namespace or slot than those that were declared");
+            throw new CommandError(
+                    "CROSSSLOT",
+                    "the key '" + Request.ofBytes(name).text(0, SHOWN_BYTES)
+                            + "' is in another namespace or slot than the command runs in");
         }
         return key;
     }

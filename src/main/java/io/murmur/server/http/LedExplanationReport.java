@@ -74,7 +74,9 @@ final class LedExplanationReport {
                         "a leader decides"),
                 owners.stream().map(names::of).toList(),
                 shown == null ? "nothing" : shown.type(),
-                shown == null ? null : Preview.of(shown.start().bytes()),
+                shown == null || !shown.type().equals("string")
+                        ? null
+                        : Preview.of(shown.start().bytes()),
                 why(),
                 List.of(),
                 0,

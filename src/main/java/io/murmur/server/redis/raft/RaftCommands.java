@@ -92,7 +92,7 @@ public final class RaftCommands implements CommandRoute {
 
     @Override
     public CommandRegistry.@Nullable Entry entryOf(CommandFacts facts, Request request, Session session) {
-        boolean isKnown = facts.state() == CommandState.RAFT || engine.knows(request.at(0));
+        boolean isKnown = facts.state() == CommandState.RAFT || (facts.isServed() && engine.knows(request.at(0)));
         if (facts.name().equals(ONCE)) {
             // Its keys are those of another command, so a transaction could not tell where they are.
             return session.transaction() != null ? refusal(facts, NOT_ONCE) : null;

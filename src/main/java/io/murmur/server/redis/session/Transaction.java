@@ -112,8 +112,8 @@ public final class Transaction {
                 partition == WatchedKeys.ANY
                         ? ", nothing of it was done: only keys of namespaces with protocol = raft can be in one. Sent"
                                 + " without MULTI, its commands are carried out one by one."
-                        : ", nothing of it was done: beside commands on keys of a namespace with protocol = raft it has"
-                                + " others, which cannot be in one.");
+                        : ", nothing of it was done: a transaction takes only commands on keys of one namespace with"
+                                + " protocol = raft, scripts, PUBLISH, PING, ECHO and TIME.");
     }
 
     private static Reply aborted(String reason) {

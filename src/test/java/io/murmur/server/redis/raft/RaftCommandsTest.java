@@ -52,7 +52,7 @@ final class RaftCommandsTest {
     @Test
     void repeatsNothingUnderOneId() throws IOException {
         assertEquals("5", client.ask("KV.ONCE", "id 1", "INCRBY", "raft:paid", "5"));
-        assertEquals("5", other.ask("KV.ONCE", "id 1", "INCRBY", "raft:paid", "5"));
+        assertEquals("5", other.ask("KV.ONCE", "id 1", "incrby", "raft:paid", "5"));
         assertEquals("10", other.ask("KV.ONCE", "id 2", "INCRBY", "raft:paid", "5"));
         assertEquals("OK", client.ask("KV.ONCE", "id 3", "SET", "raft:door", "mine", "NX"));
         assertEquals("OK", client.ask("KV.ONCE", "id 3", "SET", "raft:door", "mine", "NX"));
@@ -118,6 +118,7 @@ final class RaftCommandsTest {
         assertTrue(client.ask("MOVE", "spread:a", "1").startsWith("-CROSSSLOT"));
 
         assertEquals("OK", client.ask("SET", "raft:a", "1"));
+        assertTrue(client.ask("OBJECT", "IDLETIME", "raft:a").startsWith("-NOTSUPPORTED"));
         assertEquals("1", client.ask("MOVE", "raft:a", "1"));
         assertEquals("-ERR syntax error", client.ask("SET", "raft:a", "1", "BAD"));
     }
