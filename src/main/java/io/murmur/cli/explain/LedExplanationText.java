@@ -20,7 +20,7 @@ final class LedExplanationText {
                 + (led.leader() == null ? "nobody leads" : led.leader() + " leads") + "\n");
         text.append("asked " + explained.node() + ", " + explained.at() + "\n\n");
         String shown = explained.shown() == null
-                ? (explained.type().equals("nothing") ? "" : "a ") + explained.type()
+                ? ("nothing".equals(explained.type()) ? "" : "a ") + explained.type()
                 : "\"" + explained.shown() + "\"";
         int silent = explained.silent().size();
         boolean isServed = 2 * silent < explained.owners().size();
