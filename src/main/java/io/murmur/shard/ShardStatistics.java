@@ -24,6 +24,9 @@ public final class ShardStatistics {
     /// The time between two counts is so much longer than the last one took.
     private static final int PAUSE = 500;
 
+    /// A single slow count, as after a start, must not leave an old number for minutes.
+    private static final long PAUSE_NANOS_MAX = 20_000_000_000L;
+
     private final StoredRows stored;
     private final Executor readers;
     private volatile SortedMap<Integer, Long> keys = Collections.emptySortedMap();
@@ -86,7 +89,7 @@ public final class ShardStatistics {
             keys = counts;
         } finally {
             long ended = System.nanoTime();
-            dueNanos = ended + PAUSE * (ended - began);
+            dueNanos = ended + Math.min(PAUSE * (ended - began), PAUSE_NANOS_MAX);
             isCounting = false;
         }
     }
