@@ -24,8 +24,7 @@ final class Leading implements Role {
         /// The last round it was asked to confirm, and the last one it has confirmed.
         long asked;
         long round;
-        /// The commit index it was sent, and the one it has heard.
-        long sentCommit;
+        /// The commit index that it has heard.
         long told;
         long resendNanos;
         /// The first entry that it was sent in this term.

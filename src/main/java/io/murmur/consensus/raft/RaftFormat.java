@@ -39,8 +39,10 @@ public final class RaftFormat {
                 out.varint(round);
                 writeEntries(entries, out);
             }
-            case RaftMessage.Appended(var term, var isMatch, var index, var round) ->
-                out.u8(APPENDED).varint(term).u8(isMatch ? 1 : 0).varint(index).varint(round);
+            case RaftMessage.Appended(var term, var isMatch, var index, var round, var commitIndex) -> {
+                out.u8(APPENDED).varint(term).u8(isMatch ? 1 : 0).varint(index);
+                out.varint(round).varint(commitIndex);
+            }
             case RaftMessage.Settled(var term, var baseIndex, var baseTerm) ->
                 out.u8(SETTLED).varint(term).varint(baseIndex).varint(baseTerm);
             case RaftMessage.Probe(var term) -> out.u8(PROBE).varint(term);
@@ -64,7 +66,7 @@ public final class RaftFormat {
                 long round = in.varint();
                 yield new RaftMessage.Append(term, index, indexTerm, readEntries(index + 1, in), commitIndex, round);
             }
-            case APPENDED -> new RaftMessage.Appended(term, in.u8() != 0, in.varint(), in.varint());
+            case APPENDED -> new RaftMessage.Appended(term, in.u8() != 0, in.varint(), in.varint(), in.varint());
             case SETTLED -> new RaftMessage.Settled(term, in.varint(), in.varint());
             case PROBE -> new RaftMessage.Probe(term);
             case TAKE_OVER -> new RaftMessage.TakeOver(term);

@@ -58,7 +58,13 @@ public sealed interface RaftMessage extends Message {
     /// @param index up to which the log of the follower is on disk and equal to that of the leader; if the entry
     ///     before was missing, up to which it may be equal
     /// @param round of the leader that this confirms
-    record Appended(long term, boolean isMatch, long index, long round) implements RaftMessage {}
+    /// @param commitIndex up to which the follower knows entries to be committed
+    record Appended(long term, boolean isMatch, long index, long round, long commitIndex) implements RaftMessage {
+
+        static Appended mismatch(long term, long index) {
+            return new Appended(term, false, index, 0, 0);
+        }
+    }
 
     /// Tells a follower that the leader has forgotten the entries it needs: it has to fetch rows.
     ///

@@ -534,7 +534,6 @@ public final class RaftReplica {
                 new RaftMessage.Append(state.term(), previous, entries.termAt(previous), news, commitIndex, round));
         follower.next += news.size();
         follower.asked = leading.round;
-        follower.sentCommit = commitIndex;
     }
 
     /// Tells a node who leads.
@@ -559,7 +558,7 @@ public final class RaftReplica {
             follower.isResting &= answer.index() <= follower.matched;
             follower.matched = Math.max(follower.matched, answer.index());
             follower.next = Math.max(follower.next, follower.matched + 1);
-            follower.told = Math.max(follower.told, Math.min(follower.sentCommit, follower.matched));
+            follower.told = Math.max(follower.told, answer.commitIndex());
             commit(leading);
             // Who lacks forgotten entries is told so by the next tick, or both would answer each other for ever.
             if (follower.next > entries.baseIndex() && mayGetMore(follower)) {
@@ -619,9 +618,9 @@ public final class RaftReplica {
             if (following.early.size() < settings.unansweredMax()) {
                 following.early.put(previous, append);
             }
-            step.send(from, new RaftMessage.Appended(state.term(), false, entries.lastIndex(), 0));
+            step.send(from, RaftMessage.Appended.mismatch(state.term(), entries.lastIndex()));
         } else if (isOther(append)) {
-            step.send(from, new RaftMessage.Appended(state.term(), false, beforeTermOf(previous), 0));
+            step.send(from, RaftMessage.Appended.mismatch(state.term(), beforeTermOf(previous)));
         } else {
             take(append, following, step);
             while (!following.early.isEmpty() && following.early.firstKey() <= entries.lastIndex()) {
@@ -652,7 +651,7 @@ public final class RaftReplica {
     /// A leader that hears of a later term follows. Else it would go on with a majority, and this replica would
     /// never be led again.
     private void answerOldLeader(NodeId from, RaftStep step) {
-        step.send(from, new RaftMessage.Appended(state.term(), false, 0, 0));
+        step.send(from, RaftMessage.Appended.mismatch(state.term(), 0));
     }
 
     private void compareBase(NodeId from, RaftMessage.Settled settled, RaftStep step) {
@@ -708,7 +707,7 @@ public final class RaftReplica {
         long held = waits ? Math.min(following.matched, disk.index()) : following.matched;
         boolean isAll = held == following.matched;
         if ((following.owesAnswer && isAll) || following.round > following.confirmed) {
-            step.send(following.leader, new RaftMessage.Appended(state.term(), true, held, following.round));
+            step.send(following.leader, new RaftMessage.Appended(state.term(), true, held, following.round, commitIndex));
             following.confirmed = following.round;
             following.owesAnswer &= !isAll;
         }

@@ -52,6 +52,24 @@ class RaftReplicaTest {
         assertTrue(a.sent.isEmpty() && b.sent.isEmpty());
     }
 
+    /// An acknowledgement that comes twice is no proof that a later message has arrived.
+    @Test
+    void tellsIdleFollowerWhatIsCommittedUntilItHasHeard() {
+        a.lead(b, c);
+        long index = a.append("x");
+        a.sync();
+        a.deliver(b);
+        b.sync();
+        TestReplica.Sent acknowledgement = b.sent.getLast();
+        b.deliver(a);
+        a.pass(1_000);
+        a.sent.clear();
+        a.raft.receive(b.node, acknowledgement.message(), a);
+        a.pass(1_000);
+        TestReplica.settle(a, b);
+        assertEquals(index, b.raft.commitIndex());
+    }
+
     @Test
     void commitsWhenMajorityHasSynced() {
         a.lead(b, c);
@@ -354,7 +372,7 @@ class RaftReplicaTest {
         a.lead(b, c);
         long index = a.append("x");
         TestReplica.settle(a, b, c);
-        a.raft.receive(b.node, new RaftMessage.Appended(a.raft.term(), false, 0, 0), a);
+        a.raft.receive(b.node, RaftMessage.Appended.mismatch(a.raft.term(), 0), a);
         assertTrue(a.sent.isEmpty(), "it is not answered at once");
         a.append("y");
         a.pass(TestReplica.PATIENCE_MILLIS);
