@@ -40,11 +40,10 @@ import picocli.CommandLine.Option;
         description = "Measures Murmur and other stores side by side and prints a table.")
 public final class Compare implements Callable<Integer> {
 
-    @Option(
-            names = "--targets",
-            split = ",",
-            description = "murmur, raft, spread, tls, before, etcd, redis, cassandra, pekko-data, attached (default:"
-                    + " murmur,etcd).")
+    private static final String TARGETS =
+            "murmur, raft, spread, tls, before, raft-before, spread-before, etcd, redis, cassandra, pekko-data, attached";
+
+    @Option(names = "--targets", split = ",", description = TARGETS + " (default: murmur,etcd).")
     private List<String> targetNames = List.of();
 
     @Option(
@@ -151,9 +150,9 @@ public final class Compare implements Callable<Integer> {
         return switch (name) {
             case "murmur" -> murmur(name, murmur, folder);
             case "tls" -> encrypted(name, murmur, folder);
-            case "raft" -> led(name, folder, true);
-            case "spread" -> led(name, folder, false);
-            case "before" -> murmur(name, Objects.requireNonNull(before, "--before is missing"), folder);
+            case "raft", "spread" -> led(name, murmur, folder);
+            case "before" -> murmur(name, otherBuild(), folder);
+            case "raft-before", "spread-before" -> led(name, otherBuild(), folder);
             case "etcd" -> new EtcdTarget(folder);
             case "redis" -> new RedisTarget(folder);
             case "cassandra" -> new CassandraTarget(folder);
@@ -162,8 +161,7 @@ public final class Compare implements Callable<Integer> {
                 new AttachedTarget(attach.stream().map(Compare::address).toList(), pids);
             default ->
                 throw new IOException("no target " + name
-                        + ": there are murmur, raft, spread, tls, before, etcd, redis, cassandra, pekko-data,"
-                        + " attached");
+                        + ": there are " + TARGETS);
         };
     }
 
@@ -171,11 +169,15 @@ public final class Compare implements Callable<Integer> {
         return new MurmurTarget(name, new MurmurFleet(script.toAbsolutePath(), folder, Map.of()));
     }
 
+    private Path otherBuild() {
+        return Objects.requireNonNull(before, "--before is missing");
+    }
+
     /// The default namespace has leaders: one, or one for each partition.
-    private Target led(String name, Path folder, boolean together) throws IOException {
-        String settings =
-                "murmur.namespaces.default { protocol = raft, together = " + (together ? "on" : "off") + " }\n";
-        return new MurmurTarget(name, new MurmurFleet(murmur.toAbsolutePath(), folder, Map.of(), settings));
+    private static Target led(String name, Path script, Path folder) throws IOException {
+        String together = name.startsWith("spread") ? "off" : "on";
+        String settings = "murmur.namespaces.default { protocol = raft, together = " + together + " }\n";
+        return new MurmurTarget(name, new MurmurFleet(script.toAbsolutePath(), folder, Map.of(), settings));
     }
 
     /// All connections of clients and between nodes are encrypted. `optional` lets the meters in without.
