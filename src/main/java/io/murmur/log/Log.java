@@ -167,7 +167,11 @@ public final class Log implements AutoCloseable {
         int from = record.position();
         for (int done = 0; done < count; done += BUFFER_SECTORS) {
             int part = Math.min(BUFFER_SECTORS, count - done);
-            buffer.clear().limit(part * Sector.BYTES);
+            // Linux reads a page from the disk before it changes a part of it, unless it is in the cache.
+            buffer.clear().limit(Sector.pageFrom(part) * Sector.BYTES);
+            for (int i = part; i < Sector.pageFrom(part); i++) {
+                Sector.blank(buffer, i * Sector.BYTES);
+            }
             for (int i = 0; i < part; i++) {
                 Sector.fill(buffer, i * Sector.BYTES, record, from);
                 long place = Sector.placeOf(current.number(), current.end() + done + i);

@@ -53,6 +53,11 @@ final class Sector {
         out.putInt(at + LENGTH, record.remaining());
     }
 
+    /// Makes the sector at `at` look as in a new file.
+    static void blank(ByteBuffer out, int at) {
+        out.put(at, ZEROS);
+    }
+
     /// Writes the rest of the head, and completes the sector.
     void seal(ByteBuffer out, int at, long place, int opening, long number, long synced) {
         out.putLong(at + PLACE, place);

@@ -36,6 +36,16 @@ class LogTest {
     }
 
     @Test
+    void writesWholePages() throws IOException {
+        try (Log log = files.open()) {
+            int before = files.disk.partialPages;
+            log.append(LogFiles.record(1));
+            log.append(LogFiles.record(Sector.PAGE * Sector.BYTES));
+            assertEquals(before, files.disk.partialPages);
+        }
+    }
+
+    @Test
     void usesFilesAgainOnceTheirRecordsAreReleased() throws IOException {
         try (Log log = files.open()) {
             LogFiles.fill(log, 13);

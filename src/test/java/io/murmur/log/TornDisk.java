@@ -40,6 +40,8 @@ final class TornDisk implements LogDisk {
     private int callsUntilCut = Integer.MAX_VALUE;
     private int callsUntilFailure = Integer.MAX_VALUE;
     private long capacity = Long.MAX_VALUE;
+    /// Writes that end within a page, for which a kernel may have to read it first.
+    int partialPages;
 
     /// The power fails in the call after so many others.
     void cutAfter(int calls) {
@@ -191,6 +193,7 @@ final class TornDisk implements LogDisk {
 
         @Override
         public void write(ByteBuffer from, long at) throws IOException {
+            partialPages += at > 0 && (at + from.remaining()) % (Sector.PAGE * Sector.BYTES) != 0 ? 1 : 0;
             // The kernel copies whole pages, so what a failed write leaves is whole sectors, too.
             int length = fails() ? from.remaining() / 2 / Sector.BYTES * Sector.BYTES : from.remaining();
             int end = (int) at + length;
