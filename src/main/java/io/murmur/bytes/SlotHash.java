@@ -15,13 +15,19 @@ public final class SlotHash {
     /// The slot of `key`. Only the bytes between the first `{` and the next `}` count, unless there are none.
     public static int slotOf(byte[] key) {
         int open = indexOf(key, '{', 0);
-        if (open >= 0) {
-            int close = indexOf(key, '}', open + 1);
-            if (close > open + 1) {
-                return crc16(key, open + 1, close) % SLOTS;
-            }
-        }
-        return crc16(key, 0, key.length) % SLOTS;
+        int close = tagEnd(key, open);
+        return (close < 0 ? crc16(key, 0, key.length) : crc16(key, open + 1, close)) % SLOTS;
+    }
+
+    /// Whether a hash tag decides the slot, so that all keys which begin like this one have the same.
+    public static boolean hasTag(byte[] key) {
+        return tagEnd(key, indexOf(key, '{', 0)) >= 0;
+    }
+
+    /// Where the tag ends that begins at `open`; -1 if there is none.
+    private static int tagEnd(byte[] key, int open) {
+        int close = open < 0 ? -1 : indexOf(key, '}', open + 1);
+        return close > open + 1 ? close : -1;
     }
 
     /// CRC16/XMODEM of the bytes from `from` to `to` (exclusive).

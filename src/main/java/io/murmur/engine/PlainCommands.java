@@ -1,6 +1,7 @@
 package io.murmur.engine;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
@@ -26,6 +27,13 @@ final class PlainCommands {
         commands.put("PUBLISH", call -> publish(call, false));
         commands.put("SPUBLISH", call -> publish(call, true));
         commands.put("UNWATCH", _ -> Replies.OK);
+        commands.put("SELECT", PlainCommands::select);
+    }
+
+    /// Only checks the number, see [io.murmur.engine.keyspace.Client#after].
+    private static Reply select(Call call) {
+        long database = call.request().number(1);
+        return database < 0 || database >= Key.DATABASES ? Reply.error("DB index is out of range") : Replies.OK;
     }
 
     private static Reply ping(Call call) {

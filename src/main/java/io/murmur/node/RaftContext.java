@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import io.murmur.bytes.SlotHash;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.engine.Engine;
@@ -25,6 +26,11 @@ public record RaftContext(PartitionPlan plan, Broker broker, CommandTable table)
             @Override
             public boolean holds(Key key) {
                 return plan.partitionOf(key) == partition;
+            }
+
+            @Override
+            public boolean holdsAllWith(Key prefix) {
+                return holds(prefix) && (plan.isTogether(partition) || SlotHash.hasTag(prefix.bytes()));
             }
 
             @Override

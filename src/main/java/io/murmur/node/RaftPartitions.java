@@ -166,7 +166,7 @@ final class RaftPartitions implements AutoCloseable {
                                 / LAG_PART
                                 / plan.members().size(),
                         Safeguards.ALL),
-                new CallerSettings(PAUSE_MILLIS, PATIENCE_MILLIS),
+                new CallerSettings(PAUSE_MILLIS, PATIENCE_MILLIS, Safeguards.ALL),
                 new LogSettings(SEGMENT_BYTES, 1, 1, data::hasRoomFor, files, Safeguards.ALL),
                 settings.redis().valueBytesMax(),
                 Math.min(settings.transfer().messageBytesMax() - BESIDE_CHANGE_BYTES, SEGMENT_BYTES / 2),

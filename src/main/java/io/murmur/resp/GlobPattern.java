@@ -42,6 +42,15 @@ public final class GlobPattern {
         return at == pattern.length;
     }
 
+    /// What all texts begin with that match.
+    public byte[] prefix() {
+        int end = 0;
+        while (end < pattern.length && "*?[\\".indexOf(pattern[end]) < 0) {
+            end++;
+        }
+        return Arrays.copyOf(pattern, end);
+    }
+
     private boolean fitsOne(int at, byte letter) {
         return switch (pattern[at]) {
             case '?' -> true;

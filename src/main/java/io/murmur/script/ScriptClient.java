@@ -3,14 +3,12 @@ package io.murmur.script;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.access.Refusal;
 import io.murmur.core.access.User;
-import io.murmur.core.machine.Key;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
-import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.script.lua.Budget;
@@ -83,11 +81,8 @@ final class ScriptClient {
         if (!facts.isServed()) {
             return facts.refusal();
         }
-        boolean isSelect = facts.name().equals("SELECT");
         // KV.ONCE would run another command past these checks.
-        if (facts.group().equals("scripting")
-                || facts.name().equals("KV.ONCE")
-                || !(isSelect || engine.knows(request.at(0)))) {
+        if (facts.group().equals("scripting") || facts.name().equals("KV.ONCE") || !engine.knows(request.at(0))) {
             return Reply.error("This Redis command is not allowed from script");
         }
         Reply refusal = refusal(facts, request);
@@ -97,28 +92,13 @@ final class ScriptClient {
         if (isReadOnly && (facts.flags().contains("write") || facts.name().endsWith("PUBLISH"))) {
             return Reply.error("Write commands are not allowed from read-only scripts.");
         }
-        if (isSelect) {
-            return select(request);
-        }
         Reply reply = engine.run(request, keys, client);
+        client = client.after(request, reply);
         // A script never waits.
         var _ = keys.takeBlocked();
         if (!(reply instanceof Reply.Failure)) {
             budget.work(CommandCost.of(facts, request, keys, client.database()));
         }
         return reply;
-    }
-
-    private Reply select(Request request) {
-        try {
-            long database = request.number(1);
-            if (database < 0 || database >= Key.DATABASES) {
-                return Reply.error("DB index is out of range");
-            }
-            client = new Client((int) database, client.isResp3(), client.userName(), client.userRules());
-            return Replies.OK;
-        } catch (MalformedBytes fault) {
-            return Reply.error(String.valueOf(fault.getMessage()));
-        }
     }
 }

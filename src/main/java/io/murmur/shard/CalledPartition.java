@@ -9,15 +9,20 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.resp.Reply;
+import java.util.List;
 
 /// A partition as the clients of this node use it, wherever its replicas are.
 final class CalledPartition implements CallerStep, Ticking {
+
+    /// The nodes of its replicas.
+    final List<NodeId> members;
 
     private final int number;
     private final Shard shard;
     private final PartitionCaller caller;
 
-    CalledPartition(int number, Shard shard, PartitionCaller caller) {
+    CalledPartition(int number, List<NodeId> members, Shard shard, PartitionCaller caller) {
+        this.members = members;
         this.number = number;
         this.shard = shard;
         this.caller = caller;

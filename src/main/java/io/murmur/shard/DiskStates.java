@@ -48,9 +48,9 @@ final class DiskStates {
     private final Map<NodeId, Heard> heard = new TreeMap<>();
     private State own = State.FINE;
 
-    DiskStates(ShardSupplies supplies) {
+    DiskStates(ShardSupplies supplies, ShardLinks links) {
         this.self = supplies.self();
-        this.links = supplies.links();
+        this.links = links;
         supplies.partitions().values().forEach(others::addAll);
         others.remove(self);
     }

@@ -44,7 +44,7 @@ final class DiskWatch {
         this.shard = shard;
         this.supplies = supplies;
         this.repairs = repairs;
-        this.states = new DiskStates(supplies);
+        this.states = new DiskStates(supplies, shard.links);
     }
 
     void begin(RowScrub reading, Supplier<Room> left, Predicate<Request> writes, StoredRows stored) {

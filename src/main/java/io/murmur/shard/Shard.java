@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +82,7 @@ public final class Shard implements AutoCloseable {
     private final Engine engine;
     /// The number of this start, see [Caller].
     private final long start;
+    final Detours links;
     final DiskWatch disk;
     /// Not complete while damaged files are being replaced.
     private CompletableFuture<StoredShard> files;
@@ -129,21 +131,26 @@ public final class Shard implements AutoCloseable {
         this.folder = folder;
         this.settings = settings;
         this.engine = new Engine(settings.valueBytesMax(), supplies.context().extension());
-        this.disk = new DiskWatch(this, supplies, () -> new DamageRepair(this, supplies, folder, this::hasRoomForCopy));
         StoredShard found = openFiles(supplies.disk());
         this.files = CompletableFuture.completedFuture(found);
         // A disk that was lost or put back has forgotten earlier starts, but leaders remember their commands.
         this.start = found.rows.nextStart(now.wallMillis());
+        SortedSet<NodeId> nodes = new TreeSet<>(supplies.context().nodes());
+        supplies.partitions().values().forEach(nodes::addAll);
+        this.links = new Detours(supplies.self(), start, nodes, supplies.links());
+        this.disk = new DiskWatch(this, supplies, () -> new DamageRepair(this, supplies, folder, this::hasRoomForCopy));
         host(found);
         supplies.partitions().forEach((number, members) -> {
             PartitionCaller caller =
                     new PartitionCaller(new Caller(supplies.self(), start), members, settings.caller());
-            called.put(number, new CalledPartition(number, this, caller));
+            called.put(number, new CalledPartition(number, members, this, caller));
         });
-        every(DiskWatch.TICK_MILLIS, () -> disk.tick(isStopped ? null : log));
+        every(DiskWatch.TICK_MILLIS, () -> {
+            disk.tick(isStopped ? null : log);
+            links.tick(now);
+        });
         every(settings.settleMillis(), () -> settler.settle());
         every(EXPIRE_MILLIS, this::expire);
-
         every(settings.settleMillis(), () -> statistics.refresh(partitions.values()));
     }
 
@@ -237,9 +244,9 @@ public final class Shard implements AutoCloseable {
         if (one == null) {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
-        if (disk.refuses(call.commands(), membersOf(partition))) {
+        if (disk.refuses(call.commands(), one.members)) {
             supplies.clients().answered(call.id(), ShardClients.DISK_FULL, new Served(supplies.self(), 0));
-        } else if (reachesMajority(partition)) {
+        } else if (reachesMajority(one.members)) {
             run(() -> {
                 one.call(call, timeoutMillis);
                 ticking.add(one);
@@ -266,8 +273,7 @@ public final class Shard implements AutoCloseable {
         });
     }
 
-    private boolean reachesMajority(int partition) {
-        List<NodeId> members = membersOf(partition);
+    private boolean reachesMajority(List<NodeId> members) {
         int reached = 0;
         for (NodeId member : members) {
             reached += isReachable(member) ? 1 : 0;
@@ -283,6 +289,10 @@ public final class Shard implements AutoCloseable {
         }
         List<Addressed> messages = new ArrayList<>();
         try {
+            if (Detours.isDetoured(frame)) {
+                links.receive(from, frame, currentTime(), this::receive);
+                return;
+            }
             Outgoing.read(
                     frame,
                     (number, message) ->
@@ -429,7 +439,7 @@ public final class Shard implements AutoCloseable {
         }
 
         handleArrived();
-        outgoing.sendAll(supplies.links());
+        outgoing.sendAll(links);
         if (record.size() == 0) {
             goOn();
             return;
@@ -552,7 +562,7 @@ public final class Shard implements AutoCloseable {
                 take(one);
             }
         }
-        outgoing.sendAll(supplies.links());
+        outgoing.sendAll(links);
         tickLater();
     }
 
@@ -601,7 +611,7 @@ public final class Shard implements AutoCloseable {
     }
 
     boolean isReachable(NodeId node) {
-        return supplies.links().isReachable(node) && disk.states.of(node).takesPart();
+        return links.isReachable(node) && disk.states.of(node).takesPart();
     }
 
     ShardContext context() {
@@ -659,7 +669,7 @@ public final class Shard implements AutoCloseable {
         if (to.equals(supplies.self())) {
             arrived.add(new Addressed(to, partition, message, 0));
         } else {
-            outgoing.add(to, partition, message, supplies.links());
+            outgoing.add(to, partition, message, links);
         }
     }
 

@@ -48,7 +48,9 @@ final class StoredShard {
             }
             for (int number : numbers) {
                 SettledState settled = Objects.requireNonNull(rows.state(number));
-                partitions.put(number, new StoredPartition(settled, settled.log(), new EntryPlaces()));
+                partitions.put(
+                        number,
+                        new StoredPartition(settled, settled.log(settings.raft().safeguards()), new EntryPlaces()));
             }
             log = Log.open(folder.resolve("log"), settings.log(), rows.knownRecord(), this::replay, listener);
             if (owner != NOBODY && owner != disk.incarnation()) {

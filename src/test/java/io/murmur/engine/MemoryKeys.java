@@ -32,7 +32,7 @@ public final class MemoryKeys implements Surroundings {
     }
 
     public Workspace open() {
-        return new Workspace(rows::get, System.currentTimeMillis(), this, random, 32 << 20);
+        return new Workspace(new SortedKeys(rows), System.currentTimeMillis(), this, random, 32 << 20);
     }
 
     /// Stores what was changed.

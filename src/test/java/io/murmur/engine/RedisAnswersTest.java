@@ -68,7 +68,7 @@ final class RedisAnswersTest {
                     real -> Long.toString(Math.round(Double.parseDouble(real) * 1e11))),
             // The order is not defined.
             Difference.in(
-                    "(HGETALL|HKEYS|HVALS|.SCAN|.RAND\\w*|SMEMBERS|SPOP|SUNION|SINTER|SDIFF) ",
+                    "(KEYS|HGETALL|HKEYS|HVALS|.SCAN|.RAND\\w*|SMEMBERS|SPOP|SUNION|SINTER|SDIFF) ",
                     ".+",
                     RedisAnswersTest::unordered),
             Difference.in("GEO(RADIUS|SEARCH)(?!.*(ASC|DESC|COUNT \\d\\d?\\b))", ".+", RedisAnswersTest::unordered),
@@ -131,6 +131,9 @@ final class RedisAnswersTest {
                     swap(command[1], payload.bytes());
                 }
             }
+            compare("KEYS", "*");
+            compare("KEYS", "[a-l]*[0-2]");
+            compare("DBSIZE");
             assertEquals(List.of(), keys.pagesLeftWithoutKeys());
         }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Workspace;
@@ -31,6 +32,46 @@ final class ScriptCommandsTest {
         other.eval("return 7");
         keys.stored.putAll(other.stored);
         assertEquals("7", runStored("return 7"));
+    }
+
+    @Test
+    void listsKeysWithWhatTheScriptHasChanged() {
+        keys.eval(
+                "for i = 1, 2500 do redis.call('set', 'old' .. i, i); redis.call('rpush', 'list', 'element' .. i) end");
+        keys.ask("SET", "ended", "x", "PX", "1");
+        keys.wallMillis += 1;
+        assertEquals("[2501, 1, 1111, 2501, 1]", keys.eval("""
+            redis.call('del', 'old7')
+            redis.call('set', 'new', 'x')
+            local function scan(...)
+              local cursor, count = 0, 0
+              repeat
+                local page = redis.call('scan', cursor, ...)
+                cursor, count = tonumber(page[1]), count + #page[2]
+              until cursor == 0
+              return count
+            end
+            return {redis.call('dbsize'), #redis.call('keys', 'n?w'), scan('match', 'old1*', 'count', 700), scan(),
+              scan('type', 'list')}
+            """));
+    }
+
+    @Test
+    void flushesTheSelectedDatabaseOrAll() {
+        keys.eval("for db = 0, 2 do redis.call('select', db); redis.call('set', 'of' .. db, 'x') end");
+        assertEquals(
+                "nil", keys.eval("redis.call('select', 1); redis.call('flushdb'); return redis.call('randomkey')"));
+        assertEquals("\"of0\"", keys.eval("return redis.call('randomkey')"));
+        assertEquals("0", keys.eval("redis.call('flushall'); redis.call('select', 2); return redis.call('dbsize')"));
+        assertEquals("\"of0\"", keys.eval("redis.call('set', 'of0', 'x'); return redis.call('randomkey')"));
+    }
+
+    @Test
+    void refusesToGoThroughTooManyKeys() {
+        keys.eval("for i = 1, 1000 do redis.call('set', i, i) end");
+        Aborted refusal =
+                assertThrows(Aborted.class, () -> keys.eval("for i = 1, 101 do redis.pcall('keys', 'x') end"));
+        assertTrue(refusal.reply().toString().contains("TOOLARGE"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.murmur.script;
 
 import io.murmur.core.machine.Key;
 import io.murmur.engine.Engine;
+import io.murmur.engine.SortedKeys;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
@@ -41,7 +42,7 @@ final class ScriptedKeys {
 
     /// Runs a command, keeps its changes, and shows its answer as [ReplyReader] does.
     String ask(String... words) {
-        Workspace keys = new Workspace(stored::get, wallMillis);
+        Workspace keys = new Workspace(new SortedKeys(stored), wallMillis);
         Reply reply = engine.run(Request.of(words), keys, client);
         keys.changes().forEach((key, item) -> stored.compute(key, (_, _) -> item));
         byte[] bytes = ReplyEncoder.encode(reply, client.isResp3() ? RespVersion.RESP3 : RespVersion.RESP2);

@@ -36,6 +36,18 @@ final class ShardTest {
         }
     }
 
+    /// The third node reaches both, and so helps neither to depose the other.
+    @Test
+    void servesNodeThatIsCutFromTheLeaderAlone() {
+        try (ThreeShards shards = new ThreeShards(folder)) {
+            assertEquals(Reply.number(1), shards.ask(1, 0, 1, "INCR", "k").join());
+            shards.cut(0, 1);
+            assertEquals(Reply.number(2), shards.ask(1, 0, 1, "INCR", "k").join());
+            assertEquals(Reply.number(3), shards.ask(0, 0, 1, "INCR", "k").join());
+            assertEquals(List.of(), shards.failures);
+        }
+    }
+
     /// Long enough for several segments of the log, so that some are released.
     @Test
     void keepsWhatItHasAnsweredWhenAllNodesAreKilled() {

@@ -74,7 +74,7 @@ final class ThreeShards implements AutoCloseable {
             Node other = all.nodes.get((int) to.bits() - 1);
             other.loop.execute(() -> {
                 Shard there = other.shard;
-                if (there != null) {
+                if (there != null && !all.isCut(id, to)) {
                     there.receive(id, frame);
                 }
             });
@@ -82,7 +82,7 @@ final class ThreeShards implements AutoCloseable {
 
         @Override
         public boolean isReachable(NodeId node) {
-            return all.nodes.get((int) node.bits() - 1).shard != null;
+            return all.nodes.get((int) node.bits() - 1).shard != null && !all.isCut(id, node);
         }
 
         @Override
@@ -117,6 +117,7 @@ final class ThreeShards implements AutoCloseable {
     /// Completed with the first of the failures.
     final CompletableFuture<String> failed = new CompletableFuture<>();
     private final int replicas;
+    private volatile List<NodeId> cut = List.of();
 
     ThreeShards(Path folder) {
         this(folder, 3);
@@ -145,7 +146,7 @@ final class ThreeShards implements AutoCloseable {
         }
         var settings = new ShardSettings(
                 new RaftSettings(100, 200, 1 << 18, 1_000, 1 << 20, Safeguards.ALL),
-                new CallerSettings(10, 500),
+                new CallerSettings(10, 500, Safeguards.ALL),
                 new LogSettings(SEGMENT_BYTES, 1, 1, _ -> node.hasRoomForSegments, Runnable::run, Safeguards.ALL),
                 1 << 20,
                 1 << 19,
@@ -179,6 +180,15 @@ final class ThreeShards implements AutoCloseable {
                 () -> Objects.requireNonNull(node.shard)
                         .watchDisk(node.scrub, () -> node.room, command -> !command.is(0, "GET")));
         return node.scrub;
+    }
+
+    /// From now on these two nodes do not hear each other.
+    void cut(int place, int other) {
+        cut = List.of(nodeAt(place), nodeAt(other));
+    }
+
+    private boolean isCut(NodeId one, NodeId other) {
+        return !one.equals(other) && cut.containsAll(List.of(one, other));
     }
 
     void setRoom(int place, Room room) {

@@ -1,6 +1,8 @@
 package io.murmur.consensus.partition;
 
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -55,10 +57,12 @@ final class BlockedCalls {
     }
 
     private final Attempts attempts;
+    private final Safeguards safeguards;
     private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
     private long lookNanos;
 
-    BlockedCalls(Attempts attempts) {
+    BlockedCalls(Attempts attempts, Safeguards safeguards) {
+        this.safeguards = safeguards;
         this.attempts = attempts;
     }
 
@@ -129,12 +133,15 @@ final class BlockedCalls {
 
     private void goOn(Waiting one, CallerStep step) {
         Served served = one.served;
-        if (served == null) {
-            return;
-        }
         long id = one.call.id();
         long waitedMillis = (step.now().nanos() - one.sinceNanos) / NANOS_PER_MILLI;
-        if (!step.isAwaited(id) || (one.timeoutMillis > 0 && waitedMillis >= one.timeoutMillis)) {
+        boolean isOver = one.timeoutMillis > 0 && waitedMillis >= one.timeoutMillis;
+        if (served == null) {
+            if (isOver && !safeguards.has(Safeguard.END_WAIT_BETWEEN_ATTEMPTS)) {
+                end(id);
+                step.answer(id, Replies.NO_LISTING, new Served(new NodeId(0), 0));
+            }
+        } else if (isOver || !step.isAwaited(id)) {
             end(id);
             step.answer(id, Replies.NO_LISTING, served);
         } else if (one.isWoken || step.now().hasReached(one.againNanos)) {

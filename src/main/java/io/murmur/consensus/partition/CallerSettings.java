@@ -1,7 +1,10 @@
 package io.murmur.consensus.partition;
 
+import io.murmur.core.machine.Safeguards;
+
 /// Times of a [PartitionCaller].
 ///
 /// @param pauseMillis before commands are sent again that nobody could run
 /// @param patienceMillis after which another replica is asked
-public record CallerSettings(int pauseMillis, int patienceMillis) {}
+/// @param safeguards all of them, except in tests
+public record CallerSettings(int pauseMillis, int patienceMillis, Safeguards safeguards) {}

@@ -28,7 +28,10 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -83,6 +86,21 @@ final class LeaderTerm {
         }
 
         @Override
+        public NavigableMap<Key, @Nullable Item> pageAfter(Key key, int limit) {
+            NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
+            for (KeyedRow one : readsDisk ? rows.after(key, limit) : rows.afterInMemory(key, limit)) {
+                page.put(one.key(), one.row().item());
+            }
+            Key last = page.isEmpty() ? null : page.lastKey();
+            for (Key changed : newest.keySet()) {
+                if (changed.compareTo(key) > 0 && (last == null || changed.compareTo(last) <= 0)) {
+                    page.put(changed, find(changed));
+                }
+            }
+            return page;
+        }
+
+        @Override
         public boolean mayHavePages() {
             return hasPages;
         }
@@ -111,7 +129,7 @@ final class LeaderTerm {
     private long wallMillis;
     private boolean hasPages;
 
-    private final LookupTable<Key, Newest> newest = new LookupTable<>();
+    private final Map<Key, Newest> newest = new LinkedHashMap<>();
     private final LookupTable<Long, Change> uncommitted = new LookupTable<>();
     private final ResultMemory newestResults;
     private final DeletedKeys deleted;
@@ -313,8 +331,10 @@ final class LeaderTerm {
         }
         List<Reply> replies = new ArrayList<>(submit.commands().size());
         long bytes = 0;
+        Client client = submit.client();
         for (Request command : submit.commands()) {
-            replies.add(carryOut(command, keys, submit.client()));
+            replies.add(carryOut(command, keys, client));
+            client = client.after(command, replies.getLast());
             bytes += Replies.weightOf(replies.getLast());
             keys.requireRoom(bytes);
         }
@@ -476,7 +496,8 @@ final class LeaderTerm {
     private void answerAll(ArrayDeque<Waiting> queue, boolean waits, PartitionStep step) {
         while (!queue.isEmpty()) {
             Waiting first = queue.getFirst();
-            if ((waits && first.index() > raft.commitIndex()) || first.round() > raft.confirmedRound()) {
+            if ((waits && first.index() > raft.commitIndex())
+                    || (first.round() > 0 && first.round() > raft.confirmedRound())) {
                 return;
             }
             queue.removeFirst();

@@ -7,6 +7,7 @@ import io.murmur.consensus.partition.PartitionMessage.Submit;
 import io.murmur.consensus.partition.PartitionMessage.Watched;
 import io.murmur.core.machine.LookupTable;
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Safeguard;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -117,7 +118,7 @@ public final class PartitionCaller {
     private final CallerSettings settings;
     private final TreeMap<Long, Open> open = new TreeMap<>();
     private final LookupTable<Long, Open> lastOfConnection = new LookupTable<>();
-    private final BlockedCalls blocked = new BlockedCalls(this::begin);
+    private final BlockedCalls blocked;
 
     /// The last entries whose notices were delivered.
     private final TreeSet<Entry> announced =
@@ -142,6 +143,7 @@ public final class PartitionCaller {
         this.members = List.copyOf(members);
         this.settings = settings;
         this.target = members.getFirst();
+        this.blocked = new BlockedCalls(this::begin, settings.safeguards());
     }
 
     /// Whether it wants to be told that time passes.
@@ -233,9 +235,10 @@ public final class PartitionCaller {
     /// A new leader repeats what it does not know to be announced. An entry that is too old to tell is dropped.
     private void deliver(PartitionMessage.Announced entry, CallerStep step) {
         Entry name = new Entry(entry.term(), entry.index());
-        if (announced.add(name)
+        boolean isNew = announced.add(name)
                 && (announced.size() <= ANNOUNCED_MAX
-                        || !announced.removeFirst().equals(name))) {
+                        || !announced.removeFirst().equals(name));
+        if (isNew || !settings.safeguards().has(Safeguard.ANNOUNCE_ONCE)) {
             entry.notices().forEach(step::deliver);
         }
     }

@@ -5,8 +5,9 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.core.machine.NodeId;
 import io.murmur.resp.Reply;
 import io.murmur.resp.ReplyFormat;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The answers that callers may still ask for again. It is part of the state that the log replicates, and holds as many
@@ -16,85 +17,80 @@ public final class ResultMemory {
     /// An answer, and the log entry that has it.
     record Known(Reply reply, long index) {}
 
-    private static final class OfCaller {
-        private final long start;
-        private final TreeMap<Long, Known> results = new TreeMap<>();
-        private long floor;
+    /// The last process of each node, in the order of the nodes.
+    private final List<OpenCommands<Known>> processes = new ArrayList<>(3);
 
-        private OfCaller(long start) {
-            this.start = start;
+    private @Nullable OpenCommands<Known> processOf(NodeId node) {
+        for (OpenCommands<Known> process : processes) {
+            if (process.node.equals(node)) {
+                return process;
+            }
         }
+        return null;
     }
-
-    /// The last process of each node.
-    private final Map<NodeId, OfCaller> processes = new TreeMap<>();
 
     void add(Result result, long index) {
         Caller caller = result.caller();
-        OfCaller process = processes.get(caller.node());
+        OpenCommands<Known> process = processOf(caller.node());
         if (process == null || process.start < caller.start()) {
-            process = new OfCaller(caller.start());
-            processes.put(caller.node(), process);
+            processes.remove(process);
+            process = new OpenCommands<>(caller);
+            processes.add(process);
+            processes.sort(Comparator.comparing(one -> one.node));
         }
         if (process.start == caller.start()) {
-            process.floor = Math.max(process.floor, result.floor());
-            while (!process.results.isEmpty() && process.results.firstKey() < process.floor) {
-                process.results.pollFirstEntry();
-            }
-            process.results.put(result.number(), new Known(result.reply(), index));
+            process.raiseFloor(result.floor());
+            process.put(result.number(), new Known(result.reply(), index));
         }
     }
 
     @Nullable
     Known find(Caller caller, long number) {
-        OfCaller process = processes.get(caller.node());
-        return process == null || process.start != caller.start() ? null : process.results.get(number);
+        OpenCommands<Known> process = processOf(caller.node());
+        return process == null || process.start != caller.start() ? null : process.get(number);
     }
 
     /// Whether an answer may have been here and is no more. Then nobody waits for it.
     boolean mayHaveForgotten(Caller caller, long number) {
-        OfCaller process = processes.get(caller.node());
+        OpenCommands<Known> process = processOf(caller.node());
         return process != null
-                && (process.start > caller.start() || (process.start == caller.start() && number < process.floor));
+                && (process.start > caller.start() || (process.start == caller.start() && number < process.floor()));
     }
 
     void writeTo(BytesWriter out) {
         out.varint(processes.size());
-        processes.forEach((node, process) -> {
-            out.i64(node.bits()).varint(process.start).varint(process.floor).varint(process.results.size());
-            process.results.forEach((number, known) -> {
-                out.varint(number).varint(known.index());
-                ReplyFormat.write(known.reply(), out);
-            });
-        });
+        for (OpenCommands<Known> process : processes) {
+            out.i64(process.node.bits())
+                    .varint(process.start)
+                    .varint(process.floor())
+                    .varint(process.size());
+            for (int i = 0; i < process.size(); i++) {
+                out.varint(process.numberAt(i)).varint(process.valueAt(i).index());
+                ReplyFormat.write(process.valueAt(i).reply(), out);
+            }
+        }
     }
 
     static ResultMemory readFrom(BytesReader in) {
         ResultMemory memory = new ResultMemory();
         int count = in.count(in.remaining());
         for (int i = 0; i < count; i++) {
-            NodeId node = new NodeId(in.i64());
-            OfCaller process = new OfCaller(in.varint());
-            process.floor = in.varint();
+            OpenCommands<Known> process = new OpenCommands<>(Caller.readFrom(in));
+            process.raiseFloor(in.varint());
             int results = in.count(in.remaining());
             for (int j = 0; j < results; j++) {
                 long number = in.varint();
                 long index = in.varint();
-                process.results.put(number, new Known(ReplyFormat.read(in), index));
+                process.put(number, new Known(ReplyFormat.read(in), index));
             }
-            memory.processes.put(node, process);
+            memory.processes.add(process);
         }
         return memory;
     }
 
     ResultMemory copy() {
         ResultMemory copy = new ResultMemory();
-        processes.forEach((node, process) -> {
-            OfCaller same = new OfCaller(process.start);
-            same.floor = process.floor;
-            same.results.putAll(process.results);
-            copy.processes.put(node, same);
-        });
+        processes.forEach(process -> copy.processes.add(process.copy()));
         return copy;
     }
 }

@@ -2,13 +2,12 @@ package io.murmur.consensus.partition;
 
 import io.murmur.consensus.partition.PartitionMessage.Name;
 import io.murmur.consensus.partition.PartitionMessage.Submit;
+import io.murmur.core.machine.LookupTable;
 import io.murmur.core.machine.NodeId;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The commands that this process has received and whose callers may still wait. Mutable.
@@ -33,25 +32,23 @@ final class SeenCommands {
     }
 
     private static final class OfCaller {
-        private final long start;
-        private final TreeMap<Long, Seen> commands = new TreeMap<>();
-        private long floor;
+        private final OpenCommands<Seen> commands;
         /// How much the answers to `commands` take up.
         private long answerBytes;
 
-        private OfCaller(long start) {
-            this.start = start;
+        private OfCaller(Caller caller) {
+            this.commands = new OpenCommands<>(caller);
         }
 
-        private void forgetBelow(long newFloor) {
-            floor = Math.max(floor, newFloor);
-            while (!commands.isEmpty() && commands.firstKey() < floor) {
-                answerBytes -= commands.pollFirstEntry().getValue().answerBytes;
+        private void forgetBelow(long floor) {
+            for (int i = 0; i < commands.size() && commands.numberAt(i) < floor; i++) {
+                answerBytes -= commands.valueAt(i).answerBytes;
             }
+            commands.raiseFloor(floor);
         }
     }
 
-    private final Map<NodeId, OfCaller> processes = new TreeMap<>();
+    private final LookupTable<NodeId, OfCaller> processes = new LookupTable<>();
 
     /// Notes a command.
     ///
@@ -59,16 +56,16 @@ final class SeenCommands {
     boolean add(Submit submit) {
         Name name = submit.name();
         OfCaller process = processes.get(name.caller().node());
-        if (process == null || process.start < name.caller().start()) {
-            process = new OfCaller(name.caller().start());
+        if (process == null || process.commands.start < name.caller().start()) {
+            process = new OfCaller(name.caller());
             processes.put(name.caller().node(), process);
         }
-        if (process.start > name.caller().start()) {
+        if (process.commands.start > name.caller().start()) {
             return false;
         }
         process.forgetBelow(submit.floor());
         Seen seen = process.commands.get(name.number());
-        if (name.number() < process.floor || (seen != null && seen.attempt >= name.attempt())) {
+        if (name.number() < process.commands.floor() || (seen != null && seen.attempt >= name.attempt())) {
             return false;
         }
         if (seen != null) {
@@ -80,7 +77,7 @@ final class SeenCommands {
 
     private @Nullable Seen find(Caller caller, long number) {
         OfCaller process = processes.get(caller.node());
-        return process == null || process.start != caller.start() ? null : process.commands.get(number);
+        return process == null || process.commands.start != caller.start() ? null : process.commands.get(number);
     }
 
     /// A command has run.
@@ -100,7 +97,7 @@ final class SeenCommands {
     /// How much the answers take up that the caller has not confirmed yet by a higher floor.
     long unconfirmedBytes(Caller caller) {
         OfCaller process = processes.get(caller.node());
-        return process == null || process.start != caller.start() ? 0 : process.answerBytes;
+        return process == null || process.commands.start != caller.start() ? 0 : process.answerBytes;
     }
 
     /// Whether a command ran here in `term`.

@@ -7,6 +7,7 @@ import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.Membership;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
+import io.murmur.core.machine.Safeguards;
 
 /// What is stored with the rows of a partition, in the same write: up to where they include the log, and what of
 /// the state is in no row.
@@ -33,8 +34,8 @@ public record SettledState(
     }
 
     /// The log behind the rows, before the node's log is replayed.
-    public LogState log() {
-        return LogState.settled(ballot, index, indexTerm, membership);
+    public LogState log(Safeguards safeguards) {
+        return LogState.settled(ballot, index, indexTerm, membership, safeguards);
     }
 
     public void writeTo(BytesWriter out) {

@@ -2,10 +2,9 @@ package io.murmur.consensus.raft;
 
 import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.machine.NodeId;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Leads a term: knows how far each follower is. Mutable.
@@ -88,7 +87,7 @@ final class Leading implements Role {
 
     /// The first entry of this term. When it is committed, so is all that earlier leaders have committed.
     final long firstIndex;
-    final List<Follower> followers = new ArrayList<>();
+    final Follower[] followers;
     /// Followers that wait for a sign of life, which they get after the next sync.
     final TreeSet<NodeId> probes = new TreeSet<>();
     /// The last round that somebody waits for.
@@ -99,11 +98,10 @@ final class Leading implements Role {
     Leading(NodeId self, List<NodeId> members, long firstIndex, long handOverNanos) {
         this.handOverNanos = handOverNanos;
         this.firstIndex = firstIndex;
-        for (NodeId member : members) {
-            if (!member.equals(self)) {
-                followers.add(new Follower(member, firstIndex));
-            }
-        }
+        this.followers = members.stream()
+                .filter(member -> !member.equals(self))
+                .map(member -> new Follower(member, firstIndex))
+                .toArray(Follower[]::new);
     }
 
     @Nullable
@@ -121,13 +119,16 @@ final class Leading implements Role {
     /// @param own up to which entry this node has
     /// @param without a node that does not count; null if all do
     long heldByMajority(long own, @Nullable NodeId without) {
-        long[] held = new long[followers.size() + 1];
-        held[0] = own;
-        for (int i = 0; i < followers.size(); i++) {
-            Follower follower = followers.get(i);
-            held[i + 1] = follower.node.equals(without) ? 0 : follower.matched;
+        return reachedByMajority(own, follower -> follower.node.equals(without) ? 0 : follower.matched);
+    }
+
+    /// The last entry that all followers have on disk.
+    long heldByAll() {
+        long held = Long.MAX_VALUE;
+        for (Follower follower : followers) {
+            held = Math.min(held, follower.matched);
         }
-        return greatestOfMajority(held);
+        return held;
     }
 
     long askRound() {
@@ -136,17 +137,21 @@ final class Leading implements Role {
 
     /// The last round that a majority has confirmed.
     long confirmedRound() {
-        long[] rounds = new long[followers.size() + 1];
-        rounds[0] = round;
-        for (int i = 0; i < followers.size(); i++) {
-            rounds[i + 1] = followers.get(i).round;
-        }
-        return greatestOfMajority(rounds);
+        return reachedByMajority(round, follower -> follower.round);
     }
 
-    private static long greatestOfMajority(long[] numbers) {
-        Arrays.sort(numbers);
-        return numbers[numbers.length - Quorums.majorityOf(numbers.length)];
+    /// The greatest number that a majority has reached. With so few replicas counting costs less than sorting.
+    private long reachedByMajority(long own, ToLongFunction<Follower> reached) {
+        long greatest = 0;
+        for (int i = 0; i <= followers.length; i++) {
+            long number = i == followers.length ? own : reached.applyAsLong(followers[i]);
+            int count = own >= number ? 1 : 0;
+            for (Follower follower : followers) {
+                count += reached.applyAsLong(follower) >= number ? 1 : 0;
+            }
+            greatest = count >= Quorums.majorityOf(followers.length + 1) ? Math.max(greatest, number) : greatest;
+        }
+        return greatest;
     }
 
     /// Whether a follower has not answered, or not heard what is committed.

@@ -1,6 +1,8 @@
 package io.murmur.consensus.raft;
 
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
 import org.jspecify.annotations.Nullable;
 
 /// What a replica keeps on disk: its term and vote, and its entries. It changes by records alone, so that a replay
@@ -8,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogState {
 
     private final RecentEntries entries = new RecentEntries();
+    private final Safeguards safeguards;
     private long term;
     private @Nullable NodeId vote;
     private Membership membership;
@@ -15,7 +18,8 @@ public final class LogState {
     /// Whether the last entry of a replay was left out. Then so are those that follow it.
     private boolean isReplaced;
 
-    private LogState(Membership membership) {
+    private LogState(Membership membership, Safeguards safeguards) {
+        this.safeguards = safeguards;
         this.membership = membership;
     }
 
@@ -23,8 +27,9 @@ public final class LogState {
     ///
     /// @param index of the entry; 0 if there is none yet
     /// @param indexTerm its term
-    public static LogState settled(RaftRecord.Ballot ballot, long index, long indexTerm, Membership membership) {
-        LogState state = new LogState(membership);
+    public static LogState settled(
+            RaftRecord.Ballot ballot, long index, long indexTerm, Membership membership, Safeguards safeguards) {
+        LogState state = new LogState(membership, safeguards);
         state.apply(ballot);
         state.entries.restart(index, indexTerm);
         return state;
@@ -71,7 +76,7 @@ public final class LogState {
             entries.cutFrom(from);
         }
         isReplaced = entry.term() < entries.lastTerm() || (isReplaced && entry.index() > entries.lastIndex() + 1);
-        if (entry.index() == from && !isReplaced) {
+        if (entry.index() == from && !(isReplaced && safeguards.has(Safeguard.REPLAY_NO_OLDER_TERM))) {
             entries.append(entry);
         }
     }

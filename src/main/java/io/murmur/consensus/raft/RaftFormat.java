@@ -5,7 +5,6 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Value;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Messages and records of a log as bytes.
@@ -34,10 +33,13 @@ public final class RaftFormat {
                 out.u8(ASK_VOTE).varint(term).varint(lastIndex).varint(lastTerm).u8(isTrial ? 1 : 0);
             case RaftMessage.Vote(var term, var isGranted, var isTrial) ->
                 out.u8(VOTE).varint(term).u8((isGranted ? 1 : 0) | (isTrial ? 2 : 0));
-            case RaftMessage.Append(var term, var index, var indexTerm, var entries, var commitIndex, var round) -> {
-                out.u8(APPEND).varint(term).varint(index).varint(indexTerm).varint(commitIndex);
-                out.varint(round);
-                writeEntries(entries, out);
+            case RaftMessage.Append append -> {
+                out.u8(APPEND)
+                        .varint(append.term())
+                        .varint(append.previousIndex())
+                        .varint(append.previousTerm());
+                out.varint(append.commitIndex()).varint(append.heldByAll()).varint(append.round());
+                writeEntries(append.entries(), out);
             }
             case RaftMessage.Appended(var term, var isMatch, var index, var round, var commitIndex) -> {
                 out.u8(APPENDED).varint(term).u8(isMatch ? 1 : 0).varint(index);
@@ -63,8 +65,10 @@ public final class RaftFormat {
                 long index = in.varint();
                 long indexTerm = in.varint();
                 long commitIndex = in.varint();
+                long heldByAll = in.varint();
                 long round = in.varint();
-                yield new RaftMessage.Append(term, index, indexTerm, readEntries(index + 1, in), commitIndex, round);
+                yield new RaftMessage.Append(
+                        term, index, indexTerm, readEntries(index + 1, in), commitIndex, heldByAll, round);
             }
             case APPENDED -> new RaftMessage.Appended(term, in.u8() != 0, in.varint(), in.varint(), in.varint());
             case SETTLED -> new RaftMessage.Settled(term, in.varint(), in.varint());
@@ -116,10 +120,10 @@ public final class RaftFormat {
 
     private static List<LogEntry> readEntries(long first, BytesReader in) {
         int count = in.count(in.remaining());
-        List<LogEntry> entries = new ArrayList<>(count);
+        LogEntry[] entries = new LogEntry[count];
         for (int i = 0; i < count; i++) {
-            entries.add(new LogEntry(first + i, in.varint(), Value.ofOwned(in.bytes())));
+            entries[i] = new LogEntry(first + i, in.varint(), Value.ofOwned(in.bytes()));
         }
-        return entries;
+        return List.of(entries);
     }
 }

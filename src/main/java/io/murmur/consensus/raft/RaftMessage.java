@@ -42,9 +42,16 @@ public sealed interface RaftMessage extends Message {
     /// @param previousIndex of the entry before them
     /// @param previousTerm of the same entry
     /// @param commitIndex up to which entries are committed
+    /// @param heldByAll up to which entry all followers have acknowledged, so that nobody keeps entries for them
     /// @param round asks to confirm at once that the sender leads; 0 if nobody waits for that
     record Append(
-            long term, long previousIndex, long previousTerm, List<LogEntry> entries, long commitIndex, long round)
+            long term,
+            long previousIndex,
+            long previousTerm,
+            List<LogEntry> entries,
+            long commitIndex,
+            long heldByAll,
+            long round)
             implements RaftMessage {
 
         public Append {

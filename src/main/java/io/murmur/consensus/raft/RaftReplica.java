@@ -243,13 +243,10 @@ public final class RaftReplica {
     public void settle(long index) {
         Invariant.check(index <= commitIndex, "only what is committed is settled");
         if (role instanceof Leading leading) {
-            long held = index;
-            for (Leading.Follower follower : leading.followers) {
-                held = Math.min(held, follower.matched);
-            }
-            entries.settle(index, held, settings.lagBytesMax());
+            entries.settle(index, leading.heldByAll(), settings.lagBytesMax());
         } else {
-            entries.settle(index, 0, settings.lagBytesMax() / FOLLOWER_PART);
+            long held = role instanceof Role.Following following ? following.heldByAll : 0;
+            entries.settle(index, held, settings.lagBytesMax() / FOLLOWER_PART);
         }
     }
 
@@ -531,7 +528,14 @@ public final class RaftReplica {
         long round = follower.round < leading.round ? leading.round : 0;
         step.send(
                 follower.node,
-                new RaftMessage.Append(state.term(), previous, entries.termAt(previous), news, commitIndex, round));
+                new RaftMessage.Append(
+                        state.term(),
+                        previous,
+                        entries.termAt(previous),
+                        news,
+                        commitIndex,
+                        leading.heldByAll(),
+                        round));
         follower.next += news.size();
         follower.asked = leading.round;
     }
@@ -643,6 +647,7 @@ public final class RaftReplica {
     private void take(RaftMessage.Append append, Role.Following following, RaftStep step) {
         take(append.entries(), step);
         following.isLeftBehind = false;
+        following.heldByAll = append.heldByAll();
         following.matched = Math.max(
                 following.matched, append.previousIndex() + append.entries().size());
         commitIndex = Math.max(commitIndex, Math.min(append.commitIndex(), following.matched));
@@ -707,7 +712,8 @@ public final class RaftReplica {
         long held = waits ? Math.min(following.matched, disk.index()) : following.matched;
         boolean isAll = held == following.matched;
         if ((following.owesAnswer && isAll) || following.round > following.confirmed) {
-            step.send(following.leader, new RaftMessage.Appended(state.term(), true, held, following.round, commitIndex));
+            step.send(
+                    following.leader, new RaftMessage.Appended(state.term(), true, held, following.round, commitIndex));
             following.confirmed = following.round;
             following.owesAnswer &= !isAll;
         }

@@ -203,5 +203,11 @@ public enum Safeguard {
     /// A replica whose disk may have forgotten a vote gives none until it has fetched all rows.
     BLANK_REPLICA_GIVES_NO_VOTE,
     /// It gets rows when a majority without it holds an entry that was appended since it asked.
-    FILL_AFTER_MAJORITY
+    FILL_AFTER_MAJORITY,
+    /// A replay leaves no entry of an earlier term behind the rows: else the replica votes for who lacks some.
+    REPLAY_NO_OLDER_TERM,
+    /// The time of a blocking command ends between two attempts: else an element is taken for who was told nil.
+    END_WAIT_BETWEEN_ATTEMPTS,
+    /// A node tells its subscribers once of an entry that two leaders announce.
+    ANNOUNCE_ONCE
 }

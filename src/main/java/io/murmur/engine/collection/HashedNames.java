@@ -83,7 +83,7 @@ public final class HashedNames {
         return Reply.listing(Reply.bulk(Long.toString(2 * next)), new Reply.Listing(shown.apply(page)));
     }
 
-    private static long cursorOf(String text) {
+    public static long cursorOf(String text) {
         try {
             return Long.parseUnsignedLong(text);
         } catch (NumberFormatException _) {

@@ -36,6 +36,7 @@ public final class KeyCommands {
         commands.put("RESTORE", PayloadCommands::restore);
         commands.put("RESTORE-ASKING", PayloadCommands::restore);
         ExpiryCommands.addTo(commands);
+        ListingCommands.addTo(commands);
     }
 
     private static Reply delete(Call call) {

@@ -1,5 +1,8 @@
 package io.murmur.engine.keyspace;
 
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+
 /// What a command needs to know of the connection that sent it.
 ///
 /// @param database in which its keys are
@@ -10,5 +13,12 @@ public record Client(int database, boolean isResp3, String userName, String user
     /// One that speaks RESP2 and may do everything.
     public static Client in(int database) {
         return new Client(database, false, "", "");
+    }
+
+    /// The client for the next command of a transaction or script: `SELECT` changes it.
+    public Client after(Request command, Reply reply) {
+        return command.is(0, "SELECT") && !(reply instanceof Reply.Failure)
+                ? new Client((int) command.number(1), isResp3, userName, userRules)
+                : this;
     }
 }

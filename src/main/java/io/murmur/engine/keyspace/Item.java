@@ -32,7 +32,7 @@ public record Item(Content content, long expiresAt) {
         return expiresAt != NEVER;
     }
 
-    boolean hasEndedAt(long wallMillis) {
+    public boolean hasEndedAt(long wallMillis) {
         return expiresAt <= wallMillis;
     }
 

@@ -1,6 +1,7 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.core.machine.Key;
+import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /// The keys as they are before a command.
@@ -11,6 +12,14 @@ public interface StoredKeys {
     /// throws, has it loaded, and runs the command again: it has changed nothing.
     @Nullable
     Item find(Key key);
+
+    /// Some keys behind `key`, and all that stand between them. Deleted ones may be among them, without an item. Only
+    /// the last page is empty. It may throw as [#find] does.
+    ///
+    /// @param rows about how many
+    default NavigableMap<Key, @Nullable Item> pageAfter(Key key, int rows) {
+        throw new Aborted("NOTSUPPORTED", "keys cannot be listed here; nothing was done");
+    }
 
     /// False if [HiddenKeys#LAST_PAGE] is surely not there. Then a key can be replaced without a look at it.
     default boolean mayHavePages() {

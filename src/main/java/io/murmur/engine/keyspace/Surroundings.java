@@ -12,6 +12,12 @@ public interface Surroundings {
         return true;
     }
 
+    /// Whether the keys whose names begin like that of `prefix` belong to this partition, as far as they are in one
+    /// namespace.
+    default boolean holdsAllWith(Key prefix) {
+        return true;
+    }
+
     /// Whether keyspace events of a class are switched on.
     default boolean wantsEvents(char kind) {
         return false;

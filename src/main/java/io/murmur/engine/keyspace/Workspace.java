@@ -4,6 +4,7 @@ import io.murmur.core.machine.Key;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,16 +19,22 @@ public final class Workspace {
     /// What an element counts beside its bytes.
     public static final int OVERHEAD_BYTES = 32;
 
+    /// So many rows may be listed, which takes about a tenth of a second.
+    private static final int LISTED_ROWS_MAX = 100_000;
+    /// A row counts once more for each so many bytes, since its value is read with its key.
+    private static final int LISTED_ROW_BYTES = 2 << 10;
+
     private final StoredKeys stored;
     private final long wallMillis;
     private final Surroundings surroundings;
     private final RandomGenerator random;
     private final long bytesMax;
 
-    private final SortedMap<Key, @Nullable Item> changes = new TreeMap<>();
+    private final NavigableMap<Key, @Nullable Item> changes = new TreeMap<>();
     private final List<Notice> notices = new ArrayList<>();
     private long changedBytes;
     private long gatheredBytes;
+    private long listedRows;
     private @Nullable Blocked blocked;
 
     /// One without limits, subscribers or chance: a random choice takes the first element.
@@ -74,6 +81,25 @@ public final class Workspace {
     /// Whether the key exists.
     public boolean has(Key key) {
         return find(key) != null;
+    }
+
+    /// See [StoredKeys#pageAfter]. Items may have expired.
+    ///
+    /// @throws Aborted when too many rows were listed
+    public NavigableMap<Key, @Nullable Item> pageAfter(Key key, int rows) {
+        NavigableMap<Key, @Nullable Item> page = stored.pageAfter(key, rows);
+        page.putAll(page.isEmpty() ? changes.tailMap(key, false) : changes.subMap(key, false, page.lastKey(), true));
+        for (Item item : page.values()) {
+            listedRows += 1 + (item == null ? 0 : item.weight() / LISTED_ROW_BYTES);
+        }
+        if (listedRows > LISTED_ROWS_MAX) {
+            throw new Aborted(
+                    "TOOLARGE",
+                    "a script or transaction may go through " + LISTED_ROWS_MAX
+                            + " keys, or fewer large ones; nothing was done. Send the command by itself, or use SCAN"
+                            + " with one page for each script");
+        }
+        return page;
     }
 
     /// Replaces what a key holds. An item that has ended already is deleted when somebody looks for it.

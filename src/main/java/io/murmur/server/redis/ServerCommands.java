@@ -77,7 +77,7 @@ final class ServerCommands {
         new UserCommands(server, services.users(), accessLog, table).writeInto(registry);
         new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).writeInto(registry);
         new TraceCommands(cluster, connections.slowLog()).writeInto(registry);
-        RaftCommands raft = raftCommands();
+        RaftCommands raft = raftCommands(cluster);
         if (raft != null) {
             registry.route(raft);
         }
@@ -85,12 +85,13 @@ final class ServerCommands {
         return registry.complete();
     }
 
-    private @Nullable RaftCommands raftCommands() {
+    private @Nullable RaftCommands raftCommands(ShownClusterCache cluster) {
         RedisServer.RaftServices raft = services.raft();
         return raft == null
                 ? null
-                : new RaftCommands(raft.plan(), raft.commands(), raft.meter(), keys.arguments(), (int)
-                        settings.commandTimeoutMillis());
+                : new RaftCommands(
+                        raft.plan(), raft.commands(), raft.meter(), keys.arguments(), cluster::databases, (int)
+                                settings.commandTimeoutMillis());
     }
 
     private static String version() {

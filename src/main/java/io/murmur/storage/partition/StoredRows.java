@@ -11,7 +11,9 @@ import io.murmur.consensus.partition.WantedRows;
 import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.NativeLibrary;
+import io.murmur.storage.rocks.WriteOperations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -62,6 +64,8 @@ public final class StoredRows implements AutoCloseable {
     private static final int PREFIX_BYTES = 5;
     private static final int FILTER_BITS = 10;
     private static final int OPEN_FILES_MAX = 256;
+    private static final int BATCH_BYTES = 64 << 10;
+    private static final Family DEFAULT_FAMILY = Family.META;
     private static final byte[] NOTHING = {};
     /// Rows that belong to no partition.
     private static final int OF_SHARD = -1;
@@ -143,16 +147,15 @@ public final class StoredRows implements AutoCloseable {
     }
 
     private void writeBatch(List<Changes> changes, long record) throws IOException {
-        try (WriteBatch batch = new WriteBatch()) {
-            for (Changes one : changes) {
-                BytesWriter state = new BytesWriter(256);
-                one.state().writeTo(state);
-                batch.put(prefix(one.partition(), STATE).toByteArray(), state.toByteArray());
-                for (var row : one.rows().entrySet()) {
-                    put(one.partition(), row.getKey(), row.getValue(), batch);
-                }
-            }
-            batch.put(KNOWN, new BytesWriter(8).i64(record).toByteArray());
+        WriteOperations operations = new WriteOperations(BATCH_BYTES);
+        BytesWriter value = new BytesWriter(256);
+        for (Changes one : changes) {
+            one.state().writeTo(value.reset());
+            put(prefix(one.partition(), STATE).toByteArray(), value, operations);
+            one.rows().forEach((key, row) -> put(one.partition(), key, row, value.reset(), operations));
+        }
+        put(KNOWN, value.reset().i64(record), operations);
+        try (WriteBatch batch = new WriteBatch(operations.toBatch())) {
             unflushedBytes += batch.getDataSize();
             rocks.write(unlogged, batch);
             writes.incrementAndGet();
@@ -210,28 +213,41 @@ public final class StoredRows implements AutoCloseable {
         }
     }
 
-    private static void put(int partition, Key key, @Nullable Row row, WriteBatch batch) throws RocksDBException {
-        byte[] place = placeOf(partition, key);
+    /// @param value an empty buffer
+    private static void put(int partition, Key key, @Nullable Row row, BytesWriter value, WriteOperations batch) {
+        byte[] place = placeOf(partition, ROW, key.hash(), key);
         if (row == null) {
-            batch.delete(place);
+            batch.delete(DEFAULT_FAMILY, place);
             return;
         }
-        BytesWriter value =
-                new BytesWriter(BytesWriter.copiedOf((int) row.item().weight())).varint(row.index());
-        row.item().writeTo(value);
-        batch.put(place, value.toByteArray());
+        row.item().writeTo(value.varint(row.index()));
+        put(place, value, batch);
         if (row.item().expires()) {
-            long end = row.item().expiresAt();
-            batch.put(prefix(partition, END).i64(end).raw(key.bytes()).toByteArray(), NOTHING);
+            batch.put(DEFAULT_FAMILY, placeOf(partition, END, row.item().expiresAt(), key), NOTHING);
         }
+    }
+
+    private static void put(byte[] place, BytesWriter value, WriteOperations batch) {
+        batch.beginPut(DEFAULT_FAMILY, place, value.size());
+        batch.out().append(value);
     }
 
     private static BytesWriter prefix(int partition, int kind) {
-        return new BytesWriter(64).i32(partition).u8(kind);
+        return new BytesWriter(PREFIX_BYTES + Long.BYTES).i32(partition).u8(kind);
     }
 
     private static byte[] placeOf(int partition, Key key) {
-        return prefix(partition, ROW).i64(key.hash()).raw(key.bytes()).toByteArray();
+        return placeOf(partition, ROW, key.hash(), key);
+    }
+
+    /// @param order the hash or the end of the key
+    private static byte[] placeOf(int partition, int kind, long order, Key key) {
+        return ByteBuffer.allocate(PREFIX_BYTES + Long.BYTES + key.length())
+                .putInt(partition)
+                .put((byte) kind)
+                .putLong(order)
+                .put(key.bytes())
+                .array();
     }
 
     /// The files that hold rows now. Call it [#whileOpen].

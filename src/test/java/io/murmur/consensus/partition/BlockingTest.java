@@ -13,6 +13,7 @@ import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
+import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
@@ -41,7 +42,7 @@ final class BlockingTest implements PartitionStep, CallerStep {
             new RaftReplica(
                     SELF,
                     List.of(SELF),
-                    state.log(),
+                    state.log(Safeguards.ALL),
                     new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, Safeguards.ALL),
                     new SplittableRandom(1)),
             new Engine(1 << 20),
@@ -49,8 +50,7 @@ final class BlockingTest implements PartitionStep, CallerStep {
             state,
             new PartitionSettings(1 << 24, Surroundings.ALONE, Safeguards.ALL),
             new SplittableRandom(1));
-    private final PartitionCaller caller =
-            new PartitionCaller(new Caller(SELF, 1), List.of(SELF), new CallerSettings(10, 1_000));
+    private PartitionCaller caller = callerOf(1, Safeguards.ALL);
 
     private final ArrayDeque<PartitionMessage> messages = new ArrayDeque<>();
     private final Map<Long, Reply> answers = new TreeMap<>();
@@ -60,6 +60,10 @@ final class BlockingTest implements PartitionStep, CallerStep {
     private int wakings;
     private boolean losesWakings;
     private boolean isDiskSlow;
+
+    private static PartitionCaller callerOf(long start, Safeguards safeguards) {
+        return new PartitionCaller(new Caller(SELF, start), List.of(SELF), new CallerSettings(10, 1_000, safeguards));
+    }
 
     @BeforeEach
     void elect() {
@@ -147,6 +151,16 @@ final class BlockingTest implements PartitionStep, CallerStep {
         isDiskSlow = false;
         pass(1);
         assertEquals(popped("a"), answers.get(served));
+    }
+
+    @Test
+    void noticesWhenWaitEndsDuringAttempt() {
+        caller = callerOf(2, Safeguards.without(Safeguard.END_WAIT_BETWEEN_ATTEMPTS));
+        long served = call("BLPOP queue 0.2");
+        isDiskSlow = true;
+        call("RPUSH queue a");
+        pass(300);
+        assertEquals(Replies.NO_LISTING, answers.get(served), "told nil while its element is being taken");
     }
 
     @Test

@@ -6,6 +6,8 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -19,7 +21,7 @@ final class PartitionCallerTest implements CallerStep {
     private static final NodeId NEW = new NodeId(2);
 
     private final Caller self = new Caller(NEW, 1);
-    private final PartitionCaller caller = new PartitionCaller(self, List.of(OLD, NEW), new CallerSettings(10, 1_000));
+    private final PartitionCaller caller = callerWith(Safeguards.ALL);
     private final List<Long> sentToNew = new ArrayList<>();
     private final List<Notice> delivered = new ArrayList<>();
 
@@ -39,12 +41,22 @@ final class PartitionCallerTest implements CallerStep {
 
     @Test
     void deliversOnceWhatTwoLeadersAnnounce() {
+        assertEquals(500, deliveredOf500(caller));
+        assertEquals(1_000, deliveredOf500(callerWith(Safeguards.without(Safeguard.ANNOUNCE_ONCE))));
+    }
+
+    private PartitionCaller callerWith(Safeguards safeguards) {
+        return new PartitionCaller(self, List.of(OLD, NEW), new CallerSettings(10, 1_000, safeguards));
+    }
+
+    private int deliveredOf500(PartitionCaller told) {
+        delivered.clear();
         List<Notice> notices = List.of(new Notice.KeyEvent(Notice.GENERIC, "del", Key.of("k")));
         for (NodeId leader : List.of(OLD, NEW)) {
             LongStream.range(0, 500)
-                    .forEach(index -> caller.receive(leader, new PartitionMessage.Announced(index, 1, notices), this));
+                    .forEach(index -> told.receive(leader, new PartitionMessage.Announced(index, 1, notices), this));
         }
-        assertEquals(500, delivered.size());
+        return delivered.size();
     }
 
     @Override

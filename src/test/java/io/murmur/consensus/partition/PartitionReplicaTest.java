@@ -67,6 +67,20 @@ class PartitionReplicaTest {
     }
 
     @Test
+    void listsKeysOfEntriesThatAreNotCommittedAndWaitsForThem() {
+        a.lead(b, c);
+        a.submit(1, 1, "SET", "old", "v");
+        TestPartition.settle(a, b, c);
+        a.submit(1, 2, "RENAME", "old", "new");
+        a.transact(2, 1, Request.of("KEYS", "*"));
+        a.deliver(b);
+        b.deliver(a);
+        assertNull(a.answer(2, 1));
+        TestPartition.settle(a, b, c);
+        assertEquals(Reply.listing(Reply.listing(Reply.bulk("new"))), a.answer(2, 1));
+    }
+
+    @Test
     void answersReadWhenWhatItShowsIsCommitted() {
         assertNull(readOfWriteThatMayBeLost());
         three(Safeguards.without(Safeguard.ANSWER_WHAT_IS_COMMITTED));

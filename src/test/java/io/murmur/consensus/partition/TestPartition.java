@@ -53,7 +53,7 @@ final class TestPartition implements PartitionStep {
         this.node = node;
         SettledState state = SettledState.nothing(true);
         var settings = new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, safeguards);
-        this.raft = new RaftReplica(node, members, state.log(), settings, new SplittableRandom(node.bits()));
+        this.raft = new RaftReplica(node, members, state.log(safeguards), settings, new SplittableRandom(node.bits()));
         this.replica = new PartitionReplica(
                 raft,
                 new Engine(1 << 20),

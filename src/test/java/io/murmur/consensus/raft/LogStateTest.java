@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
 import io.murmur.core.machine.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,7 +13,11 @@ import org.junit.jupiter.api.Test;
 class LogStateTest {
 
     /// A replica that was suspended twice, with rows up to entry 45.
-    private final LogState state = LogState.settled(new RaftRecord.Ballot(3, null), 45, 3, new Membership(false, 2));
+    private static LogState suspended(Safeguards safeguards) {
+        return LogState.settled(new RaftRecord.Ballot(3, null), 45, 3, new Membership(false, 2), safeguards);
+    }
+
+    private LogState state = suspended(Safeguards.ALL);
 
     /// The log still has how it got over its first suspension.
     @Test
@@ -51,5 +57,9 @@ class LogStateTest {
         assertEquals(45, state.entries().lastIndex());
         replay(46, 5);
         assertEquals(5, state.entries().lastTerm());
+
+        state = suspended(Safeguards.without(Safeguard.REPLAY_NO_OLDER_TERM));
+        replay(46, 2);
+        assertEquals(2, state.entries().lastTerm(), "noticed that it would vote for who lacks term 3");
     }
 }

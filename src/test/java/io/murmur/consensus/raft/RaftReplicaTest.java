@@ -154,7 +154,8 @@ class RaftReplicaTest {
         assertTrue(first.entries().getLast().index() > index);
         b.raft.receive(
                 a.node,
-                new RaftMessage.Append(first.term(), before, a.raft.termAt(before), List.of(a.raft.entry(index)), 0, 0),
+                new RaftMessage.Append(
+                        first.term(), before, a.raft.termAt(before), List.of(a.raft.entry(index)), 0, 0, 0),
                 b);
         b.sync();
         b.deliver(a);
@@ -330,6 +331,22 @@ class RaftReplicaTest {
         assertFalse(a.raft.isLeader());
         assertTrue(a.raft.confirmedRound() < round);
         assertNull(a.raft.leader());
+    }
+
+    @Test
+    void followerKeepsSettledEntriesOnlyWhileAnotherLacksThem() {
+        a.lead(b, c);
+        long index = a.append("x");
+        TestReplica.settle(a, b);
+        a.append("y");
+        TestReplica.settle(a, b);
+        b.raft.settle(index);
+        assertTrue(b.raft.baseIndex() < index);
+        TestReplica.settle(a, b, c);
+        a.append("z");
+        TestReplica.settle(a, b, c);
+        b.raft.settle(index);
+        assertEquals(index, b.raft.baseIndex());
     }
 
     @Test

@@ -10,6 +10,7 @@ enum Hit {
     KILLED("killed with -9, and started again", false, Silence.ENDED),
     PAUSED("stopped (SIGSTOP), and goes on", false, Silence.SILENT),
     CUT_OFF("cut from all others", true, Silence.SILENT),
+    CUT_FROM_ONE("cut from the next node, and from no other", true, Silence.SILENT),
     MUTE("hears the others, and is not heard", true, Silence.SILENT),
     DEAF("is heard, and hears nobody", true, Silence.SILENT),
     ALL_KILLED("all nodes killed at once, and started again", false, Silence.EVERYWHERE);

@@ -28,6 +28,12 @@ record HittableNodes(
             }
             case PAUSED -> signal("STOP", nodes);
             case CUT_OFF -> silence(nodes, true, true);
+            case CUT_FROM_ONE -> {
+                for (int node : nodes) {
+                    cuttable().silence(node, (node + 1) % fleet.size());
+                    cuttable().silence((node + 1) % fleet.size(), node);
+                }
+            }
             case MUTE -> silence(nodes, true, false);
             case DEAF -> silence(nodes, false, true);
         }
@@ -41,7 +47,7 @@ record HittableNodes(
                 }
             }
             case PAUSED -> signal("CONT", nodes);
-            case CUT_OFF, MUTE, DEAF -> cuttable().heal();
+            case CUT_OFF, CUT_FROM_ONE, MUTE, DEAF -> cuttable().heal();
         }
     }
 

@@ -8,6 +8,7 @@ import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -109,8 +110,8 @@ final class RaftDisk {
         return new TreeMap<>(settledRows);
     }
 
-    LogState replay() {
-        LogState log = settled.log();
+    LogState replay(Safeguards safeguards) {
+        LogState log = settled.log(safeguards);
         synced.forEach(record -> log.apply(read(record)));
         return log;
     }

@@ -43,7 +43,6 @@ final class RaftNode implements PartitionStep, CallerStep {
     private static final int ON_DISK_EVERY = 20;
     private static final long SETTLE_NANOS_MAX = 20 * World.MILLI;
     private static final int EXPIRE_EVERY = 20;
-    private static final CallerSettings CALLER = new CallerSettings(10, 400);
 
     private final RaftSimulation simulation;
     private final World world;
@@ -87,7 +86,8 @@ final class RaftNode implements PartitionStep, CallerStep {
         isSettling = false;
         clockOffMillis = clock;
         RaftSettings settings = new RaftSettings(60, 150, 200, 64, 400, simulation.safeguards());
-        RaftReplica raft = new RaftReplica(members.get(place), members, disk.replay(), settings, random.split());
+        RaftReplica raft = new RaftReplica(
+                members.get(place), members, disk.replay(simulation.safeguards()), settings, random.split());
         MemoryRows table = new MemoryRows(disk.rows(), _ -> random.nextInt(ON_DISK_EVERY) == 0);
         rows = table;
         replica = new PartitionReplica(
@@ -97,7 +97,8 @@ final class RaftNode implements PartitionStep, CallerStep {
                 disk.settled(),
                 new PartitionSettings(1 << 24, Surroundings.ALONE, simulation.safeguards()),
                 random.split());
-        caller = new PartitionCaller(new Caller(members.get(place), start), members, CALLER);
+        caller = new PartitionCaller(
+                new Caller(members.get(place), start), members, new CallerSettings(10, 400, simulation.safeguards()));
         simulation.network().started(place, start);
         long process = start;
         world.after(random.nextLong(TICK_NANOS), () -> tick(process));

@@ -11,6 +11,7 @@ import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.session.Transaction;
 import io.murmur.server.redis.session.UserUsage;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,6 +130,11 @@ public final class CommandRegistry {
     public Entry entryOf(Request request, Session session) {
         Entry entry = routed(request, session);
         entry = entry == null ? entryOf(request) : entry;
+        Transaction open = session.transaction();
+        if (open != null && open.database() != session.database() && request.is(0, "EXEC")) {
+            // Its outcome decides in which database later commands run.
+            entry = new Entry(entry.facts(), entry.shownName(), entry.handler(), true, false);
+        }
         User user = session.checked();
         entry = user == null ? entry : guarded(entry, request, session, user);
         return session.isInSubscriberMode() ? forSubscriber(entry) : entry;

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,7 @@ public final class RaftCommands implements CommandRoute {
             "NOTSUPPORTED",
             "KV.ONCE is for single commands on keys of namespaces with protocol = raft; not executed. Elsewhere KV.SET"
                     + " and KV.DEL take an ID.");
+    private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
     private static final long WATCHED_BYTES_MAX = 2 << 20;
     private static final long WATCHED_KEY_BYTES = 24;
     private static final Reply WATCHES_TOO_MUCH = new Reply.Failure(
@@ -77,11 +79,19 @@ public final class RaftCommands implements CommandRoute {
     private final CommandMeter meter;
     private final Engine engine;
     private final Arguments arguments;
+    private final IntSupplier databases;
     private final int timeoutMillis;
 
+    /// @param databases how many of them clients of this port can select
     /// @param timeoutMillis after which clients are told that nobody has answered
     public RaftCommands(
-            PartitionPlan plan, ClientCommands commands, CommandMeter meter, Arguments arguments, int timeoutMillis) {
+            PartitionPlan plan,
+            ClientCommands commands,
+            CommandMeter meter,
+            Arguments arguments,
+            IntSupplier databases,
+            int timeoutMillis) {
+        this.databases = databases;
         this.plan = plan;
         this.commands = commands;
         this.meter = meter;
@@ -97,8 +107,13 @@ public final class RaftCommands implements CommandRoute {
             // Its keys are those of another command, so a transaction could not tell where they are.
             return session.transaction() != null ? refusal(facts, NOT_ONCE) : null;
         }
+        Transaction open = session.transaction();
+        if (open != null && facts.name().equals("SELECT") && !exists(request.number(1))) {
+            return refusal(facts, NO_SUCH_DATABASE);
+        }
+        int database = open == null ? session.database() : open.database();
         List<Key> keys = new ArrayList<>();
-        placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, session.database())));
+        placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
         if (keys.isEmpty()) {
             return isKnown ? withoutKeys(facts, session) : null;
         }
@@ -125,7 +140,11 @@ public final class RaftCommands implements CommandRoute {
         } else if (!isKnown) {
             return facts.isServed() ? refusal(facts, notServed(facts)) : null;
         }
-        return session.transaction() != null ? queued(facts, partition) : plain(facts, partition);
+        return open != null ? queued(facts, partition) : plain(facts, partition);
+    }
+
+    private boolean exists(long database) {
+        return database >= 0 && database < databases.getAsInt();
     }
 
     private static List<Integer> placesOfKeys(CommandFacts facts, Request request) {
@@ -175,10 +194,10 @@ public final class RaftCommands implements CommandRoute {
 
     /// The rules of Redis Cluster, so that what works does not depend on how many partitions there are.
     private static @Nullable Reply faultOfSpread(CommandFacts facts, Request request, List<Key> keys) {
-        boolean isInOneSlot =
-                keys.stream().allMatch(key -> key.slot() == keys.getFirst().slot());
-        if (!isInOneSlot) {
-            return Transaction.SPREAD;
+        for (Key key : keys) {
+            if (key.slot() != keys.getFirst().slot()) {
+                return Transaction.SPREAD;
+            }
         }
         boolean namesDatabase = facts.name().equals("MOVE");
         for (int i = 3; facts.name().equals("COPY") && i < request.size(); i++) {
@@ -317,13 +336,19 @@ public final class RaftCommands implements CommandRoute {
         }
         List<Request> requests =
                 transaction.commands().stream().map(Transaction.Queued::request).toList();
+        boolean selects = transaction.database() != call.session().database();
         // An empty transaction still tells whether watched keys have changed.
         send(
                 call,
                 partition == WatchedKeys.ANY ? plan.members().firstKey() : partition,
                 false,
                 callOf(call, true, watched.keys(), requests.isEmpty() ? List.of(Request.of("PING")) : requests),
-                reply -> call.answer(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply));
+                reply -> {
+                    if (selects && reply instanceof Reply.Listing) {
+                        call.session().select(transaction.database());
+                    }
+                    call.answer(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
+                });
     }
 
     private void send(Call call, int partition, boolean isRead, PartitionCaller.Call sent, Consumer<Reply> then) {

@@ -257,7 +257,7 @@ public final class Session {
     }
 
     public void beginTransaction() {
-        transaction = new Transaction();
+        transaction = new Transaction(database);
     }
 
     /// Ends the open transaction, if there is one.

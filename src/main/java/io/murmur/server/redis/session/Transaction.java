@@ -33,8 +33,19 @@ public final class Transaction {
     private final List<Queued> commands = new ArrayList<>();
     private int partition = WatchedKeys.ANY;
     private long bytes;
+    private int database;
     private final AtomicInteger queued = new AtomicInteger();
     private Reply.@Nullable Failure fault;
+
+    /// @param database of the connection at `MULTI`
+    Transaction(int database) {
+        this.database = database;
+    }
+
+    /// The database of the next command, and of the connection once the transaction is carried out.
+    public int database() {
+        return database;
+    }
 
     /// How many commands were answered with `QUEUED`.
     public int queued() {
@@ -79,6 +90,9 @@ public final class Transaction {
         } else {
             partition = where == WatchedKeys.ANY ? partition : where;
             commands.add(command);
+            database = command.facts().name().equals("SELECT")
+                    ? (int) command.request().number(1)
+                    : database;
         }
     }
 
@@ -113,7 +127,7 @@ public final class Transaction {
                         ? ", nothing of it was done: only keys of namespaces with protocol = raft can be in one. Sent"
                                 + " without MULTI, its commands are carried out one by one."
                         : ", nothing of it was done: a transaction takes only commands on keys of one namespace with"
-                                + " protocol = raft, scripts, PUBLISH, PING, ECHO and TIME.");
+                                + " protocol = raft, scripts, SELECT, PUBLISH, PING, ECHO and TIME.");
     }
 
     private static Reply aborted(String reason) {

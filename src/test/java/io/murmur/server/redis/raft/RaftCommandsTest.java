@@ -82,6 +82,32 @@ final class RaftCommandsTest {
         assertEquals("[OK, []]", transact());
     }
 
+    @Test
+    void selectsDatabaseInTransactionThatIsCarriedOut() throws IOException {
+        client.send("MULTI\r\nSET raft:a 0\r\nSELECT 1\r\nSET raft:a 1\r\nEXEC\r\nGET raft:a\r\n");
+        for (String expected : List.of("OK", "QUEUED", "QUEUED", "QUEUED", "[OK, OK, OK]", "\"1\"")) {
+            assertEquals(expected, client.read());
+        }
+        assertEquals("\"0\"", other.ask("GET", "raft:a"));
+        client.ask("WATCH", "raft:a");
+        client.ask("SET", "raft:a", "2");
+        assertEquals("[OK, QUEUED, nil]", transact("SELECT 0"));
+        assertEquals("\"2\"", client.ask("GET", "raft:a"));
+        assertTrue(transact("SELECT 16").contains("out of range"));
+    }
+
+    @Test
+    void listsKeysInScriptsAndTransactionsOnlyIfAllThatMatchAreThere() throws IOException {
+        client.ask("SET", "raft:a", "1");
+        client.ask("SET", "spread:{x}:a", "1");
+        assertEquals("[OK, QUEUED, [[\"raft:a\"]]]", transact("KEYS raft:*"));
+        String list = "return redis.call('keys', ARGV[1])";
+        assertEquals("[\"spread:{x}:a\"]", client.ask("EVAL", list, "1", "spread:{x}", "spread:{x}:*"));
+        assertTrue(client.ask("EVAL", list, "1", "spread:{x}", "spread:*").contains("CROSSSLOT"));
+        assertTrue(transact("DEL raft:a", "FLUSHDB").contains("CROSSSLOT"));
+        assertEquals("1", client.ask("EXISTS", "raft:a"));
+    }
+
     /// Sends all at once, as clients do.
     private String transact(String... commands) throws IOException {
         StringBuilder all = new StringBuilder("MULTI\r\n");

@@ -1,0 +1,173 @@
+package io.murmur.engine.keys;
+
+import io.murmur.core.machine.Key;
+import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.resp.GlobPattern;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// Commands that go through all keys, within scripts and transactions. There they see the keys of one partition at one
+/// moment. Sent by themselves they ask all partitions page by page, and do not come here.
+final class ListingCommands {
+
+    private static final GlobPattern ANY = new GlobPattern(new byte[] {'*'});
+    private static final int PAGE_ROWS = 1_000;
+    private static final int COUNT_DEFAULT = 10;
+    /// A cursor is a hash without its last bits, so that a number of Lua holds it exactly.
+    private static final int CURSOR_SHIFT = 12;
+
+    private ListingCommands() {}
+
+    static void addTo(NameTable<Command> commands) {
+        commands.put("KEYS", ListingCommands::keys);
+        commands.put("SCAN", call -> new Scan(call).run());
+        commands.put("DBSIZE", call -> Reply.number(matching(call, ANY).size()));
+        commands.put("RANDOMKEY", ListingCommands::randomKey);
+        commands.put("FLUSHDB", call -> flush(call, false));
+        commands.put("FLUSHALL", call -> flush(call, true));
+    }
+
+    private static Reply keys(Call call) {
+        return names(matching(call, new GlobPattern(call.request().at(1))));
+    }
+
+    private static Reply names(List<Key> keys) {
+        return new Reply.Listing(
+                keys.stream().map(key -> Reply.bulk(key.name())).toList());
+    }
+
+    private static List<Key> matching(Call call, GlobPattern pattern) {
+        requireHere(call, pattern);
+        List<Key> found = new ArrayList<>();
+        walk(call, 0, PAGE_ROWS, (key, item) -> {
+            if (isShown(call, key, item) && pattern.matches(key.name())) {
+                call.keys().gather(key.length());
+                found.add(key);
+            }
+            return true;
+        });
+        return found;
+    }
+
+    private static Reply randomKey(Call call) {
+        requireHere(call, ANY);
+        List<Key> found = new ArrayList<>();
+        for (long hash : new long[] {call.keys().random().nextLong(), 0}) {
+            walk(call, hash, COUNT_DEFAULT, (key, item) -> {
+                if (isShown(call, key, item)) {
+                    found.add(key);
+                }
+                return found.isEmpty();
+            });
+        }
+        return found.isEmpty() ? Replies.NULL : Reply.bulk(found.getFirst().name());
+    }
+
+    private static Reply flush(Call call, boolean isAll) {
+        Request request = call.request();
+        if (request.size() > 2 || (request.size() == 2 && !request.is(1, "SYNC") && !request.is(1, "ASYNC"))) {
+            throw Call.syntaxError();
+        }
+        requireHere(call, ANY);
+        List<Key> found = new ArrayList<>();
+        walk(call, 0, PAGE_ROWS, (key, _) -> {
+            if (isAll ? !HiddenKeys.isHidden(key) : key.database() == call.database()) {
+                call.keys().gather(key.length());
+                found.add(key);
+            }
+            return true;
+        });
+        found.forEach(call.keys()::delete);
+        return Replies.OK;
+    }
+
+    /// A part of the keys would look like all of them.
+    private static void requireHere(Call call, GlobPattern pattern) {
+        if (!call.keys().surroundings().holdsAllWith(Key.in(call.database(), pattern.prefix()))) {
+            throw new Aborted(
+                    "CROSSSLOT",
+                    "in a script or transaction " + call.name() + " must be about keys of the namespace that it runs"
+                            + " in, and of one slot if that is spread; nothing was done. Send the command by itself");
+        }
+    }
+
+    private static boolean isShown(Call call, Key key, Item item) {
+        return key.database() == call.database() && !item.hasEndedAt(call.keys().wallMillis());
+    }
+
+    /// Shows the rows from a hash on to `visitor`, while it returns true.
+    private static void walk(Call call, long fromHash, int pageRows, BiPredicate<Key, Item> visitor) {
+        var page = call.keys().pageAfter(Key.beforeHash(fromHash), pageRows);
+        while (!page.isEmpty()) {
+            for (var row : page.entrySet()) {
+                Item item = row.getValue();
+                if (item != null && !visitor.test(row.getKey(), item)) {
+                    return;
+                }
+            }
+            page = call.keys().pageAfter(page.lastKey(), pageRows);
+        }
+    }
+
+    /// `SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]`.
+    private static final class Scan {
+        private final Call call;
+        private final List<Key> found = new ArrayList<>();
+        private GlobPattern pattern = ANY;
+        private @Nullable String type;
+        private long rowsLeft = COUNT_DEFAULT;
+        private long cursor;
+        private long next;
+
+        Scan(Call call) {
+            this.call = call;
+            Request request = call.request();
+            cursor = HashedNames.cursorOf(request.text(1));
+            for (int i = 2; i < request.size(); i += 2) {
+                if (call.hasOption(i, "MATCH", 1)) {
+                    pattern = new GlobPattern(request.at(i + 1));
+                } else if (call.hasOption(i, "COUNT", 1) && request.number(i + 1) > 0) {
+                    rowsLeft = request.number(i + 1);
+                } else if (call.hasOption(i, "TYPE", 1)) {
+                    type = request.text(i + 1);
+                } else {
+                    throw Call.syntaxError();
+                }
+            }
+        }
+
+        Reply run() {
+            requireHere(call, pattern);
+            walk(call, cursor << CURSOR_SHIFT, 1 + (int) Math.min(rowsLeft, PAGE_ROWS), this::take);
+            return Reply.listing(Reply.bulk(Long.toString(next)), names(found));
+        }
+
+        private boolean take(Key key, Item item) {
+            long place = key.hash() >>> CURSOR_SHIFT;
+            // Keys with the same cursor have to be in one page.
+            if (rowsLeft-- <= 0 && place != cursor) {
+                next = place;
+                return false;
+            }
+            cursor = place;
+            if (isShown(call, key, item)
+                    && pattern.matches(key.name())
+                    && (type == null || type.equalsIgnoreCase(item.content().typeName()))) {
+                call.keys().gather(key.length());
+                found.add(key);
+            }
+            return true;
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.murmur.shard;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Now;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The way to other nodes, through a third one where two are cut from each other. For the thread of the shard.
+///
+/// Without it the clients of a node that reaches a majority, but not the leader, would never be served: the others
+/// see no reason to elect. A node that cannot be reached is probed through one neighbour after the other. It counts
+/// as reachable only while it answers, so one that has ended is replaced as soon as without detours.
+final class Detours implements ShardLinks {
+
+    /// So long after its last answer a node counts as reachable.
+    private static final int VALID_MILLIS = 1_000;
+    /// A frame of [Outgoing] that begins with partition 0 has another kind of message behind it.
+    private static final byte[] MARK = {0, 2};
+
+    private enum Kind {
+        PROBE,
+        ANSWER,
+        FRAME
+    }
+
+    /// How a node was last heard of.
+    private static final class Way {
+        private @Nullable NodeId through;
+        /// Of its process. Replicas handle a command that comes twice once only within one process.
+        private long start;
+        private boolean isAnswering;
+        private long untilNanos;
+    }
+
+    private final NodeId self;
+    private final long start;
+    private final ShardLinks direct;
+    private final Map<NodeId, Way> ways = new TreeMap<>();
+    private int ticks;
+
+    /// @param start of this process, see [io.murmur.consensus.partition.Caller]
+    /// @param nodes all nodes of the cluster
+    Detours(NodeId self, long start, SortedSet<NodeId> nodes, ShardLinks direct) {
+        this.self = self;
+        this.start = start;
+        this.direct = direct;
+        nodes.forEach(node -> ways.put(node, new Way()));
+        ways.remove(self);
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return direct.isReachable(node) || (ways.get(node) instanceof Way way && way.isAnswering);
+    }
+
+    @Override
+    public void send(NodeId to, byte[] frame) {
+        if (!direct.isReachable(to) && ways.get(to) instanceof Way way && way.through instanceof NodeId through) {
+            send(Kind.FRAME, to, way.start, through, frame);
+        } else {
+            direct.send(to, frame);
+        }
+    }
+
+    private void send(Kind kind, NodeId to, long itsStart, NodeId through, byte[] content) {
+        BytesWriter out = new BytesWriter(64 + content.length).raw(MARK).u8(kind.ordinal());
+        out.i64(self.bits()).i64(to.bits()).varint(start).varint(itsStart);
+        direct.send(through, out.raw(content).toByteArray());
+    }
+
+    /// Probes the nodes that cannot be reached directly. Call it several times a second.
+    void tick(Now now) {
+        ticks++;
+        List<NodeId> neighbours =
+                ways.keySet().stream().filter(direct::isReachable).toList();
+        ways.forEach((node, way) -> {
+            NodeId through = way.through;
+            if (through == null || now.hasReached(way.untilNanos) || !direct.isReachable(through)) {
+                way.isAnswering = false;
+            }
+            if (!direct.isReachable(node) && !neighbours.isEmpty()) {
+                NodeId next = neighbours.get(Math.floorMod(ticks, neighbours.size()));
+                send(Kind.PROBE, node, 0, way.isAnswering && through != null ? through : next, new byte[0]);
+            }
+        });
+    }
+
+    static boolean isDetoured(byte[] frame) {
+        return frame.length > MARK.length && Arrays.equals(frame, 0, MARK.length, MARK, 0, MARK.length);
+    }
+
+    /// Takes a frame for which [#isDetoured] holds, and passes it on or hands its content to `here`.
+    void receive(NodeId neighbour, byte[] frame, Now now, BiConsumer<NodeId, byte[]> here) {
+        BytesReader in = new BytesReader(frame).skip(MARK.length);
+        Kind kind = Kind.values()[in.count(Kind.values().length - 1)];
+        NodeId from = new NodeId(in.i64());
+        NodeId to = new NodeId(in.i64());
+        long itsStart = in.varint();
+        long ownStart = in.varint();
+        Way way = ways.get(from);
+        if (!to.equals(self)) {
+            if (from.equals(neighbour) && direct.isReachable(from) && direct.isReachable(to)) {
+                direct.send(to, frame);
+            }
+        } else if (way != null && (kind == Kind.PROBE || ownStart == start)) {
+            way.through = neighbour;
+            way.start = itsStart;
+            switch (kind) {
+                case PROBE -> send(Kind.ANSWER, from, itsStart, neighbour, new byte[0]);
+                case ANSWER -> {
+                    way.isAnswering = true;
+                    way.untilNanos = now.nanosAfterMillis(VALID_MILLIS);
+                }
+                case FRAME -> here.accept(from, in.raw(in.remaining()));
+            }
+        }
+    }
+}

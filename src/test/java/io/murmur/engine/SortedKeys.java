@@ -1,0 +1,26 @@
+package io.murmur.engine;
+
+import io.murmur.core.machine.Key;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.StoredKeys;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Stored keys in a map, which can be listed.
+public record SortedKeys(NavigableMap<Key, Item> items) implements StoredKeys {
+
+    @Override
+    public @Nullable Item find(Key key) {
+        return items.get(key);
+    }
+
+    @Override
+    public NavigableMap<Key, @Nullable Item> pageAfter(Key key, int rows) {
+        NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
+        items.tailMap(key, false).entrySet().stream()
+                .limit(rows)
+                .forEach(one -> page.put(one.getKey(), one.getValue()));
+        return page;
+    }
+}
