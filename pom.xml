@@ -618,6 +618,8 @@
                   <arg>-XX:+ExitOnOutOfMemoryError</arg>
                   <arg>-XX:+UseSerialGC</arg>
                   <arg>-XX:+UseCompactObjectHeaders</arg>
+                  <arg>-XX:InlineSmallCode=1000</arg>
+                  <arg>-XX:MaxInlineLevel=9</arg>
                   <arg>-XX:InitialRAMPercentage=50</arg>
                   <arg>-XX:MaxRAMPercentage=50</arg>
                   <arg>-jar</arg>
