@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Brings messages to the subscribers of one event loop, in slices of time between which the loop does its other work.
 ///
@@ -48,8 +49,8 @@ final class FanOut {
     /// Subscribers that the current task of the queue has not come to, and what it does with each.
     private Iterator<Subscriber> rest = Collections.emptyIterator();
     private Consumer<Subscriber> visit = _ -> {};
+    private @Nullable Push delivering;
     private long unreadBytes;
-
     private volatile long scheduledNanos;
 
     FanOut(Loop loop, long unreadBytesMax, BrokerStatistics statistics) {
@@ -65,7 +66,6 @@ final class FanOut {
         enqueue(() -> {
             backlogBytes.addAndGet(-weight);
             int count = subscribers.getOrDefault(topic, Set.of()).size();
-
             statistics.delivered().add(count);
             Line line = count <= FEW ? ofSmallTopics : ofLargeTopics;
             line.count(count, push.weight());
@@ -74,6 +74,7 @@ final class FanOut {
                 line.add(subscriber);
                 all.put(subscriber, line);
             });
+            delivering = push;
         });
     }
 
@@ -184,7 +185,6 @@ final class FanOut {
     /// Does one step, and returns whether there was one to do.
     private boolean fillMailboxes() {
         if (!rest.hasNext()) {
-
             boolean hasRoom = ofSmallTopics.hasRoom() && ofLargeTopics.hasRoom() && unreadBytes <= unreadBytesMax;
             Runnable task = hasRoom ? queue.poll() : null;
             if (task == null) {
@@ -201,6 +201,10 @@ final class FanOut {
         if (!rest.hasNext()) {
             // Lets go of the message, which may be large.
             visit = _ -> {};
+            if (delivering != null) {
+                delivering.delivered();
+                delivering = null;
+            }
         }
         return true;
     }

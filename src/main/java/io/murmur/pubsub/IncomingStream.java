@@ -1,9 +1,12 @@
 package io.murmur.pubsub;
 
+import io.murmur.bytes.ByteChain;
+import io.murmur.bytes.ByteSlice;
 import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
 import io.murmur.core.machine.Value;
 import io.murmur.core.operation.message.BrokerFrame;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// The receiving end of an [OutgoingStream], and the subscriptions that it has told. Not thread-safe.
@@ -15,7 +18,9 @@ final class IncomingStream {
     private final long boot;
     private final long number;
     private final TopicCounts counts = new TopicCounts();
-    private BytesWriter begun = new BytesWriter(0);
+    /// The parts of an update whose end has not come yet.
+    private final List<ByteSlice> begun = new ArrayList<>();
+    private int begunBytes;
     private boolean isListed;
     private long segments;
     private long updates;
@@ -50,12 +55,14 @@ final class IncomingStream {
         segments++;
         BytesReader in = new BytesReader(segment.bytes());
         while (!in.isAtEnd()) {
-            in.slice(in.count(UPDATE_BYTES_MAX - begun.size())).writeTo(begun);
+            begun.add(in.slice(in.count(UPDATE_BYTES_MAX - begunBytes)));
+            begunBytes += begun.getLast().length();
             if (in.u8() == 0) {
                 continue;
             }
-            byte[] whole = begun.toByteArray();
-            begun = new BytesWriter(0);
+            ByteSlice whole = ByteChain.of(begun).slice(0, begunBytes);
+            begun.clear();
+            begunBytes = 0;
             updates++;
             switch (Update.decode(whole)) {
                 case Update.Subscribed(var topic, var count) -> counts.set(topic, count);

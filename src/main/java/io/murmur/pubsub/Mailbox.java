@@ -74,17 +74,17 @@ public final class Mailbox {
         wasLong |= ready.size() > SHORT;
         int room = bytesMax;
         while (written < until && room > 0) {
-            byte[] first = ready.element().bytes();
+            Push first = ready.element();
             if (offset == 0) {
                 sink.put(protocol == RespVersion.RESP3 ? '>' : '*');
                 offset++;
                 room--;
             }
-            int length = Math.min(room, first.length - offset);
-            sink.put(first, offset, length);
+            int length = Math.min(room, first.length() - offset);
+            first.writeTo(sink, offset, length);
             offset += length;
             room -= length;
-            if (offset == first.length) {
+            if (offset == first.length()) {
                 removeFirst();
             }
         }

@@ -1,5 +1,6 @@
 package io.murmur.pubsub;
 
+import io.murmur.bytes.ByteSlice;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
@@ -41,8 +42,8 @@ sealed interface Update {
     /// Decodes an update.
     ///
     /// @throws MalformedBytes when the bytes are not valid
-    static Update decode(byte[] bytes) {
-        BytesReader in = new BytesReader(bytes);
+    static Update decode(ByteSlice bytes) {
+        BytesReader in = bytes.reader();
         int tag = in.u8();
         Update update = switch (tag) {
             case SUBSCRIBED -> new Subscribed(readTopic(in), in.count(Integer.MAX_VALUE));

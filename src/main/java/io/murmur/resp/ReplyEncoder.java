@@ -25,7 +25,7 @@ public final class ReplyEncoder {
 
     /// The encoded bytes of one reply, for tests and constants.
     public static byte[] encode(Reply reply, RespVersion protocol) {
-        BytesWriter writer = new BytesWriter(64);
+        BytesWriter writer = new BytesWriter(64 + (int) Replies.weightOf(reply));
         write(reply, protocol, new ByteSink() {
             @Override
             public void put(int value) {

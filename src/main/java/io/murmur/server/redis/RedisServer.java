@@ -36,6 +36,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +105,7 @@ public final class RedisServer {
                         new ShownClusterCache(cluster, ServerMode.CLUSTER)),
                 new WrittenEvents(cluster.current().partitions()),
                 new KeyEvents(services.broker()),
+                loopsOf("redis-subscribers"),
                 wallClock);
         ServerCommands commands = new ServerCommands(settings, services, supplies, random.nextLong());
         CommandRegistry ofCluster = commands.of(ServerMode.CLUSTER);
@@ -114,8 +116,7 @@ public final class RedisServer {
         RaftServices raft = services.raft();
         this.ownsLoops = raft == null || settings.threads() > 1;
         this.loops = raft == null || settings.threads() > 1
-                ? new MultiThreadIoEventLoopGroup(
-                        settings.threads(), new DefaultThreadFactory("redis-door"), NioIoHandler.newFactory())
+                ? loopsOf("redis-door")
                 : raft.thread().loops();
         this.gate = new ConnectionGate(settings.connectionsMax(), supplies, encryption, loops.next());
         try {
@@ -126,6 +127,12 @@ public final class RedisServer {
             endLoops();
             throw taken;
         }
+    }
+
+    /// Each thread starts with its first connection.
+    private EventLoopGroup loopsOf(String name) {
+        return new MultiThreadIoEventLoopGroup(
+                settings.threads(), new DefaultThreadFactory(name), NioIoHandler.newFactory());
     }
 
     /// Binds the ports. Clients can connect at once, but are served only after [#open].
@@ -224,7 +231,9 @@ public final class RedisServer {
         if (single != null) {
             single.closeFuture().addListener(_ -> action.run());
         }
-        loops.forEach(loop -> loop.terminationFuture().addListener(_ -> action.run()));
+        for (EventLoopGroup group : List.of(loops, supplies.subscriberLoops())) {
+            group.forEach(loop -> loop.terminationFuture().addListener(_ -> action.run()));
+        }
     }
 
     /// Stops accepting connections and commands, waits at most `drainMillis` for the replies to commands received
@@ -243,9 +252,13 @@ public final class RedisServer {
     }
 
     private void endLoops() {
-        if (!ownsLoops) {
-            return;
+        end(supplies.subscriberLoops());
+        if (ownsLoops) {
+            end(loops);
         }
-        loops.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
+    }
+
+    private static void end(EventLoopGroup group) {
+        group.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
 }

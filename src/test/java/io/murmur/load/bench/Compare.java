@@ -41,7 +41,8 @@ import picocli.CommandLine.Option;
 public final class Compare implements Callable<Integer> {
 
     private static final String TARGETS =
-            "murmur, raft, spread, tls, before, raft-before, spread-before, etcd, redis, cassandra, pekko-data, attached";
+            "murmur, raft, spread, tls, before, raft-before, spread-before, etcd, redis, cassandra, pekko-data,"
+                    + " attached";
 
     @Option(names = "--targets", split = ",", description = TARGETS + " (default: murmur,etcd).")
     private List<String> targetNames = List.of();
@@ -159,9 +160,7 @@ public final class Compare implements Callable<Integer> {
             case "pekko-data" -> new PekkoDataTarget(folder);
             case "attached" ->
                 new AttachedTarget(attach.stream().map(Compare::address).toList(), pids);
-            default ->
-                throw new IOException("no target " + name
-                        + ": there are " + TARGETS);
+            default -> throw new IOException("no target " + name + ": there are " + TARGETS);
         };
     }
 

@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -26,7 +28,7 @@ final class CrowdDrill {
     private static final int POLLS_MAX = 400;
     private static final int READ_PERCENT = 50;
     private static final long LEAD_MILLIS = 1_000;
-    private static final long SUBSCRIBING_MILLIS = 5_000;
+    private static final long COMING_MILLIS = 10_000;
     private static final long FILL_MILLIS_MAX = 120_000;
 
     private final MurmurFleet fleet;
@@ -49,7 +51,8 @@ final class CrowdDrill {
         }
         prepare();
         load(0, FILL_MILLIS_MAX, Round.Aim.FILL);
-        load(plan.perSecond(), plan.warmUpMillis(), Round.Aim.MEASURE);
+        // At full speed, or the compilers of the JVMs would take one of two cores for minutes.
+        load(0, plan.warmUpMillis(), Round.Aim.MEASURE);
         measureAlone("alone");
         for (Manner manner : manners) {
             if (manner == Manner.SUBSCRIBED) {
@@ -102,12 +105,11 @@ final class CrowdDrill {
     private void measureWithSubscribers() throws IOException, InterruptedException {
         long cut = metric("murmur_redis_connections_cut_total");
         int few = Manner.SLOW.sizeOf(plan.crowd());
-        try (Crowd slow = new Crowd(fleet.address(0), Manner.SLOW, few);
+        long briefMillis = Math.min(plan.phaseMillis(), COMING_MILLIS);
+        try (Publisher _ = new Publisher(fleet.address(1));
                 Crowd quick = new Crowd(fleet.address(0), Manner.SUBSCRIBED, plan.crowd() - few)) {
-            Tally meanwhile =
-                    load(plan.perSecond(), Math.min(plan.phaseMillis(), SUBSCRIBING_MILLIS), Round.Aim.MEASURE);
-            note("subscribing", meanwhile, slow.connected() + quick.connected(), 0, cut);
-            try (Publisher _ = new Publisher(fleet.address(1))) {
+            note("subscribing", load(plan.perSecond(), briefMillis, Round.Aim.MEASURE), quick.connected(), 0, cut);
+            try (Crowd slow = new Crowd(fleet.address(0), Manner.SLOW, few)) {
                 Tally others = load(plan.perSecond(), plan.phaseMillis(), Round.Aim.MEASURE);
                 note(
                         Manner.SUBSCRIBED.label(),
@@ -117,6 +119,12 @@ final class CrowdDrill {
                         cut);
             }
             progress.accept("The subscribers have read " + quick.received() + " bytes.");
+            // They leave while the others are being measured.
+            var later = CompletableFuture.delayedExecutor(LEAD_MILLIS * 3 / 2, TimeUnit.MILLISECONDS);
+            var left = CompletableFuture.runAsync(quick::close, later);
+            Tally others = load(plan.perSecond(), briefMillis, Round.Aim.MEASURE);
+            left.join();
+            note("leaving", others, 0, 0, cut);
         }
     }
 

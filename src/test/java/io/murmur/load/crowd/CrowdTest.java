@@ -57,7 +57,7 @@ public final class CrowdTest implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             description = "Seconds of them before anything is measured (default: ${DEFAULT-VALUE}).")
-    private double warmUpSeconds = 20;
+    private double warmUpSeconds = 40;
 
     @Option(names = "--seconds", description = "For which each crowd is there (default: ${DEFAULT-VALUE}).")
     private double phaseSeconds = 20;

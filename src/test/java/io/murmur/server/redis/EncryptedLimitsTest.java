@@ -76,6 +76,18 @@ final class EncryptedLimitsTest {
     }
 
     @Test
+    void staysEncryptedAtTheThreadOfSubscribers() throws IOException {
+        String message = "0123456789abcdef".repeat(1 << 14);
+        try (TlsServer server = new TlsServer(folder, TlsMode.REQUIRED, TlsMode.OFF);
+                RawClient subscriber = server.connect();
+                RawClient publisher = server.connect()) {
+            assertEquals("[\"subscribe\", \"news\", 1]", subscriber.ask("SUBSCRIBE", "news"));
+            assertEquals("1", publisher.ask("PUBLISH", "news", message));
+            assertEquals("[\"message\", \"news\", \"" + message + "\"]", subscriber.read());
+        }
+    }
+
+    @Test
     void carriesOutWritesOfClientThatHasLeft() throws IOException {
         try (TlsServer server = new TlsServer(folder, TlsMode.OPTIONAL, TlsMode.OFF)) {
             try (RawClient client = server.connect()) {

@@ -124,6 +124,24 @@ class PubSubTest {
         }
     }
 
+    /// The first subscription moves a connection to another thread.
+    @Test
+    void keepsAnswersThatWaitForTheSocketWhenClientSubscribes() throws IOException {
+        try (ServerFixture fixture = server();
+                RawClient client = new RawClient(fixture.server(0).singlePort())) {
+            String large = "x".repeat(1 << 20);
+            client.ask("SET", "k", large);
+            client.send("GET k\r\n".repeat(6) + "SUBSCRIBE news\r\nPING\r\n");
+            client.socket().shutdownOutput();
+            for (int i = 0; i < 6; i++) {
+                assertEquals(large.length() + 2, client.read().length());
+            }
+            assertEquals("[\"subscribe\", \"news\", 1]", client.read());
+            assertEquals("[\"pong\", \"\"]", client.read());
+            assertTrue(client.isClosedByTheServer());
+        }
+    }
+
     @Test
     void showsSubscribersUntilTheyQuit() throws IOException {
         try (ServerFixture fixture = server();

@@ -3,6 +3,7 @@ package io.murmur.server.redis.connection;
 import io.murmur.resp.ByteSink;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 
 /// Lets replies be written into pooled buffers.
 final class ByteBufSink implements ByteSink {
@@ -21,5 +22,10 @@ final class ByteBufSink implements ByteSink {
     @Override
     public void put(byte[] bytes, int offset, int length) {
         target.writeBytes(bytes, offset, length);
+    }
+
+    @Override
+    public void put(ByteBuffer bytes) {
+        target.writeBytes(bytes);
     }
 }

@@ -20,14 +20,13 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// One client connection: reads commands, has them carried out, and writes the replies in the order of the
-/// commands. Runs on one event loop only.
+/// commands. Runs on one event loop at a time.
 ///
 /// Open -> Draining: the server stops, the client sent `QUIT` or invalid RESP, or it closed its side and all it
 /// had sent is read; no more commands are read. Open or Draining -> Closing: the last reply is written; the
@@ -55,6 +54,7 @@ final class Connection implements Subscriber.Outlet {
     private final ConnectionLimits limits;
     private final Session session;
     private final ChannelHandlerContext context;
+    private final ConnectionLoop loop;
     private final InputBuffer input;
     private final ReplyWriter writer;
     private final PushWriter pushes;
@@ -80,12 +80,12 @@ final class Connection implements Subscriber.Outlet {
         this.limits = supplies.limits();
         this.session = session;
         this.context = context;
-        this.input = new InputBuffer(
-                limits, () -> !session.hasLoggedIn(), supplies.large(), context.executor(), this::advance);
+        this.loop = new ConnectionLoop(context.channel());
+        this.input = new InputBuffer(limits, () -> !session.hasLoggedIn(), supplies.large(), loop, this::advance);
         this.writer = new ReplyWriter(context, supplies.statistics().bytesOut(), this::sent);
         this.pushes = new PushWriter(session, writer);
         this.share = supplies.budget().open(this::closeAsLargest);
-        this.completions = new Completions(context.executor(), this::advance, share);
+        this.completions = new Completions(loop, this::advance, share);
         this.order = new KeyOrder<>(limits.operationsInFlightMax(), this::hasRoomFor, this::start);
     }
 
@@ -103,7 +103,7 @@ final class Connection implements Subscriber.Outlet {
 
     @Override
     public Loop loop() {
-        return Loop.of(context.executor());
+        return Loop.of(context.channel().eventLoop());
     }
 
     @Override
@@ -289,7 +289,7 @@ final class Connection implements Subscriber.Outlet {
 
     /// Runs `action` after the command timeout, when every operation that runs now has ended.
     void later(Runnable action) {
-        var _ = context.executor().schedule(action, limits.commandTimeoutMillis(), TimeUnit.MILLISECONDS);
+        var _ = loop.schedule(action, limits.commandTimeoutMillis());
     }
 
     KeyEvents keyEvents() {
@@ -302,8 +302,12 @@ final class Connection implements Subscriber.Outlet {
 
     /// Runs `action` on the event loop, then all that it made possible.
     void proceed(Runnable action) {
-        context.executor().execute(() -> {
+        loop.execute(() -> {
             action.run();
+            if (phase == Phase.CLOSED) {
+                // The action may have subscribed.
+                pushes.close();
+            }
             advance();
         });
     }
@@ -381,13 +385,9 @@ final class Connection implements Subscriber.Outlet {
 
     /// Closes this connection because it holds more memory than any other. Called from any thread.
     private void closeAsLargest() {
-        if (context.executor().inEventLoop()) {
-            cut("all connections together held too much, and it held most: " + share.bytes()
-                    + " bytes of requests and answers");
-            return;
-        }
         try {
-            context.executor().execute(this::closeAsLargest);
+            loop.run(() -> cut("all connections together held too much, and it held most: " + share.bytes()
+                    + " bytes of requests and answers"));
         } catch (RejectedExecutionException _) {
             LOG.debug("The server is stopped, and the connection of {} with it", session.remote());
         }

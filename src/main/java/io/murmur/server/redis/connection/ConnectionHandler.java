@@ -5,15 +5,17 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionLink;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
 
     private static final long MOMENT_MILLIS = 100;
+
+    /// The kernel would keep up to 4 MiB for each subscriber that does not read. In mailboxes they share one copy.
+    private static final int SUBSCRIBER_SEND_BYTES = 128 << 10;
 
     private final ConnectionSupplies supplies;
     private final CommandRegistry registry;
@@ -82,7 +87,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     private void watch(ChannelHandlerContext active, Connection current, long sentBytes, long idleMillis) {
         long moment = Math.min(MOMENT_MILLIS, supplies.limits().stallMillis() - idleMillis);
         Runnable look = () -> look(active, current, sentBytes, idleMillis + moment);
-        var _ = active.executor().schedule(look, moment, TimeUnit.MILLISECONDS);
+        var _ = new ConnectionLoop(active.channel()).schedule(look, moment);
     }
 
     private void look(ChannelHandlerContext active, Connection current, long sentBytes, long idleMillis) {
@@ -140,7 +145,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     public void close() {
         ChannelHandlerContext current = context;
         if (current != null) {
-            var _ = current.close();
+            new ConnectionLoop(current.channel()).run(() -> {
+                var _ = current.close();
+            });
         }
     }
 
@@ -149,8 +156,15 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         ChannelHandlerContext current = context;
         Connection drained = connection;
         if (current != null && drained != null) {
-            current.executor().execute(drained::drain);
+            new ConnectionLoop(current.channel()).execute(drained::drain);
         }
+    }
+
+    @Override
+    public CompletionStage<?> moveToSubscribers() {
+        Channel channel = Objects.requireNonNull(context).channel();
+        channel.config().setOption(ChannelOption.SO_SNDBUF, SUBSCRIBER_SEND_BYTES);
+        return new ConnectionLoop(channel).moveTo(supplies.subscriberLoops().next());
     }
 
     @Override

@@ -7,11 +7,13 @@ import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.server.redis.trace.SlowLog;
+import io.netty.channel.EventLoopGroup;
 import java.time.InstantSource;
 
 /// What all connections share.
 ///
 /// @param self this node
+/// @param subscriberLoops serve connections from their first subscription on
 public record ConnectionSupplies(
         NodeId self,
         ConnectionLimits limits,
@@ -23,4 +25,5 @@ public record ConnectionSupplies(
         SlowLog slowLog,
         WrittenEvents written,
         KeyEvents keyEvents,
+        EventLoopGroup subscriberLoops,
         InstantSource wallClock) {}

@@ -5,11 +5,9 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RequestDecoder;
 import io.netty.buffer.ByteBuf;
-import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +26,7 @@ final class InputBuffer {
     private final RequestDecoder decoder;
     private final ConnectionLimits limits;
     private final LargeArguments large;
-    private final EventExecutor loop;
+    private final ConnectionLoop loop;
     private final Runnable advance;
     private @Nullable ByteBuffer view;
     /// A decoded request that has to wait until all earlier ones are answered.
@@ -48,7 +46,7 @@ final class InputBuffer {
             ConnectionLimits limits,
             BooleanSupplier isStranger,
             LargeArguments large,
-            EventExecutor loop,
+            ConnectionLoop loop,
             Runnable advance) {
         this.decoder = new RequestDecoder(limits.request(), isStranger);
         this.large = large;
@@ -132,13 +130,13 @@ final class InputBuffer {
         if (place.ask(length)) {
             accept(place);
         } else {
-            patience = loop.schedule(this::giveUp, limits.commandTimeoutMillis(), TimeUnit.MILLISECONDS);
+            patience = loop.schedule(this::giveUp, limits.commandTimeoutMillis());
         }
     }
 
     private void accept(LargeArguments.Place place) {
         decoder.accept();
-        var _ = loop.schedule(() -> checkPace(place), limits.stallMillis(), TimeUnit.MILLISECONDS);
+        var _ = loop.schedule(() -> checkPace(place), limits.stallMillis());
     }
 
     /// Makes way for others when a client does not send what it has announced.
@@ -151,7 +149,7 @@ final class InputBuffer {
             decoder.refuse(SLOW);
             stopReading();
         } else {
-            var _ = loop.schedule(() -> checkPace(place), 1, TimeUnit.SECONDS);
+            var _ = loop.schedule(() -> checkPace(place), 1_000);
         }
     }
 

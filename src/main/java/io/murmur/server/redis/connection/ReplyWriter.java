@@ -19,6 +19,7 @@ final class ReplyWriter {
     private static final int BATCH_BYTES = 64 * 1024;
 
     private final ChannelHandlerContext context;
+    private final ConnectionLoop loop;
     private final LongAdder bytesOut;
     private final Runnable sent;
     private final ByteBufSink sink = new ByteBufSink();
@@ -32,6 +33,7 @@ final class ReplyWriter {
     /// @param sent called when the client reads again after it had stopped
     ReplyWriter(ChannelHandlerContext context, LongAdder bytesOut, Runnable sent) {
         this.context = context;
+        this.loop = new ConnectionLoop(context.channel());
         this.bytesOut = bytesOut;
         this.sent = sent;
     }
@@ -134,10 +136,11 @@ final class ReplyWriter {
     void watch() {
         if (!watching && unsentBytes() > 0) {
             watching = true;
-            var _ = context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {
-                watching = false;
-                sent.run();
-            });
+            var _ = context.writeAndFlush(Unpooled.EMPTY_BUFFER)
+                    .addListener(_ -> loop.run(() -> {
+                        watching = false;
+                        sent.run();
+                    }));
         }
     }
 

@@ -56,8 +56,17 @@ public final class PubSubCommands {
     }
 
     private void subscribe(Call call, Topic.Kind kind) {
+        List<Topic> topics = topics(call.request(), 1, kind);
+        if (call.session().subscriber() == null) {
+            call.await(call.session().link().moveToSubscribers(), _ -> subscribe(call, topics));
+        } else {
+            subscribe(call, topics);
+        }
+    }
+
+    private void subscribe(Call call, List<Topic> topics) {
         Subscriber subscriber = call.session().subscriberAt(broker);
-        confirm(call, subscriber, subscriber.subscribe(topics(call.request(), 1, kind)));
+        confirm(call, subscriber, subscriber.subscribe(topics));
     }
 
     private void unsubscribe(Call call, Topic.Kind kind) {

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.session;
 
 import io.murmur.pubsub.Subscriber;
+import java.util.concurrent.CompletionStage;
 
 /// Lets other connections close this one (`CLIENT KILL`). Thread-safe.
 public interface SessionLink {
@@ -10,6 +11,10 @@ public interface SessionLink {
 
     /// Reads no more commands, answers those received, then closes.
     void drain();
+
+    /// Hands the connection to a thread that serves subscribers, so that other clients do not wait for the sockets
+    /// of thousands. Called on its event loop, when all earlier commands are answered.
+    CompletionStage<?> moveToSubscribers();
 
     /// The connection as a subscriber needs it. Called on its event loop.
     Subscriber.Outlet outlet();

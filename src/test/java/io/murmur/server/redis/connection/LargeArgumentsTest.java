@@ -41,7 +41,8 @@ class LargeArgumentsTest {
 
     /// Creates a connection that has announced an `ECHO` with an argument of so many bytes.
     private InputBuffer announcing(int bytes) {
-        InputBuffer input = new InputBuffer(LIMITS, () -> false, large, channel.eventLoop(), advanced::incrementAndGet);
+        InputBuffer input =
+                new InputBuffer(LIMITS, () -> false, large, new ConnectionLoop(channel), advanced::incrementAndGet);
         send(input, "*2\r\n$4\r\nECHO\r\n$" + bytes + "\r\n");
         assertInstanceOf(Decoded.Announced.class, input.next());
         return input;
@@ -123,7 +124,7 @@ class LargeArgumentsTest {
     @Test
     void requestWithRoomGetsMoreRoom() {
         InputBuffer[] both = {
-            new InputBuffer(LIMITS, () -> false, large, channel.eventLoop(), () -> {}), announcing(LARGE)
+            new InputBuffer(LIMITS, () -> false, large, new ConnectionLoop(channel), () -> {}), announcing(LARGE)
         };
         send(both[0], "*3\r\n$4\r\nMSET\r\n$" + LARGE + "\r\n");
         assertInstanceOf(Decoded.Announced.class, both[0].next());
