@@ -51,6 +51,7 @@ final class Push {
 
     /// All its subscribers have it in their mailboxes. A large one leaves the heap: while it waits for slow ones it
     /// would be copied by each collection, and then fill the old generation, whose collection stops the node.
+    @SuppressWarnings("MustBeClosedChecker") // The last release closes the arena.
     void delivered() {
         if (holders > 0 && length >= OUTSIDE_BYTES_MIN) {
             Arena arena = Arena.ofConfined();

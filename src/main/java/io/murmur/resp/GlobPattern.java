@@ -42,6 +42,10 @@ public final class GlobPattern {
         return at == pattern.length;
     }
 
+    public int length() {
+        return pattern.length;
+    }
+
     /// What all texts begin with that match.
     public byte[] prefix() {
         int end = 0;

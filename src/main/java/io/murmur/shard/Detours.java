@@ -7,7 +7,7 @@ import io.murmur.core.machine.Now;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +24,9 @@ final class Detours implements ShardLinks {
     /// A frame of [Outgoing] that begins with partition 0 has another kind of message behind it.
     private static final byte[] MARK = {0, 2};
 
-    private enum Kind {
-        PROBE,
-        ANSWER,
-        FRAME
-    }
+    private static final int PROBE = 0;
+    private static final int ANSWER = 1;
+    private static final int FRAME = 2;
 
     /// How a node was last heard of.
     private static final class Way {
@@ -47,7 +45,7 @@ final class Detours implements ShardLinks {
 
     /// @param start of this process, see [io.murmur.consensus.partition.Caller]
     /// @param nodes all nodes of the cluster
-    Detours(NodeId self, long start, SortedSet<NodeId> nodes, ShardLinks direct) {
+    Detours(NodeId self, long start, Set<NodeId> nodes, ShardLinks direct) {
         this.self = self;
         this.start = start;
         this.direct = direct;
@@ -57,20 +55,25 @@ final class Detours implements ShardLinks {
 
     @Override
     public boolean isReachable(NodeId node) {
-        return direct.isReachable(node) || (ways.get(node) instanceof Way way && way.isAnswering);
+        if (direct.isReachable(node)) {
+            return true;
+        }
+        Way way = ways.get(node);
+        return way != null && way.isAnswering;
     }
 
     @Override
     public void send(NodeId to, byte[] frame) {
-        if (!direct.isReachable(to) && ways.get(to) instanceof Way way && way.through instanceof NodeId through) {
-            send(Kind.FRAME, to, way.start, through, frame);
+        Way way = direct.isReachable(to) ? null : ways.get(to);
+        if (way != null && way.through != null && direct.isReachable(way.through)) {
+            send(FRAME, to, way.start, way.through, frame);
         } else {
             direct.send(to, frame);
         }
     }
 
-    private void send(Kind kind, NodeId to, long itsStart, NodeId through, byte[] content) {
-        BytesWriter out = new BytesWriter(64 + content.length).raw(MARK).u8(kind.ordinal());
+    private void send(int kind, NodeId to, long itsStart, NodeId through, byte[] content) {
+        BytesWriter out = new BytesWriter(64 + content.length).raw(MARK).u8(kind);
         out.i64(self.bits()).i64(to.bits()).varint(start).varint(itsStart);
         direct.send(through, out.raw(content).toByteArray());
     }
@@ -87,7 +90,7 @@ final class Detours implements ShardLinks {
             }
             if (!direct.isReachable(node) && !neighbours.isEmpty()) {
                 NodeId next = neighbours.get(Math.floorMod(ticks, neighbours.size()));
-                send(Kind.PROBE, node, 0, way.isAnswering && through != null ? through : next, new byte[0]);
+                send(PROBE, node, 0, way.isAnswering && through != null ? through : next, new byte[0]);
             }
         });
     }
@@ -99,7 +102,7 @@ final class Detours implements ShardLinks {
     /// Takes a frame for which [#isDetoured] holds, and passes it on or hands its content to `here`.
     void receive(NodeId neighbour, byte[] frame, Now now, BiConsumer<NodeId, byte[]> here) {
         BytesReader in = new BytesReader(frame).skip(MARK.length);
-        Kind kind = Kind.values()[in.count(Kind.values().length - 1)];
+        int kind = in.count(FRAME);
         NodeId from = new NodeId(in.i64());
         NodeId to = new NodeId(in.i64());
         long itsStart = in.varint();
@@ -109,16 +112,16 @@ final class Detours implements ShardLinks {
             if (from.equals(neighbour) && direct.isReachable(from) && direct.isReachable(to)) {
                 direct.send(to, frame);
             }
-        } else if (way != null && (kind == Kind.PROBE || ownStart == start)) {
+        } else if (way != null && (kind == PROBE || ownStart == start)) {
             way.through = neighbour;
             way.start = itsStart;
             switch (kind) {
-                case PROBE -> send(Kind.ANSWER, from, itsStart, neighbour, new byte[0]);
+                case PROBE -> send(ANSWER, from, itsStart, neighbour, new byte[0]);
                 case ANSWER -> {
                     way.isAnswering = true;
                     way.untilNanos = now.nanosAfterMillis(VALID_MILLIS);
                 }
-                case FRAME -> here.accept(from, in.raw(in.remaining()));
+                default -> here.accept(from, in.raw(in.remaining()));
             }
         }
     }

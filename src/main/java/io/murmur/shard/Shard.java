@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -135,7 +134,7 @@ public final class Shard implements AutoCloseable {
         this.files = CompletableFuture.completedFuture(found);
         // A disk that was lost or put back has forgotten earlier starts, but leaders remember their commands.
         this.start = found.rows.nextStart(now.wallMillis());
-        SortedSet<NodeId> nodes = new TreeSet<>(supplies.context().nodes());
+        Set<NodeId> nodes = new TreeSet<>(supplies.context().nodes());
         supplies.partitions().values().forEach(nodes::addAll);
         this.links = new Detours(supplies.self(), start, nodes, supplies.links());
         this.disk = new DiskWatch(this, supplies, () -> new DamageRepair(this, supplies, folder, this::hasRoomForCopy));

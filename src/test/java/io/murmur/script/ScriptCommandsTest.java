@@ -72,6 +72,9 @@ final class ScriptCommandsTest {
         Aborted refusal =
                 assertThrows(Aborted.class, () -> keys.eval("for i = 1, 101 do redis.pcall('keys', 'x') end"));
         assertTrue(refusal.reply().toString().contains("TOOLARGE"));
+        assertThrows(Aborted.class, () -> keys.ask("KEYS", "*[" + "x".repeat(1 << 20) + "]"));
+        keys.ask("FLUSHALL");
+        assertThrows(Aborted.class, () -> keys.eval("for i = 1, 1000 do redis.call('dbsize') end"));
     }
 
     @Test

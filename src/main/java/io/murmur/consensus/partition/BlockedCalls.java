@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// Such a command is a series of attempts. Each is an ordinary command, which takes effect once or is answered that
 /// there is nothing. The next one follows when the leader [wakes][WaitingLines] it, when the leader changes, and now
 /// and then since messages may be lost. Its time ends between attempts only, so nothing is taken for a client that
-/// was told nil. Nor is anything taken for one that has left, or whose node has ended.
+/// was told nil. No attempt begins for one that has left, or whose node has ended; one that is under way by then
+/// may still take an element.
 final class BlockedCalls {
     /// Without being woken a command is tried again after this time at the latest.
     static final int AGAIN_MILLIS_MAX = 6_000;

@@ -88,7 +88,8 @@ final class LeaderTerm {
         @Override
         public NavigableMap<Key, @Nullable Item> pageAfter(Key key, int limit) {
             NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
-            for (KeyedRow one : readsDisk ? rows.after(key, limit) : rows.afterInMemory(key, limit)) {
+            // Read at once: the command would begin anew after each page that it has waited for.
+            for (KeyedRow one : rows.after(key, limit)) {
                 page.put(one.key(), one.row().item());
             }
             Key last = page.isEmpty() ? null : page.lastKey();

@@ -23,6 +23,7 @@ final class ListingCommands {
 
     private static final GlobPattern ANY = new GlobPattern(new byte[] {'*'});
     private static final int PAGE_ROWS = 1_000;
+    private static final int MATCH_STEPS_PER_ROW = 8 << 10;
     private static final int COUNT_DEFAULT = 10;
     /// A cursor is a hash without its last bits, so that a number of Lua holds it exactly.
     private static final int CURSOR_SHIFT = 12;
@@ -51,7 +52,7 @@ final class ListingCommands {
         requireHere(call, pattern);
         List<Key> found = new ArrayList<>();
         walk(call, 0, PAGE_ROWS, (key, item) -> {
-            if (isShown(call, key, item) && pattern.matches(key.name())) {
+            if (isShown(call, key, item) && matches(call, pattern, key)) {
                 call.keys().gather(key.length());
                 found.add(key);
             }
@@ -63,13 +64,10 @@ final class ListingCommands {
     private static Reply randomKey(Call call) {
         requireHere(call, ANY);
         List<Key> found = new ArrayList<>();
-        for (long hash : new long[] {call.keys().random().nextLong(), 0}) {
-            walk(call, hash, COUNT_DEFAULT, (key, item) -> {
-                if (isShown(call, key, item)) {
-                    found.add(key);
-                }
-                return found.isEmpty();
-            });
+        BiPredicate<Key, Item> untilFound = (key, item) -> !(isShown(call, key, item) && found.add(key));
+        walk(call, call.keys().random().nextLong(), COUNT_DEFAULT, untilFound);
+        if (found.isEmpty()) {
+            walk(call, 0, COUNT_DEFAULT, untilFound);
         }
         return found.isEmpty() ? Replies.NULL : Reply.bulk(found.getFirst().name());
     }
@@ -100,6 +98,11 @@ final class ListingCommands {
                     "in a script or transaction " + call.name() + " must be about keys of the namespace that it runs"
                             + " in, and of one slot if that is spread; nothing was done. Send the command by itself");
         }
+    }
+
+    private static boolean matches(Call call, GlobPattern pattern, Key key) {
+        call.keys().countListed((long) pattern.length() * key.length() / MATCH_STEPS_PER_ROW);
+        return pattern.matches(key.name());
     }
 
     private static boolean isShown(Call call, Key key, Item item) {
@@ -162,7 +165,7 @@ final class ListingCommands {
             }
             cursor = place;
             if (isShown(call, key, item)
-                    && pattern.matches(key.name())
+                    && matches(call, pattern, key)
                     && (type == null || type.equalsIgnoreCase(item.content().typeName()))) {
                 call.keys().gather(key.length());
                 found.add(key);

@@ -14,7 +14,7 @@ public interface StoredKeys {
     Item find(Key key);
 
     /// Some keys behind `key`, and all that stand between them. Deleted ones may be among them, without an item. Only
-    /// the last page is empty. It may throw as [#find] does.
+    /// the last page is empty.
     ///
     /// @param rows about how many
     default NavigableMap<Key, @Nullable Item> pageAfter(Key key, int rows) {

@@ -24,6 +24,8 @@ public final class Workspace {
     /// A row counts once more for each so many bytes, since its value is read with its key.
     private static final int LISTED_ROW_BYTES = 2 << 10;
 
+    private static final int LAST_PAGE_ROWS = 500;
+
     private final StoredKeys stored;
     private final long wallMillis;
     private final Surroundings surroundings;
@@ -89,9 +91,19 @@ public final class Workspace {
     public NavigableMap<Key, @Nullable Item> pageAfter(Key key, int rows) {
         NavigableMap<Key, @Nullable Item> page = stored.pageAfter(key, rows);
         page.putAll(page.isEmpty() ? changes.tailMap(key, false) : changes.subMap(key, false, page.lastKey(), true));
+        // Deleted rows are stepped over unseen, most of them for the last page.
+        countListed(page.isEmpty() ? LAST_PAGE_ROWS : page.size());
         for (Item item : page.values()) {
-            listedRows += 1 + (item == null ? 0 : item.weight() / LISTED_ROW_BYTES);
+            countListed(item == null ? 0 : item.weight() / LISTED_ROW_BYTES);
         }
+        return page;
+    }
+
+    /// Counts work that takes as long as listing so many rows.
+    ///
+    /// @throws Aborted when it is too much
+    public void countListed(long rows) {
+        listedRows += rows;
         if (listedRows > LISTED_ROWS_MAX) {
             throw new Aborted(
                     "TOOLARGE",
@@ -99,7 +111,6 @@ public final class Workspace {
                             + " keys, or fewer large ones; nothing was done. Send the command by itself, or use SCAN"
                             + " with one page for each script");
         }
-        return page;
     }
 
     /// Replaces what a key holds. An item that has ended already is deleted when somebody looks for it.

@@ -35,7 +35,11 @@ record ConnectionLoop(Channel channel) implements Executor {
         CompletableFuture<Boolean> moved = new CompletableFuture<>();
         channel.deregister().addListener(_ -> {
             if (channel.isOpen()) {
-                other.register(channel).addListener(_ -> {
+                other.register(channel).addListener(registered -> {
+                    if (!registered.isSuccess()) {
+                        // Netty does not tell of a channel that was closed while it had no loop.
+                        channel.pipeline().fireChannelInactive();
+                    }
                     // The former loop may have waited for room in the socket.
                     channel.flush();
                     moved.complete(true);

@@ -57,25 +57,25 @@ public final class PubSubCommands {
 
     private void subscribe(Call call, Topic.Kind kind) {
         List<Topic> topics = topics(call.request(), 1, kind);
-        if (call.session().subscriber() == null) {
-            call.await(call.session().link().moveToSubscribers(), _ -> subscribe(call, topics));
-        } else {
-            subscribe(call, topics);
-        }
-    }
-
-    private void subscribe(Call call, List<Topic> topics) {
-        Subscriber subscriber = call.session().subscriberAt(broker);
-        confirm(call, subscriber, subscriber.subscribe(topics));
+        change(call, subscriber -> subscriber.subscribe(topics));
     }
 
     private void unsubscribe(Call call, Topic.Kind kind) {
-        Subscriber subscriber = call.session().subscriberAt(broker);
-        confirm(call, subscriber, subscriber.unsubscribe(kind, topics(call.request(), 1, kind)));
+        List<Topic> topics = topics(call.request(), 1, kind);
+        change(call, subscriber -> subscriber.unsubscribe(kind, topics));
     }
 
-    private static void confirm(Call call, Subscriber subscriber, CompletionStage<List<Reply>> change) {
-        call.await(change, confirmations -> {
+    private void change(Call call, Function<Subscriber, CompletionStage<List<Reply>>> change) {
+        if (call.session().subscriber() == null) {
+            call.await(call.session().link().moveToSubscribers(), _ -> confirm(call, change));
+        } else {
+            confirm(call, change);
+        }
+    }
+
+    private void confirm(Call call, Function<Subscriber, CompletionStage<List<Reply>>> change) {
+        Subscriber subscriber = call.session().subscriberAt(broker);
+        call.await(change.apply(subscriber), confirmations -> {
             subscriber.confirm(confirmations, call.session().protocol());
             call.answerByPushes();
         });
