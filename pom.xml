@@ -57,6 +57,9 @@
     <argLine/>
     <!-- What every JVM that runs Murmur's code is given: RocksDB loads a native library, Pekko uses Unsafe. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
+    <!-- Fewer page faults where Linux grants large pages, and less work for the second compiler. -->
+    <jvm.quick>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:InlineSmallCode=1000
+      -XX:MaxInlineLevel=9</jvm.quick>
     <!-- What the formatter and the checks on syntax trees need to see of javac. -->
     <javac.exports>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
@@ -280,7 +283,7 @@
           <!-- One fork: with more, surefire loads the test classes into Maven's own, older JVM to share them out.
                A long test uses both cores itself. -->
           <forkCount>1</forkCount>
-          <argLine>@{argLine} ${jvm.flags} ${javac.exports} -Xmx1g -XX:+UseParallelGC
+          <argLine>@{argLine} ${jvm.flags} ${javac.exports} -Xms1g -Xmx1g -XX:+UseParallelGC ${jvm.quick}
             -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/resources/compiler-directives.json
             -XX:+DisplayVMOutputToStderr</argLine>
           <!-- A class of tests that no pattern matches is reported by TestNameCheck. -->
