@@ -209,5 +209,9 @@ public enum Safeguard {
     /// The time of a blocking command ends between two attempts: else an element is taken for who was told nil.
     END_WAIT_BETWEEN_ATTEMPTS,
     /// A node tells its subscribers once of an entry that two leaders announce.
-    ANNOUNCE_ONCE
+    ANNOUNCE_ONCE,
+    /// An acceptor of a register refuses ballots before the one that it has promised.
+    KEEP_PROMISE,
+    /// A proposer takes over the latest value that one of its majority has accepted.
+    PROPOSE_WHAT_MAY_BE_CHOSEN
 }

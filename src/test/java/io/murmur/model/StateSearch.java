@@ -1,4 +1,4 @@
-package io.murmur.core.replica.model;
+package io.murmur.model;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,20 +11,19 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Visits every reachable state of a model.
-final class StateSearch<S> {
+public final class StateSearch<S> {
 
-    private static final int STATES_MAX = 500_000;
+    private static final int STATES_MAX = Integer.getInteger("murmur.states", 500_000);
 
     private final Function<S, List<S>> next;
     private int states;
 
-    StateSearch(Function<S, List<S>> next) {
+    public StateSearch(Function<S, List<S>> next) {
         this.next = next;
     }
 
     /// The first state that `isBad`, in breadth-first order; null if there is none.
-    @Nullable
-    S first(S begin, Predicate<S> isBad) {
+    public @Nullable S first(S begin, Predicate<S> isBad) {
         Set<S> seen = new LinkedHashSet<>();
         ArrayDeque<S> left = new ArrayDeque<>();
         left.add(begin);
@@ -45,7 +44,7 @@ final class StateSearch<S> {
         return null;
     }
 
-    int states() {
+    public int states() {
         return states;
     }
 }
