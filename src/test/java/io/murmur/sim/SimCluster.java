@@ -56,7 +56,7 @@ record SimCluster(
                 new History(partitions),
                 new Conditions(options.nodes()),
                 ids,
-                Planner.plan(null, ids, partitions, options.replicas()),
+                Planner.first(ids, partitions, options.replicas()),
                 new Namespaces(namespace, List.of()));
     }
 

@@ -81,7 +81,7 @@ final class GoldenGreetings {
     }
 
     private static FormedCluster formed() {
-        PartitionMap partitionMap = Planner.plan(null, List.of(A, B), new Partitions(4), 2);
+        PartitionMap partitionMap = Planner.first(List.of(A, B), new Partitions(4), 2);
         return new FormedCluster(
                 CLUSTER,
                 TERMS,

@@ -1,69 +1,43 @@
 package io.murmur.core.ring;
 
 import io.murmur.bytes.XxHash64;
-import io.murmur.core.machine.Invariant;
 import io.murmur.core.machine.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
-/// Plans partition maps that are balanced, with as few moves from the old map as balance allows. A pure function.
+/// Plans the first partition map of a cluster; [Placement] plans all later ones. A pure function. Each node that
+/// forms a cluster computes it for itself, so its results never change.
 ///
 /// 1. Every node gets a quota of replicas; quotas differ by at most one.
-/// 2. Every old assignment that is still legal stays.
-/// 3. Each missing replica goes to the node furthest below its quota.
-/// 4. While a node is above its quota, replicas move along the chain of nodes that copies the least data.
-/// 5. Replicas are swapped within lists until each node is first equally often, give or take one. This moves no data.
+/// 2. Each replica goes to the node furthest below its quota.
+/// 3. While a node is above its quota, replicas move along a chain of nodes.
+/// 4. Replicas are swapped within lists until each node is first equally often, give or take one.
 public final class Planner {
 
     private Planner() {}
 
-    /// Plans the map that follows `old`, or the first one.
+    /// The map of epoch 1.
     ///
     /// @param members the nodes that may be replicas, in any order
     /// @param replicas N, at most the number of members
-    public static PartitionMap plan(
-            @Nullable PartitionMap old, List<NodeId> members, Partitions partitions, int replicas) {
+    public static PartitionMap first(List<NodeId> members, Partitions partitions, int replicas) {
         List<NodeId> nodes = List.copyOf(new TreeSet<>(members));
-        if (replicas < 1 || replicas > nodes.size()) {
-            throw new IllegalArgumentException("each partition needs " + replicas + " replicas, but there are "
-                    + nodes.size() + " nodes; N must be from 1 to the number of nodes");
-        }
-        Invariant.check(old == null || old.partitions().equals(partitions), "a plan does not split partitions");
-        boolean[][] owns = kept(old, nodes, partitions.count(), replicas);
-        int[] load = loads(owns, nodes.size());
+        requireEnough(nodes.size(), replicas);
+        boolean[][] owns = new boolean[partitions.count()][nodes.size()];
+        int[] load = new int[nodes.size()];
         int[] quota = quotas(load, partitions.count() * replicas);
-        fillHoles(owns, load, quota, nodes, replicas);
-        boolean[][] kept = kept(old, nodes, partitions.count(), replicas);
-        Balance.settle(load, quota, (from, to, really) -> moveReplica(owns, kept, new Step(from, to, really)));
-        return ordered(old, nodes, partitions, owns);
+        fill(owns, load, quota, nodes, replicas);
+        Balance.settle(load, quota, (from, to, really) -> moveReplica(owns, from, to, really));
+        return ordered(nodes, partitions, owns);
     }
 
-    private static boolean[][] kept(@Nullable PartitionMap old, List<NodeId> nodes, int count, int replicas) {
-        boolean[][] owns = new boolean[count][nodes.size()];
-        for (int partition = 0; old != null && partition < count; partition++) {
-            int kept = 0;
-            for (NodeId replica : old.replicasOf(partition)) {
-                int node = nodes.indexOf(replica);
-                if (node >= 0 && kept < replicas) {
-                    owns[partition][node] = true;
-                    kept++;
-                }
-            }
+    static void requireEnough(int nodes, int replicas) {
+        if (replicas < 1 || replicas > nodes) {
+            throw new IllegalArgumentException("each partition needs " + replicas + " replicas, but there are " + nodes
+                    + " nodes; N must be from 1 to the number of nodes");
         }
-        return owns;
-    }
-
-    private static int[] loads(boolean[][] owns, int nodes) {
-        int[] load = new int[nodes];
-        for (boolean[] row : owns) {
-            for (int node = 0; node < nodes; node++) {
-                load[node] += row[node] ? 1 : 0;
-            }
-        }
-        return load;
     }
 
     /// Equal shares. The remainder goes to the nodes that hold most already, so that they need not give it away.
@@ -83,13 +57,9 @@ public final class Planner {
         return quota;
     }
 
-    private static void fillHoles(boolean[][] owns, int[] load, int[] quota, List<NodeId> nodes, int replicas) {
+    private static void fill(boolean[][] owns, int[] load, int[] quota, List<NodeId> nodes, int replicas) {
         for (int partition = 0; partition < owns.length; partition++) {
-            int held = 0;
-            for (boolean has : owns[partition]) {
-                held += has ? 1 : 0;
-            }
-            for (; held < replicas; held++) {
+            for (int held = 0; held < replicas; held++) {
                 int chosen = neediest(partition, owns[partition], new Loads(load, quota), nodes);
                 owns[partition][chosen] = true;
                 load[chosen]++;
@@ -122,40 +92,22 @@ public final class Planner {
         return XxHash64.hash(bytes, 0, bytes.length, partition);
     }
 
-    private record Step(int from, int to, boolean really) {}
-
-    /// Moves a replica of some partition from one node to another, if any partition allows it. `kept` marks the nodes
-    /// that have the data. Prefers a partition whose data only the target has, then one whose data neither has. A
-    /// move away from a node with the data is the last choice: only it costs something.
-    private static int moveReplica(boolean[][] owns, boolean[][] kept, Step step) {
-        int chosen = -1;
-        int chosenRank = Integer.MAX_VALUE;
-        for (int partition = 0; partition < owns.length && chosenRank > 0; partition++) {
-            if (owns[partition][step.from()] && !owns[partition][step.to()]) {
-                boolean hasData = kept[partition][step.from()];
-                int rank = hasData ? 2 : kept[partition][step.to()] ? 0 : 1;
-                if (rank < chosenRank) {
-                    chosen = partition;
-                    chosenRank = rank;
-                }
+    private static int moveReplica(boolean[][] owns, int from, int to, boolean really) {
+        for (boolean[] row : owns) {
+            if (row[from] && !row[to]) {
+                row[from] = !really;
+                row[to] = really;
+                return 0;
             }
         }
-        if (chosen < 0) {
-            return Balance.IMPOSSIBLE;
-        }
-        if (step.really()) {
-            owns[chosen][step.from()] = false;
-            owns[chosen][step.to()] = true;
-        }
-        return chosenRank == 2 ? 1 : 0;
+        return Balance.IMPOSSIBLE;
     }
 
-    private static PartitionMap ordered(
-            @Nullable PartitionMap old, List<NodeId> nodes, Partitions partitions, boolean[][] owns) {
+    private static PartitionMap ordered(List<NodeId> nodes, Partitions partitions, boolean[][] owns) {
         List<List<NodeId>> lists = new ArrayList<>(owns.length);
         int[] firsts = new int[nodes.size()];
         for (int partition = 0; partition < owns.length; partition++) {
-            List<NodeId> list = listOf(old, nodes, partition, owns[partition]);
+            List<NodeId> list = listOf(nodes, partition, owns[partition]);
             lists.add(list);
             firsts[nodes.indexOf(list.getFirst())]++;
         }
@@ -163,39 +115,21 @@ public final class Planner {
                 firsts,
                 quotas(firsts, owns.length),
                 (from, to, really) -> swapFirst(lists, nodes.get(from), nodes.get(to), really));
-        long epoch = old == null ? 1 : old.epoch() + 1;
-        List<PartitionMap.ReplicaSet> replicas = new ArrayList<>(lists.size());
-        for (int partition = 0; partition < lists.size(); partition++) {
-            List<NodeId> list = lists.get(partition);
-            replicas.add(new PartitionMap.ReplicaSet(epochOf(old, partition, list, epoch), list));
-        }
-        return new PartitionMap(epoch, partitions, replicas);
+        return new PartitionMap(
+                1,
+                partitions,
+                lists.stream().map(list -> new PartitionMap.ReplicaSet(1, list)).toList());
     }
 
-    /// The epoch of a partition: a list that did not change keeps its old one.
-    private static long epochOf(@Nullable PartitionMap old, int partition, List<NodeId> list, long epoch) {
-        return old != null && old.replicasOf(partition).equals(list) ? old.epochOf(partition) : epoch;
-    }
-
-    /// Old replicas keep their order; new ones follow by the hash of (partition, node).
-    private static List<NodeId> listOf(@Nullable PartitionMap old, List<NodeId> nodes, int partition, boolean[] row) {
+    /// Replicas stand in the order of the hash of (partition, node).
+    private static List<NodeId> listOf(List<NodeId> nodes, int partition, boolean[] row) {
         List<NodeId> list = new ArrayList<>();
-        if (old != null) {
-            for (NodeId replica : old.replicasOf(partition)) {
-                int node = nodes.indexOf(replica);
-                if (node >= 0 && row[node]) {
-                    list.add(replica);
-                }
-            }
-        }
-        List<NodeId> added = new ArrayList<>();
         for (int node = 0; node < row.length; node++) {
-            if (row[node] && !list.contains(nodes.get(node))) {
-                added.add(nodes.get(node));
+            if (row[node]) {
+                list.add(nodes.get(node));
             }
         }
-        added.sort((left, right) -> Long.compareUnsigned(tieBreak(partition, left), tieBreak(partition, right)));
-        list.addAll(added);
+        list.sort((left, right) -> Long.compareUnsigned(tieBreak(partition, left), tieBreak(partition, right)));
         return list;
     }
 

@@ -10,7 +10,8 @@
 /// - An epoch never falls.
 /// - Equal inputs give byte-identical tables.
 ///
-/// Entry classes: [PartitionMap], [Planner], [ClusterState]. Elsewhere: how nodes agree on a table (`core.bootstrap`).
+/// Entry classes: [PartitionMap], [Planner], [Placement], [ClusterState]. Elsewhere: how nodes agree on a table
+/// (`core.bootstrap`).
 @NullMarked
 package io.murmur.core.ring;
 

@@ -46,7 +46,7 @@ class AuditTest {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final Partitions partitions = new Partitions(16);
-    private final PartitionMap partitionMap = Planner.plan(null, List.of(A, B, C), partitions, 3);
+    private final PartitionMap partitionMap = Planner.first(List.of(A, B, C), partitions, 3);
     private final Map<NodeId, ModelNode> nodes = new TreeMap<>();
     private final Set<NodeId> away = new TreeSet<>();
     private final Set<NodeId> lacking = new TreeSet<>();

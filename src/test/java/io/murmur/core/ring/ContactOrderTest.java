@@ -24,7 +24,7 @@ class ContactOrderTest {
         for (int i = 0; i < nodes; i++) {
             members.add(new NodeId(random.nextLong()));
         }
-        return Planner.plan(null, members, Q, replicas);
+        return Planner.first(members, Q, replicas);
     }
 
     /// The node that clients are told to ask for each partition while the nodes in `unreachable` cannot be

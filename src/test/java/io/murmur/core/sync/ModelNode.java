@@ -100,7 +100,7 @@ public final class ModelNode implements Holdings {
         this.lane = new LaneState(self, all, ReplicaLimits.DEFAULT);
         this.responder = new Responder(settings.safeguards());
         List<NodeId> nodes = Stream.of(id, peer).distinct().toList();
-        this.cluster = TestCluster.of(id, Planner.plan(null, nodes, partitions, nodes.size()), _ -> true);
+        this.cluster = TestCluster.of(id, Planner.first(nodes, partitions, nodes.size()), _ -> true);
         this.machine = new ExchangeMachine(cluster, settings, new DialogueTable(id.bits()));
     }
 

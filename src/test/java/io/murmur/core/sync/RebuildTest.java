@@ -20,7 +20,7 @@ class RebuildTest {
     private static final NodeId SELF = new NodeId(1);
     private static final NodeId B = new NodeId(2);
     private static final NodeId C = new NodeId(3);
-    private static final PartitionMap THREE = Planner.plan(null, List.of(SELF, B, C), new Partitions(2), 3);
+    private static final PartitionMap THREE = Planner.first(List.of(SELF, B, C), new Partitions(2), 3);
 
     private static final ClusterState CLUSTER = ClusterState.of(SELF, THREE);
 
@@ -82,7 +82,7 @@ class RebuildTest {
 
     @Test
     void aNodeThatIsAloneHasNobodyToAsk() {
-        PartitionMap alone = Planner.plan(null, List.of(SELF), new Partitions(2), 1);
+        PartitionMap alone = Planner.first(List.of(SELF), new Partitions(2), 1);
         assertTrue(Rebuild.of(1, Safeguards.ALL).isDone(ClusterState.of(SELF, alone)));
     }
 

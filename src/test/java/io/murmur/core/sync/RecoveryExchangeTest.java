@@ -31,7 +31,7 @@ class RecoveryExchangeTest {
             new ExchangeSettings(1_000, 100, 500, 4, 4_096, 1 << 20, 60_000, 64, 256, Safeguards.ALL);
 
     private final Partitions partitions = new Partitions(1);
-    private final PartitionMap partitionMap = Planner.plan(null, List.of(A, B, C), partitions, 3);
+    private final PartitionMap partitionMap = Planner.first(List.of(A, B, C), partitions, 3);
     private ModelNode a = new ModelNode(A, B, partitions, PACE);
     private ModelNode b = new ModelNode(B, A, partitions, PACE);
 

@@ -153,7 +153,7 @@ public final class FakeNodeView implements NodeView {
     }
 
     public void agreeOnEpoch(long epoch) {
-        var planned = Planner.plan(null, List.of(id(0), id(1), id(2)), new Partitions(16), 3);
+        var planned = Planner.first(List.of(id(0), id(1), id(2)), new Partitions(16), 3);
         agreement = new Agreement(
                 CLUSTER,
                 1,

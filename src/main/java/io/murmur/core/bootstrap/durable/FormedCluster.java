@@ -53,7 +53,7 @@ public record FormedCluster(
         List<Member> sorted =
                 members.stream().sorted(Comparator.comparing(Member::name)).toList();
         List<NodeId> ids = sorted.stream().map(Member::node).toList();
-        PartitionMap partitionMap = Planner.plan(null, ids, new Partitions(terms.partitions()), terms.replicas());
+        PartitionMap partitionMap = Planner.first(ids, new Partitions(terms.partitions()), terms.replicas());
         return new FormedCluster(cluster, terms, sorted, partitionMap, 1);
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ShownClusterTest {
 
     private static final List<NodeId> NODES = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
-    private static final PartitionMap PARTITION_MAP = Planner.plan(null, NODES, new Partitions(64), 3);
+    private static final PartitionMap PARTITION_MAP = Planner.first(NODES, new Partitions(64), 3);
     private static final List<List<NodeId>> FORMER = PARTITION_MAP.replicaSets().stream()
             .map(PartitionMap.ReplicaSet::nodes)
             .toList();

@@ -1,0 +1,241 @@
+package io.murmur.core.ring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.ring.Placement.Member;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Plans after random histories of joins, leaves, and changes of weights, zones and N. `-Dmurmur.seeds` makes more.
+class PlacementTest {
+
+    private static final int SEEDS = Integer.getInteger("murmur.seeds", 60);
+    private static final int STEPS = 10;
+
+    private static List<Member> equal(int count, int zones) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> new Member(new NodeId(i + 1), zones == 0 ? "" : "zone " + i % zones, 1))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static PartitionMap first(List<Member> members, int partitions, int replicas) {
+        return Planner.first(members.stream().map(Member::node).toList(), new Partitions(partitions), replicas);
+    }
+
+    private static Member drawn(NodeId node, Random random) {
+        return new Member(node, random.nextInt(5) == 0 ? "" : "zone " + random.nextInt(4), 1 + random.nextInt(4));
+    }
+
+    @Test
+    void keepsZonesApartAndGivesEachNodeItsShare() {
+        IntStream.range(0, SEEDS).parallel().forEach(seed -> {
+            Random random = new Random(~seed);
+            List<Member> members = equal(3 + random.nextInt(12), random.nextInt(4));
+            int replicas = 3;
+            PartitionMap map = first(members, 256, replicas);
+            for (int step = 0; step < STEPS; step++) {
+                int place = random.nextInt(members.size());
+                switch (random.nextInt(5)) {
+                    case 0 -> members.remove(members.size() > replicas ? members.get(place) : null);
+                    case 1 -> members.set(place, drawn(members.get(place).node(), random));
+                    case 2 -> replicas = 1 + random.nextInt(Math.min(5, members.size()));
+                    default -> members.add(drawn(new NodeId(random.nextLong()), random));
+                }
+                PartitionMap next = Placement.after(map, members, replicas);
+                assertTrue(new Goals(members, 256, replicas).areMetBy(next), "seed " + seed + ", step " + step);
+                assertFirstInItsShare(next);
+                Collections.shuffle(members, random);
+                assertEquals(next, Placement.after(map, members, replicas), "the order of members");
+                assertEquals(
+                        next.replicaSets(),
+                        Placement.after(next, members, replicas).replicaSets(),
+                        "no change");
+                map = next;
+            }
+        });
+    }
+
+    private static void assertFirstInItsShare(PartitionMap map) {
+        for (NodeId node : map.nodes()) {
+            long firsts = map.replicaSets().stream()
+                    .filter(set -> set.nodes().getFirst().equals(node))
+                    .count();
+            assertTrue(Math.abs(firsts * map.replicationFactor()
+                            - map.partitionsOf(node).size())
+                    < map.replicationFactor());
+        }
+    }
+
+    /// What a node gains or loses has to be copied. Nothing else is.
+    @Test
+    void copiesTheShareOfWhoJoinsOrLeaves() {
+        List<Member> members = equal(3, 0);
+        PartitionMap map = first(members, 256, 3);
+        for (int count = 4; count <= 24; count++) {
+            PartitionMap next = Placement.after(map, equal(count, 0), 3);
+            assertEquals(768 / count, copies(map, next), count + " nodes");
+            map = next;
+        }
+        for (int count = 23; count >= 3; count--) {
+            PartitionMap next = Placement.after(map, equal(count, 0), 3);
+            int held = map.partitionsOf(new NodeId(count + 1)).size();
+            assertTrue(copies(map, next) <= 1.05 * held, count + " nodes: " + copies(map, next) + " for " + held);
+            map = next;
+        }
+    }
+
+    /// Tries all maps of four partitions with two replicas.
+    @Test
+    void noOtherMapCopiesLess() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Random random = new Random(~seed);
+            PartitionMap old = first(equal(2 + random.nextInt(4), 0), 4, 2);
+            List<Member> members = IntStream.rangeClosed(2, 5)
+                    .mapToObj(i -> drawn(new NodeId(i), random))
+                    .toList();
+            Goals goals = new Goals(members, 4, 2);
+            int least = IntStream.range(0, 6 * 6 * 6 * 6)
+                    .mapToObj(number -> numbered(number, members))
+                    .filter(goals::areMetBy)
+                    .mapToInt(map -> copies(old, map))
+                    .min()
+                    .orElseThrow();
+            assertEquals(least, copies(old, Placement.after(old, members, 2)), "seed " + seed);
+        }
+    }
+
+    private static PartitionMap numbered(int number, List<Member> four) {
+        int[][] pairs = {{0, 1}, {0, 2}, {0, 3}, {1, 2}, {1, 3}, {2, 3}};
+        List<PartitionMap.ReplicaSet> sets = new ArrayList<>();
+        for (int rest = number; sets.size() < 4; rest /= pairs.length) {
+            int[] pair = pairs[rest % pairs.length];
+            sets.add(new PartitionMap.ReplicaSet(
+                    1, List.of(four.get(pair[0]).node(), four.get(pair[1]).node())));
+        }
+        return new PartitionMap(1, new Partitions(4), sets);
+    }
+
+    @Test
+    void givesWhoJoinsConsecutivePartitions() {
+        PartitionMap map = first(equal(3, 0), 256, 3);
+        for (int count = 4; count <= 12; count++) {
+            map = Placement.after(map, equal(count, 0), 3);
+            List<Integer> held = map.partitionsOf(new NodeId(count));
+            long runs = held.stream()
+                    .filter(partition -> !held.contains(partition - 1))
+                    .count();
+            assertTrue(runs <= count, "it takes from each other node, but " + runs + " runs from " + (count - 1));
+        }
+    }
+
+    @Test
+    void plansForHundredNodesAndManyPartitions() {
+        List<Member> members = equal(100, 5);
+        PartitionMap map = Placement.after(first(equal(50, 0), 4_096, 3), members, 3);
+        assertTrue(new Goals(members, 4_096, 3).areMetBy(map));
+    }
+
+    @Test
+    void refusesMoreReplicasThanNodes() {
+        PartitionMap map = first(equal(3, 0), 4, 3);
+        assertThrows(IllegalArgumentException.class, () -> Placement.after(map, equal(2, 0), 3));
+    }
+
+    private static int copies(PartitionMap before, PartitionMap after) {
+        int copies = 0;
+        for (int partition = 0; partition < before.partitions().count(); partition++) {
+            for (NodeId replica : after.replicasOf(partition)) {
+                copies += before.isReplica(replica, partition) ? 0 : 1;
+            }
+        }
+        return copies;
+    }
+
+    /// Works shares out in another way than the planner: all grow by their weights, and stop when node or zone is full.
+    private static final class Goals {
+        private static final double ERROR = 1e-6;
+
+        private final Map<NodeId, String> zones = new HashMap<>();
+        private final Map<NodeId, Double> shares = new HashMap<>();
+        private final int partitions;
+        private int perZoneMax = 1;
+
+        Goals(List<Member> members, int partitions, int replicas) {
+            this.partitions = partitions;
+            members.forEach(one -> zones.put(one.node(), one.zone().isEmpty() ? "only " + one.node() : one.zone()));
+            while (zones.values().stream()
+                            .distinct()
+                            .mapToInt(zone -> Math.min(perZoneMax, Collections.frequency(zones.values(), zone)))
+                            .sum()
+                    < replicas) {
+                perZoneMax++;
+            }
+            members.forEach(one -> shares.put(one.node(), 0.0));
+            double left = (double) partitions * replicas;
+            while (left > ERROR / 10) {
+                List<Member> growing = members.stream()
+                        .filter(one -> Math.min(roomOf(one), roomOfZone(one)) > ERROR / 100)
+                        .toList();
+                left -= grow(growing, left);
+            }
+        }
+
+        private double grow(List<Member> growing, double left) {
+            double weights = growing.stream().mapToInt(Member::weight).sum();
+            double step = left / weights;
+            for (Member one : growing) {
+                double ofZone = growing.stream()
+                        .filter(other -> isInZoneOf(one.node(), other.node()))
+                        .mapToInt(Member::weight)
+                        .sum();
+                step = Math.min(step, Math.min(roomOf(one) / one.weight(), roomOfZone(one) / ofZone));
+            }
+            for (Member one : growing) {
+                shares.merge(one.node(), step * one.weight(), Double::sum);
+            }
+            return step * weights;
+        }
+
+        private boolean isInZoneOf(NodeId node, NodeId other) {
+            return zones.getOrDefault(node, "").equals(zones.get(other));
+        }
+
+        private double roomOf(Member one) {
+            return partitions - shares.getOrDefault(one.node(), 0.0);
+        }
+
+        private double roomOfZone(Member one) {
+            return (double) partitions * perZoneMax
+                    - shares.entrySet().stream()
+                            .filter(share -> isInZoneOf(one.node(), share.getKey()))
+                            .mapToDouble(Map.Entry::getValue)
+                            .sum();
+        }
+
+        boolean areMetBy(PartitionMap map) {
+            return zones.keySet().containsAll(map.nodes())
+                    && map.replicaSets().stream().allMatch(set -> isSpread(set.nodes()))
+                    && shares.entrySet().stream()
+                            .allMatch(share ->
+                                    Math.abs(map.partitionsOf(share.getKey()).size() - share.getValue()) < 1 - ERROR);
+        }
+
+        private boolean isSpread(List<NodeId> nodes) {
+            return nodes.stream()
+                    .allMatch(node -> nodes.stream()
+                                    .filter(other -> isInZoneOf(node, other))
+                                    .count()
+                            <= perZoneMax);
+        }
+    }
+}
