@@ -470,9 +470,16 @@ final class NodeReport implements NodeView {
     @Override
     public NodeStatus.@Nullable Led led() {
         Membership now = inCluster;
-        ShardStatistics led =
-                now == null || now.raft() == null ? null : now.raft().statistics();
-        return led == null ? null : new NodeStatus.Led(led.keys().size(), led.fetching());
+        RaftPartitions raft = now == null ? null : now.raft();
+        ShardStatistics led = raft == null ? null : raft.statistics();
+        if (raft == null || led == null) {
+            return null;
+        }
+        Map<String, Integer> leads = new TreeMap<>();
+        led.led()
+                .forEach(partition ->
+                        leads.merge(raft.plan().namespaceOf(partition).name(), 1, Integer::sum));
+        return new NodeStatus.Led(led.keys().size(), led.fetching(), leads);
     }
 
     @Override

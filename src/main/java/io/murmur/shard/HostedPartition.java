@@ -56,6 +56,10 @@ final class HostedPartition implements PartitionStep {
         }
     }
 
+    boolean isLeader() {
+        return replica.isLeader();
+    }
+
     long newestMillis() {
         return replica.newestMillis();
     }

@@ -31,6 +31,7 @@ public final class ShardStatistics {
     private final Executor readers;
     private volatile SortedMap<Integer, Long> keys = Collections.emptySortedMap();
     private volatile int fetching;
+    private volatile List<Integer> led = List.of();
     private volatile long newestMillis;
 
     // For the thread of the shard, unless the rows are being counted.
@@ -55,6 +56,11 @@ public final class ShardStatistics {
         return fetching;
     }
 
+    /// The partitions whose replica here takes itself for the leader.
+    public List<Integer> led() {
+        return led;
+    }
+
     /// The time of the newest write that is here, committed or not; 0 if there is none.
     public long newestMillis() {
         return newestMillis;
@@ -68,6 +74,10 @@ public final class ShardStatistics {
             newest = Math.max(newest, one.newestMillis());
         }
         fetching = lacking;
+        led = partitions.stream()
+                .filter(HostedPartition::isLeader)
+                .map(one -> one.number)
+                .toList();
         newestMillis = newest;
         if (!isCounting && stored.writes() != countedWrites && System.nanoTime() - dueNanos >= 0) {
             isCounting = true;

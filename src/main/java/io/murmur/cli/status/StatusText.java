@@ -5,6 +5,8 @@ import io.murmur.cli.command.Texts;
 import io.murmur.server.http.status.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Formats the status as text for people: problems first, then the nodes, then which node reaches which.
@@ -46,10 +48,25 @@ final class StatusText {
                 cluster.namespaces()
                         .forEach(namespace ->
                                 text.append(", ").append(namespace.name()).append(rulesOf(namespace)));
-                return text.append("\n\n").toString();
+                return text.append('\n').append(leaders(picture)).append('\n').toString();
             }
         }
         return "";
+    }
+
+    /// A line for each namespace in which somebody leads. Nobody does before the first command needs it.
+    private static String leaders(ClusterPicture picture) {
+        Map<String, List<String>> leaders = new TreeMap<>();
+        for (NodeStatus status : picture.answered()) {
+            Map<String, Integer> leads =
+                    status.led() == null ? Map.of() : status.led().leads();
+            leads.forEach((namespace, count) -> leaders.computeIfAbsent(namespace, _ -> new ArrayList<>())
+                    .add(status.node().name() + (count == 1 ? "" : " (" + count + " partitions)")));
+        }
+        StringBuilder text = new StringBuilder();
+        leaders.forEach((namespace, nodes) ->
+                text.append("Namespace " + namespace + " is led by " + String.join(", ", nodes) + "\n"));
+        return text.toString();
     }
 
     private static String nodes(ClusterPicture picture) {

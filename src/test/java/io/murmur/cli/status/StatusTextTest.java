@@ -78,6 +78,7 @@ final class StatusTextTest {
         b.fetch(1);
         String text = StatusText.text(picture(told(a), told(b), told(c)));
         assertTrue(text.contains("! b fetches rows of 1 partition from their leaders; until"), text);
+        assertTrue(text.contains("Namespace carts is led by b (5 partitions)\nNamespace orders is led by b\n"), text);
     }
 
     @Test

@@ -185,7 +185,7 @@ public final class FakeNodeView implements NodeView {
 
     @Override
     public NodeStatus.@Nullable Led led() {
-        return fetching == 0 ? null : new NodeStatus.Led(16, fetching);
+        return fetching == 0 ? null : new NodeStatus.Led(16, fetching, Map.of("orders", 1, "carts", 5));
     }
 
     /// Makes this node lack rows of some partitions.

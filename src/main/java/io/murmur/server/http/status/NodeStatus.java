@@ -248,7 +248,8 @@ public record NodeStatus(
     ///
     /// @param partitions with a replica on this node
     /// @param fetching those of them whose rows are not complete here, and are fetched from the leader
-    public record Led(int partitions, int fetching) {}
+    /// @param leads how many partitions of each namespace this node leads, as far as it knows
+    public record Led(int partitions, int fetching, Map<String, Integer> leads) {}
 
     /// The certificates of this node.
     ///
