@@ -28,6 +28,7 @@ final class RecentRows implements Rows {
 
     private final int partition;
     private final StoredRows stored;
+    private final RowCache cache;
     /// Changed rows, null for deleted ones.
     private NavigableMap<Key, @Nullable Row> changed = new TreeMap<>();
     /// What is being written to RocksDB.
@@ -42,7 +43,8 @@ final class RecentRows implements Rows {
 
     private boolean hasManyEnded;
 
-    RecentRows(int partition, StoredRows stored) {
+    RecentRows(int partition, StoredRows stored, RowCache cache) {
+        this.cache = cache;
         this.partition = partition;
         this.stored = stored;
     }
@@ -84,8 +86,16 @@ final class RecentRows implements Rows {
         if (isRecent(key)) {
             return recent(key);
         }
-        // A row that was read a moment ago may have left the cache again. Then it is read here, not over and over.
-        return loaded.containsKey(WantedRows.of(key)) ? stored.find(partition, key) : stored.findCached(partition, key);
+        Row row = cache.find(partition, key);
+        if (row != null) {
+            return row;
+        }
+        // A row that was loaded a moment ago may have left RocksDB's cache. Then it is read here, not over and over.
+        row = loaded.containsKey(WantedRows.of(key)) ? stored.find(partition, key) : stored.findCached(partition, key);
+        if (row != null) {
+            cache.add(partition, key, row);
+        }
+        return row;
     }
 
     /// Reads rows on a thread that may wait for the disk. Those of single keys go to the cache only.
@@ -135,12 +145,14 @@ final class RecentRows implements Rows {
 
     @Override
     public void put(Key key, Row row) {
+        cache.forget(partition, key);
         changed.put(key, row);
         quietUntil = Math.min(quietUntil, row.item().expiresAt());
     }
 
     @Override
     public void remove(Key key) {
+        cache.forget(partition, key);
         changed.put(key, null);
     }
 

@@ -86,6 +86,7 @@ public final class Shard implements AutoCloseable {
     /// Not complete while damaged files are being replaced.
     private CompletableFuture<StoredShard> files;
     private StoredRows stored;
+    private RowCache cache;
     private Log log;
     private final Map<Integer, HostedPartition> partitions = new LinkedHashMap<>();
     private final Map<Integer, CalledPartition> called = new LinkedHashMap<>();
@@ -165,6 +166,7 @@ public final class Shard implements AutoCloseable {
 
     private void host(StoredShard found) {
         stored = found.rows;
+        cache = new RowCache(settings.cacheBytes() / 2);
         log = found.log;
         settler = new Settler(
                 this, stored, log, partitions.values(), settings.unsettledBytesMax(), supplies.background());
@@ -204,7 +206,7 @@ public final class Shard implements AutoCloseable {
             StoredShard.StoredPartition one,
             ShardSettings settings,
             SplittableRandom random) {
-        RecentRows rows = new RecentRows(number, stored);
+        RecentRows rows = new RecentRows(number, stored, cache);
         RaftReplica raft = new RaftReplica(supplies.self(), members, one.log(), settings.raft(), random.split());
         PartitionReplica replica = new PartitionReplica(
                 raft,

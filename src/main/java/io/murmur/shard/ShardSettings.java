@@ -11,7 +11,7 @@ import io.murmur.log.LogSettings;
 /// @param settleMillis how often changed rows are written to RocksDB
 /// @param unsettledBytesMax with so much in the log they are written at once; with twice as much nothing more is
 ///     taken until they are
-/// @param cacheBytes memory for rows that were read
+/// @param cacheBytes memory for rows that were read: half for [RowCache], half for RocksDB
 /// @param bufferBytes memory for rows that are written. When half of it is used they go to the disk, and the log
 ///     forgets them
 public record ShardSettings(

@@ -37,7 +37,7 @@ final class StoredShard {
     /// @param disk whose data it is
     StoredShard(Path folder, ShardSettings settings, Set<Integer> numbers, NodeDisk disk, Log.Listener listener)
             throws IOException {
-        rows = new StoredRows(folder.resolve(RowFiles.ROWS), settings.cacheBytes(), settings.bufferBytes());
+        rows = new StoredRows(folder.resolve(RowFiles.ROWS), settings.cacheBytes() / 2, settings.bufferBytes());
         try {
             long owner = rows.incarnation();
             if (owner == NOBODY) {

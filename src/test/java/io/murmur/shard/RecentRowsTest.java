@@ -32,7 +32,7 @@ final class RecentRowsTest {
 
     RecentRowsTest(@TempDir Path folder) throws IOException {
         stored = new StoredRows(folder, 1 << 20, 1 << 20);
-        rows = new RecentRows(PARTITION, stored);
+        rows = new RecentRows(PARTITION, stored, new RowCache(1 << 16));
     }
 
     @BeforeEach
@@ -48,6 +48,17 @@ final class RecentRowsTest {
     private void settle() throws IOException {
         stored.write(List.of(new StoredRows.Changes(PARTITION, rows.beginSettling(), SettledState.nothing(true))), 1);
         rows.endSettling();
+    }
+
+    @Test
+    void showsNoCachedRowThatHasChangedSince() throws IOException {
+        assertEquals(ending(100, 1), rows.findInMemory(KEY));
+        rows.put(KEY, ending(500, 2));
+        settle();
+        assertEquals(ending(500, 2), rows.findInMemory(KEY));
+        rows.remove(KEY);
+        settle();
+        assertNull(rows.findInMemory(KEY));
     }
 
     @Test

@@ -1,0 +1,46 @@
+package io.murmur.shard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.consensus.partition.Row;
+import io.murmur.core.machine.Key;
+import io.murmur.engine.keyspace.Item;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class RowCacheTest {
+
+    private record Name(int partition, Key key) {}
+
+    /// Rings of different sizes are overwritten many times.
+    @Test
+    void showsTheCurrentRowOrNothing() {
+        for (int seed = 0; seed < 20; seed++) {
+            Random random = new Random(~seed);
+            RowCache cache = new RowCache(4_096 + 1_001 * seed);
+            Map<Name, Row> stored = new HashMap<>();
+            int hits = 0;
+            for (int step = 1; step <= 10_000; step++) {
+                Name name = new Name(random.nextInt(2) * 32 * seed, Key.of("key" + random.nextInt(50)));
+                if (!stored.containsKey(name) || random.nextInt(10) == 0) {
+                    byte[] value = new byte[random.nextInt(random.nextInt(20) == 0 ? 3_000 : 100)];
+                    random.nextBytes(value);
+                    stored.put(name, new Row(Item.text(value).until(step), step));
+                    cache.forget(name.partition(), name.key());
+                }
+                Row current = stored.get(name);
+                Row found = cache.find(name.partition(), name.key());
+                if (found != null) {
+                    assertEquals(current, found, "seed " + seed);
+                    hits++;
+                } else if (current != null) {
+                    cache.add(name.partition(), name.key(), current);
+                }
+            }
+            assertTrue(hits > 2_000, "seed " + seed + ": " + hits);
+        }
+    }
+}
