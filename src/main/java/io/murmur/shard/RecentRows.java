@@ -145,14 +145,14 @@ final class RecentRows implements Rows {
 
     @Override
     public void put(Key key, Row row) {
-        cache.forget(partition, key);
+        cache.replace(partition, key, row);
         changed.put(key, row);
         quietUntil = Math.min(quietUntil, row.item().expiresAt());
     }
 
     @Override
     public void remove(Key key) {
-        cache.forget(partition, key);
+        cache.replace(partition, key, null);
         changed.put(key, null);
     }
 

@@ -88,13 +88,20 @@ final class RowCache {
         written += length;
     }
 
-    /// The row has changed.
-    void forget(int partition, Key key) {
+    /// A row has changed. If it was read lately it will be read again, so its new state is kept.
+    ///
+    /// @param row null if it was deleted
+    void replace(int partition, Key key, @Nullable Row row) {
+        boolean wasHeld = false;
         int first = placeOf(partition, key);
         for (int place = first; place < first + 2; place++) {
             if (mayHold(place, key)) {
                 places[place] = 0;
+                wasHeld = true;
             }
+        }
+        if (wasHeld && row != null) {
+            add(partition, key, row);
         }
     }
 }

@@ -28,8 +28,11 @@ class RowCacheTest {
                 if (!stored.containsKey(name) || random.nextInt(10) == 0) {
                     byte[] value = new byte[random.nextInt(random.nextInt(20) == 0 ? 3_000 : 100)];
                     random.nextBytes(value);
-                    stored.put(name, new Row(Item.text(value).until(step), step));
-                    cache.forget(name.partition(), name.key());
+                    Row row = random.nextInt(5) == 0
+                            ? null
+                            : new Row(Item.text(value).until(step), step);
+                    stored.compute(name, (_, _) -> row);
+                    cache.replace(name.partition(), name.key(), row);
                 }
                 Row current = stored.get(name);
                 Row found = cache.find(name.partition(), name.key());
