@@ -21,6 +21,8 @@ final class Detours implements ShardLinks {
 
     /// So long after its last answer a node counts as reachable.
     private static final int VALID_MILLIS = 1_000;
+
+    private static final int PROBED_TICKS = 3;
     /// A frame of [Outgoing] that begins with partition 0 has another kind of message behind it.
     private static final byte[] MARK = {0, 2};
 
@@ -35,6 +37,8 @@ final class Detours implements ShardLinks {
         private long start;
         private boolean isAnswering;
         private long untilNanos;
+        /// For so many more ticks it counts as cut off by its own word. It may notice that before this node does.
+        private int probedTicks;
     }
 
     private final NodeId self;
@@ -64,8 +68,9 @@ final class Detours implements ShardLinks {
 
     @Override
     public void send(NodeId to, byte[] frame) {
-        Way way = direct.isReachable(to) ? null : ways.get(to);
-        if (way != null && way.through != null && direct.isReachable(way.through)) {
+        Way way = ways.get(to);
+        boolean isCut = way != null && (way.probedTicks > 0 || !direct.isReachable(to));
+        if (way != null && isCut && way.through != null && direct.isReachable(way.through)) {
             send(FRAME, to, way.start, way.through, frame);
         } else {
             direct.send(to, frame);
@@ -84,6 +89,7 @@ final class Detours implements ShardLinks {
         List<NodeId> neighbours =
                 ways.keySet().stream().filter(direct::isReachable).toList();
         ways.forEach((node, way) -> {
+            way.probedTicks = Math.max(0, way.probedTicks - 1);
             NodeId through = way.through;
             if (through == null || now.hasReached(way.untilNanos) || !direct.isReachable(through)) {
                 way.isAnswering = false;
@@ -116,7 +122,10 @@ final class Detours implements ShardLinks {
             way.through = neighbour;
             way.start = itsStart;
             switch (kind) {
-                case PROBE -> send(ANSWER, from, itsStart, neighbour, new byte[0]);
+                case PROBE -> {
+                    way.probedTicks = PROBED_TICKS;
+                    send(ANSWER, from, itsStart, neighbour, new byte[0]);
+                }
                 case ANSWER -> {
                     way.isAnswering = true;
                     way.untilNanos = now.nanosAfterMillis(VALID_MILLIS);

@@ -19,12 +19,13 @@ class DetoursTest {
     private final List<String> arrived = new ArrayList<>();
     private Now now = new Now(0, 0);
     private int deaf = -1;
+    private int unaware = -1;
 
     private Detours started(int place, long start) {
         return new Detours(IDS.get(place), start, new TreeSet<>(IDS), new ShardLinks() {
             @Override
             public void send(NodeId to, byte[] frame) {
-                if (isReachable(to) && to.bits() != deaf) {
+                if (Math.abs(to.bits() - place) < 2 && to.bits() != deaf) {
                     nodes.get((int) to.bits())
                             .receive(
                                     IDS.get(place),
@@ -36,7 +37,7 @@ class DetoursTest {
 
             @Override
             public boolean isReachable(NodeId node) {
-                return Math.abs(node.bits() - place) < 2;
+                return Math.abs(node.bits() - place) < 2 || place == unaware;
             }
         });
     }
@@ -57,6 +58,14 @@ class DetoursTest {
         deaf = 2;
         pass(1_000);
         assertFalse(nodes.get(0).isReachable(IDS.get(2)), "though its probes still arrive");
+    }
+
+    @Test
+    void answersThroughTheThirdNodeBeforeItNoticesTheCutItself() {
+        unaware = 2;
+        pass(100);
+        nodes.get(2).send(IDS.get(0), new byte[] {8});
+        assertEquals(List.of("8 from 2"), arrived);
     }
 
     @Test

@@ -444,7 +444,17 @@ public final class RaftReplica {
                 following.candidate = from;
                 answerCandidate(following, step);
             }
+        } else if (role instanceof Role.Campaigning own && !own.isTrial && !(hasAll && goesFirst(from, ask))) {
+            // Both have voted for themselves. One begins anew at once, or both would wait for their time to end.
+            campaign(true, step);
         }
+    }
+
+    /// Whether a rival that has all entries of this replica should win against it.
+    private boolean goesFirst(NodeId rival, RaftMessage.AskVote ask) {
+        return ask.lastTerm() != entries.lastTerm()
+                || ask.lastIndex() != entries.lastIndex()
+                || members.indexOf(rival) < members.indexOf(self);
     }
 
     /// Whether a candidate must not depose the leader. Who wants to hears of the leader instead.

@@ -218,6 +218,28 @@ class RaftReplicaTest {
         assertEquals(1, votesOf(c));
     }
 
+    /// Both lose the leader in the same moment, and each passes its trial.
+    @Test
+    void splitVoteIsDecidedWithoutWaiting() {
+        a.lead(b, c);
+        b.unreachable.add(a.node);
+        c.unreachable.add(a.node);
+        b.raft.want(false, b);
+        c.raft.want(false, c);
+        List<TestReplica.Sent> trialOfC = List.copyOf(c.sent);
+        c.sent.clear();
+        b.deliver(c);
+        trialOfC.stream()
+                .filter(one -> one.to().equals(b.node))
+                .forEach(one -> b.raft.receive(c.node, one.message(), b));
+        b.deliver(c);
+        c.deliver(b);
+        assertEquals(b.node, b.raft.ballot().vote());
+        assertEquals(c.node, c.raft.ballot().vote());
+        TestReplica.settle(b, c);
+        assertTrue(b.raft.isReady());
+    }
+
     @Test
     void votesOnceInTerm() {
         c.raft.receive(a.node, new RaftMessage.AskVote(1, 0, 0, false), c);
