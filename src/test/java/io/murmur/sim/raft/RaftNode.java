@@ -43,6 +43,7 @@ final class RaftNode implements PartitionStep, CallerStep {
     private static final int ON_DISK_EVERY = 20;
     private static final long SETTLE_NANOS_MAX = 20 * World.MILLI;
     private static final int EXPIRE_EVERY = 20;
+    private static final int TICKS_PER_SECOND = 100;
 
     private final RaftSimulation simulation;
     private final World world;
@@ -145,7 +146,8 @@ final class RaftNode implements PartitionStep, CallerStep {
                     replica().tick(this);
                 }
                 Objects.requireNonNull(caller).tick(this);
-                if (random.nextInt(EXPIRE_EVERY) == 0) {
+                // At least once a second, as a shard does.
+                if (random.nextInt(EXPIRE_EVERY) == 0 || world.nanos() / TICK_NANOS % TICKS_PER_SECOND == 0) {
                     replica().expire(this);
                 }
             });
