@@ -14,6 +14,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +96,8 @@ final class ListingCommands {
         if (!call.keys().surroundings().holdsAllWith(Key.in(call.database(), pattern.prefix()))) {
             throw new Aborted(
                     "CROSSSLOT",
-                    "in a script or transaction " + call.name() + " must be about keys of the namespace that it runs"
+                    "in a script or transaction " + call.name().toUpperCase(Locale.ROOT)
+                            + " must be about keys of the namespace that it runs"
                             + " in, and of one slot if that is spread; nothing was done. Send the command by itself");
         }
     }

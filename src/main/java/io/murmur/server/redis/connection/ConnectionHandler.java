@@ -35,6 +35,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     private @Nullable ChannelHandlerContext context;
     private @Nullable Connection connection;
     private boolean watching;
+    /// Set by another thread, whose client may be answered before this one closes the channel.
+    private volatile boolean isKilled;
 
     /// @param registry the commands of the port
     public ConnectionHandler(ConnectionSupplies supplies, CommandRegistry registry) {
@@ -60,7 +62,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         ByteBuf chunk = (ByteBuf) message;
         supplies.statistics().bytesIn().add(chunk.readableBytes());
         Connection current = connection;
-        if (current == null) {
+        if (current == null || isKilled) {
             chunk.release();
             return;
         }
@@ -143,6 +145,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
 
     @Override
     public void close() {
+        isKilled = true;
         ChannelHandlerContext current = context;
         if (current != null) {
             new ConnectionLoop(current.channel()).run(() -> {

@@ -4,6 +4,7 @@ import io.murmur.core.access.User;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.pubsub.Topic;
+import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.RespVersion;
@@ -274,9 +275,11 @@ public final class Session {
     }
 
     /// Adds a command to the open transaction, which `EXEC` will refuse for it.
-    public Reply queue() {
+    public Reply queue(@Nullable CommandFacts facts) {
         Transaction open = transaction;
-        if (open != null) {
+        if (open != null && facts != null && !facts.keys().hasAny()) {
+            open.addForeign(facts.name());
+        } else if (open != null) {
             open.add();
         }
         return Replies.QUEUED;

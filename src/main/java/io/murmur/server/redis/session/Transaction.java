@@ -36,6 +36,8 @@ public final class Transaction {
     private int database;
     private final AtomicInteger queued = new AtomicInteger();
     private Reply.@Nullable Failure fault;
+    private String foreign = "";
+    private int foreigners;
 
     /// @param database of the connection at `MULTI`
     Transaction(int database) {
@@ -75,6 +77,12 @@ public final class Transaction {
     /// Adds a command that no transaction can have.
     void add() {
         queued.incrementAndGet();
+    }
+
+    /// Adds a command without keys that no transaction can have. `EXEC` names the first of them.
+    void addForeign(String name) {
+        add();
+        foreign = foreigners++ == 0 ? name : foreign;
     }
 
     /// Adds a command for `EXEC`.
@@ -121,6 +129,8 @@ public final class Transaction {
             return aborted(" because of previous errors" + reason);
         } else if (!commands.isEmpty() && commands.size() == queued()) {
             return null;
+        } else if (foreigners > 0 && commands.size() + foreigners == queued()) {
+            return aborted(", nothing of it was done: " + foreign + " cannot be in one. Send it without MULTI.");
         }
         return aborted(
                 partition == WatchedKeys.ANY

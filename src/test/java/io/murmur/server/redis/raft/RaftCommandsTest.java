@@ -94,6 +94,7 @@ final class RaftCommandsTest {
         assertEquals("[OK, QUEUED, nil]", transact("SELECT 0"));
         assertEquals("\"2\"", client.ask("GET", "raft:a"));
         assertTrue(transact("SELECT 16").contains("out of range"));
+        assertTrue(transact("SELECT 0", "INFO").contains("INFO cannot be in one"));
     }
 
     @Test
