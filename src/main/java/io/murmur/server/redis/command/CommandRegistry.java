@@ -46,7 +46,7 @@ public final class CommandRegistry {
     /// @param facts about the command; null if there is nothing to carry out
     /// @param shownName for `CLIENT LIST`
     /// @param waitsForEarlier whether all earlier commands of the connection must be answered first
-    /// @param isQueued whether it is answered `QUEUED` in an open transaction, which [Session#queue(CommandFacts)] then refuses
+    /// @param isQueued whether it is answered `QUEUED` in an open transaction, which `EXEC` then refuses
     public record Entry(
             @Nullable CommandFacts facts,
             String shownName,
