@@ -21,9 +21,9 @@ public final class LocalIdentity {
         this.clock = clock;
     }
 
-    /// Sets the cluster to which this node belongs from now on.
+    /// Sets the cluster to which this node belongs from now on, and its epoch.
     public void belongTo(FormedCluster formed) {
-        settingsVersion = formed.settingsVersion();
+        settingsVersion = formed.epoch();
         cluster = formed.cluster();
     }
 

@@ -14,6 +14,7 @@ import io.murmur.cli.node.NodeCommand;
 import io.murmur.cli.node.NodeLauncher;
 import io.murmur.cli.node.ThisProcess;
 import io.murmur.cli.outages.OutagesCommand;
+import io.murmur.cli.plan.PlanCommand;
 import io.murmur.cli.process.HostNames;
 import io.murmur.cli.process.ProcessControl;
 import io.murmur.cli.recover.RecoverCommand;
@@ -60,6 +61,7 @@ public final class Main {
                 .addSubcommand(new NodeCommand(launcher, environment, ProcessControl.OWN, LogSetup::apply))
                 .addSubcommand(new DevCommand(surroundings))
                 .addSubcommand(new StatusCommand(environment))
+                .addSubcommand(new PlanCommand(environment, isTerminal()))
                 .addSubcommand(new VerifyCommand(environment))
                 .addSubcommand(new ExplainCommand(environment))
                 .addSubcommand(new OutagesCommand(environment))

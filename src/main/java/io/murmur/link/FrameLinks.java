@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +86,9 @@ public final class FrameLinks implements AutoCloseable {
     /// @param frameBytesMax maximum size of a frame; a longer one ends the connection
     /// @param tls encrypts the connections; null if they are not encrypted
     public record Rules(
-            int connectionsMax, int frameBytesMax, @Nullable NodeTls tls) {}
+            IntSupplier connectionsMax,
+            int frameBytesMax,
+            @Nullable NodeTls tls) {}
 
     /// Listens for other nodes.
     ///
@@ -231,7 +234,7 @@ public final class FrameLinks implements AutoCloseable {
         protected void initChannel(Channel channel) {
             connections.add(channel);
             var _ = channel.closeFuture().addListener(_ -> open.decrementAndGet());
-            if (open.incrementAndGet() > rules.connectionsMax()) {
+            if (open.incrementAndGet() > rules.connectionsMax().getAsInt()) {
                 var _ = channel.close();
                 return;
             }

@@ -24,6 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /// All metrics of a node. Each part of the node registers its metrics when it starts; until then they are missing on
@@ -171,20 +173,23 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the metrics of scrub.
     ///
     /// @param led the scrub of `raft` namespaces; null if there are none
-    public void bindScrub(ScrubStatistics scrub, @Nullable RowScrub led) {
+    public void bindScrub(ScrubStatistics scrub, Supplier<@Nullable RowScrub> led) {
+
         bindings.counter(
                 "murmur.scrub.rows",
                 "Rows read to find what is not as it was written",
-                () -> scrub.rows() + (led == null ? 0 : led.rows()));
+                () -> scrub.rows() + (long) ofLed(led, RowScrub::rows));
         bindings.bytesCounter(
-                "murmur.scrub.read", "Bytes of their objects", () -> scrub.bytes() + (led == null ? 0 : led.bytes()));
+                "murmur.scrub.read",
+                "Bytes of their objects",
+                () -> scrub.bytes() + (long) ofLed(led, RowScrub::bytes));
         for (Flaw.Kind kind : Flaw.Kind.values()) {
             bindings.counter(
                     "murmur.scrub.flaws",
                     "Rows and segments that are not as they were written, each time one was met",
                     new Bindings.Tag("kind", kind.name().toLowerCase(Locale.ROOT)),
                     () -> scrub.foundSoFar(kind)
-                            + (led != null && kind == Flaw.Kind.OBJECT_UNREADABLE ? led.flaws() : 0));
+                            + (kind == Flaw.Kind.OBJECT_UNREADABLE ? (long) ofLed(led, RowScrub::flaws) : 0));
         }
         bindings.gauge(
                 "murmur.restore.waiting",
@@ -199,7 +204,7 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.seconds(
                 "murmur.scrub.age",
                 "Since the partition for which that is longest ago was read whole, or since the start",
-                () -> Math.max(scrub.ageSeconds(), led == null ? 0 : led.ageSeconds()));
+                () -> Math.max(scrub.ageSeconds(), ofLed(led, RowScrub::ageSeconds)));
     }
 
     /// Registers the metrics of the Redis server.
@@ -335,5 +340,11 @@ public final class NodeMetrics implements AutoCloseable {
     public void close() {
         jvm.close();
         registry.close();
+    }
+
+    /// A figure of the scrub of `raft` partitions; zero while there are none.
+    private static double ofLed(Supplier<@Nullable RowScrub> led, ToDoubleFunction<RowScrub> figure) {
+        RowScrub rows = led.get();
+        return rows == null ? 0 : figure.applyAsDouble(rows);
     }
 }

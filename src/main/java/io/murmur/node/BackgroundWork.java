@@ -6,6 +6,7 @@ import io.murmur.actor.background.Audits;
 import io.murmur.actor.background.BackgroundActor;
 import io.murmur.actor.background.ExchangeStatistics;
 import io.murmur.actor.background.Exchanges;
+import io.murmur.actor.background.Filling;
 import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.Handoffs;
 import io.murmur.actor.background.PullStatistics;
@@ -29,7 +30,7 @@ import io.murmur.core.handoff.HandoffMachine;
 import io.murmur.core.handoff.HandoffSettings;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.purge.PurgeMachine;
 import io.murmur.core.purge.PurgeSettings;
 import io.murmur.core.repair.restore.RestoreMachine;
@@ -39,6 +40,7 @@ import io.murmur.core.repair.scrub.ScrubSettings;
 import io.murmur.core.ring.ClusterState;
 import io.murmur.core.sync.ExchangeMachine;
 import io.murmur.core.sync.ExchangeSettings;
+import io.murmur.core.sync.FillMachine;
 import io.murmur.core.sync.answer.Responder;
 import io.murmur.core.sync.pull.PullMachine;
 import io.murmur.core.sync.pull.PullSettings;
@@ -50,6 +52,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -68,10 +71,12 @@ final class BackgroundWork {
     private final PurgeStatistics purges = new PurgeStatistics();
     private final HandoffStatistics handoffs = new HandoffStatistics();
     private final ScrubStatistics scrub;
+    private volatile Filling.Progress moves = Filling.Progress.NONE;
 
     /// Starts the work beside the operations of clients.
     ///
     /// @param boot a random number for each start of the process
+    /// @param catchesUpAll whether quorums change, so that this node has to catch up in all its partitions
     BackgroundWork(
             ActorRef<NodeGuardian.Command> guardian,
             long boot,
@@ -79,9 +84,10 @@ final class BackgroundWork {
             ExchangeSettings exchange,
             ScrubSettings reading,
             PurgeSettings purge,
-            Exchanges.Ties ties) {
+            Exchanges.Ties ties,
+            BooleanSupplier catchesUpAll) {
         ReplicaSupplies replicas = path.replicas();
-        Namespaces namespaces = path.namespaces();
+        NamespaceSource namespaces = path.namespaces();
         ClusterState known = replicas.cluster().get();
         this.cluster = replicas.cluster();
         this.inbox = path.background();
@@ -97,10 +103,12 @@ final class BackgroundWork {
                 replicas.newOutbox(),
                 replicas.clock());
         DialogueTable dialogues = new DialogueTable(DialogueTable.askerOf(boot, Coordinators.BACKGROUND));
-        Purging purging =
-                new Purging(new PurgeMachine(known, namespaces.anySloppy(), purge, dialogues.keep()), purges, node);
+        Purging purging = new Purging(new PurgeMachine(known, namespaces, purge, dialogues.keep()), purges, node);
         Restoring restoring =
                 new Restoring(new RestoreMachine(RestoreSettings.of(namespaces), dialogues.keep()), scrub, node);
+        HandoffMachine handoff = new HandoffMachine(replicas.self(), HandoffSettings.of(namespaces), dialogues.keep());
+        var filling =
+                new Filling.Ties(catchesUpAll, ties.listener().andThen(exchanges::note), progress -> moves = progress);
         var jobs = new BackgroundActor.Jobs(
                 new Exchanges(new ExchangeMachine(known, exchange, dialogues), exchanges, ties, purging, node),
                 new Pulls(
@@ -108,10 +116,8 @@ final class BackgroundWork {
                         pulls,
                         node),
                 purging,
-                new Handoffs(
-                        new HandoffMachine(replicas.self(), HandoffSettings.of(namespaces), dialogues.keep()),
-                        handoffs,
-                        node),
+                new Handoffs(handoff, handoffs, node),
+                new Filling(new FillMachine(exchange, namespaces, dialogues), handoff, filling, node),
                 new Scrubbing(new ScrubMachine(known, reading, dialogues.keep(), boot), scrub, path.surveys(), node),
                 restoring,
                 new Audits(AuditSettings.DEFAULT, dialogues, node),
@@ -129,6 +135,19 @@ final class BackgroundWork {
                 BackgroundActor.create(jobs, node, inbox),
                 "background",
                 DispatcherSelector.fromConfig(PekkoSettings.BACKGROUND_DISPATCHER));
+    }
+
+    /// The partition map has changed.
+    void follow() {
+        ClusterState known = cluster.get();
+        exchanges.follow(sharedWithPeers(known));
+        pulls.follow(known.peers());
+        scrub.follow(known.partitions());
+    }
+
+    /// How far the moves of this node are.
+    Filling.Progress moves() {
+        return moves;
     }
 
     private static Map<NodeId, int[]> sharedWithPeers(ClusterState known) {

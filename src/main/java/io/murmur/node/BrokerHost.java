@@ -10,7 +10,9 @@ import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.EventSetting;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.StateFile;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// Gives the broker of this node its way to the other nodes, and its file in the data directory.
 final class BrokerHost implements Broker.Host {
@@ -31,7 +33,14 @@ final class BrokerHost implements Broker.Host {
     }
 
     /// Tells a broker what membership knows of the other nodes.
-    static void show(MembershipView view, NodeId self, Broker broker) {
+    /// @param before the previous view; null if there was none
+    static void show(MembershipView view, @Nullable MembershipView before, NodeId self, Broker broker) {
+        for (MemberView member : before == null ? List.<MemberView>of() : before.members()) {
+            Introduction peer = member.peer();
+            if (peer != null && view.member(member.node()) == null) {
+                broker.see(member.node(), peer.boot(), false);
+            }
+        }
         for (MemberView member : view.members()) {
             Introduction peer = member.peer();
             if (peer != null && !member.node().equals(self)) {

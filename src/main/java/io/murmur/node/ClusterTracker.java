@@ -38,7 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// This node's current view of its cluster. Outboxes find the addresses of other nodes here, coordinators the
-/// reachable replicas, and servers the topology for clients. Thread-safe: only membership writes, all others read.
+/// reachable replicas, and servers the topology for clients. Thread-safe: membership and new epochs write, all
+/// others read.
 final class ClusterTracker implements ClusterView {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterTracker.class);
@@ -52,7 +53,7 @@ final class ClusterTracker implements ClusterView {
 
     private final NodeId self;
     private final boolean isTogether;
-    private final FormedCluster formed;
+
     private final CurrentCluster cluster;
     private final PeerDirectory peers;
     private final Function<String, @Nullable Consumer<Frame>> mailboxes;
@@ -60,6 +61,7 @@ final class ClusterTracker implements ClusterView {
     private final GossipView gossip;
     private final ClusterClock clock;
     private final Map<NodeId, Contact> contacts = new TreeMap<>();
+    private volatile FormedCluster formed;
     private volatile @Nullable ClientEndpoints ownEndpoints;
     private volatile @Nullable MembershipView members;
     private volatile SlotOrder.Phase shownPhase = SlotOrder.Phase.BEFORE;
@@ -98,8 +100,18 @@ final class ClusterTracker implements ClusterView {
         refresh();
     }
 
-    /// Applies a new view from membership. Called by one thread at a time.
-    void update(MembershipView view) {
+    /// The cluster is in a later epoch.
+    void follow(FormedCluster later) {
+        formed = later;
+        MembershipView view = members;
+        if (view != null) {
+            // Addresses may have changed.
+            update(view);
+        }
+    }
+
+    /// Applies a new view from membership.
+    synchronized void update(MembershipView view) {
         clock.follow(view.time());
         noteContacts(view);
         Map<NodeId, PeerDirectory.Entry> entries = new TreeMap<>();
@@ -137,6 +149,7 @@ final class ClusterTracker implements ClusterView {
     }
 
     private synchronized void noteContacts(MembershipView view) {
+        contacts.keySet().removeIf(node -> view.member(node) == null);
         for (MemberView member : view.members()) {
             boolean reachable = member.node().equals(self) || member.reachable();
             Contact last = contacts.get(member.node());

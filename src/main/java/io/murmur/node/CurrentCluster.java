@@ -1,25 +1,44 @@
 package io.murmur.node;
 
+import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.namespace.NamespaceSource;
+import io.murmur.core.namespace.Namespaces;
 import io.murmur.core.ring.ClusterState;
-import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.version.ActorId;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Holds the latest [ClusterState] of this node. Membership replaces it, and every actor reads it for each message.
-/// Thread-safe.
-final class CurrentCluster implements Supplier<ClusterState> {
+/// Holds the latest [ClusterState] of this node, and the namespaces in force. Membership and new epochs replace them,
+/// and every actor reads them for each message. Thread-safe.
+final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
 
-    private final SlotOrder order;
+    private volatile SlotOrder order;
+    private volatile Namespaces namespaces;
     private volatile ClusterState state;
     private volatile long changes;
 
-    CurrentCluster(ActorId self, PartitionMap partitionMap, SlotOrder order) {
+    CurrentCluster(ActorId self, FormedCluster formed, Namespaces namespaces, SlotOrder order) {
         this.order = order;
+        this.namespaces = namespaces;
         var own = new ClusterState.Member(self.incarnation(), ClusterState.SILENT, false);
-        this.state = ClusterState.of(self.node(), partitionMap).with(Map.of(self.node(), own));
+        this.state = ClusterState.of(self.node(), formed.partitionMap())
+                .under(formed.partitionMap(), formed.lostNodes())
+                .with(Map.of(self.node(), own));
+    }
+
+    /// Puts a later epoch in force. The namespaces go first: who sees the epoch must not use older quorums.
+    synchronized void follow(FormedCluster formed, Namespaces agreed) {
+        namespaces = agreed;
+        order = order.of(formed.partitionMap());
+        state = state.under(formed.partitionMap(), formed.lostNodes()).inOrder(order.contacts());
+        changes++;
+    }
+
+    @Override
+    public Namespaces current() {
+        return namespaces;
     }
 
     /// Applies the latest known state of the nodes.
@@ -32,7 +51,7 @@ final class CurrentCluster implements Supplier<ClusterState> {
         }
     }
 
-    /// How often any other node has become reachable or unreachable so far.
+    /// How often the epoch has changed so far, or any other node has become reachable or unreachable.
     long changes() {
         return changes;
     }

@@ -19,7 +19,7 @@ import io.murmur.core.gossip.GossipTable;
 import io.murmur.core.gossip.Members;
 import io.murmur.core.gossip.message.NodeCondition;
 import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.operation.CoordinatorMachine;
 import io.murmur.core.operation.CoordinatorSettings;
 import io.murmur.core.operation.message.PartitionFrame;
@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -58,8 +59,7 @@ final class DataPath {
 
         /// @param boot a random number for each start of the process
         GossipMachine machine(NodeId self, long boot) {
-            Members members = new Members(
-                    formed.members().stream().map(FormedCluster.Member::node).toList());
+            Members members = new Members(formed.nodes());
             return new GossipMachine(
                     new GossipMachine.Identity(self, boot),
                     members,
@@ -79,7 +79,7 @@ final class DataPath {
     private final ReplicaActorSettings actors;
     private final CoordinatorSettings settings;
     private final ReplicaSupplies replicas;
-    private final Namespaces namespaces;
+    private final NamespaceSource namespaces;
     private final Gossip condition;
     private final Coordinators coordinators;
     private final List<Inbox<LaneActor.Command>> lanes = new ArrayList<>();
@@ -101,7 +101,7 @@ final class DataPath {
             int coordinatorCount,
             CoordinatorSettings settings,
             ReplicaSupplies replicas,
-            Namespaces namespaces,
+            NamespaceSource namespaces,
             Gossip condition) {
         this.actors = actors;
         this.settings = settings;
@@ -149,7 +149,7 @@ final class DataPath {
         return replicas;
     }
 
-    Namespaces namespaces() {
+    NamespaceSource namespaces() {
         return namespaces;
     }
 
@@ -199,9 +199,10 @@ final class DataPath {
     /// The lanes answer asynchronously, so the checksum of the replicas is one gossip round old.
     private NodeCondition condition() {
         surveys.sum(cluster().partitions(), sum -> replicasSum = sum);
+        long epoch = cluster().partitionMap().epoch();
         return new NodeCondition(
-                cluster().partitionMap().epoch(),
-                condition.formed().settingsVersion(),
+                epoch,
+                epoch,
                 replicasSum,
                 Math.round(condition.operationsPerSecond().getAsDouble()),
                 inFlight(),
@@ -212,15 +213,18 @@ final class DataPath {
         return replicas.cluster().get();
     }
 
-    /// With sloppy quorums this includes partitions of other nodes, for which this node may store hints.
+    /// This includes the partitions of other nodes: they may come here, or this node may store hints for them.
     private List<Integer> partitionsOf(int lane) {
-        List<Integer> held = new ArrayList<>(cluster().partitions());
-        if (namespaces.anySloppy()) {
-            held.addAll(cluster().partitionMap().foreignTo(cluster().self()));
-        }
-        return held.stream()
+        return IntStream.range(0, cluster().partitionMap().partitions().count())
                 .filter(partition -> partition % lanes.size() == lane)
+                .boxed()
                 .toList();
+    }
+
+    /// The cluster is in a later epoch.
+    void follow(FormedCluster formed) {
+        gossip.offer(new GossipActor.Command.FollowMembers(new Members(formed.nodes())));
+        background.offer(new BackgroundActor.Command.FollowEpoch());
     }
 
     private void laneReady() {

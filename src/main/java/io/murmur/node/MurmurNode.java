@@ -25,6 +25,7 @@ import io.murmur.node.watch.NodeLife;
 import io.murmur.node.watch.PortWatch;
 import io.murmur.server.http.HttpServer;
 import io.murmur.server.http.NodeView;
+import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Identity;
@@ -38,6 +39,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -65,6 +67,7 @@ public final class MurmurNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MurmurNode.class);
     private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration JOIN_EVERY = Duration.ofMillis(500);
     private static final Duration PORTS_EVERY = Duration.ofSeconds(5);
     private static final Duration DUPLICATE_PAUSE = Duration.ofSeconds(5);
     private static final long TERMINATE_SECONDS = 4;
@@ -96,6 +99,9 @@ public final class MurmurNode implements AutoCloseable {
     private @Nullable HttpServer httpServer;
     private volatile @Nullable ServingNode serving;
     private volatile boolean anew;
+
+    /// Whether the bootstrap leaves this node outside of a cluster, so that only a member can let it in.
+    private volatile boolean isOutside;
 
     private MurmurNode(
             NodeSettings settings,
@@ -196,7 +202,7 @@ public final class MurmurNode implements AutoCloseable {
                 system,
                 settings.http(),
                 tls,
-                new HttpServer.Sources(report, metrics::page, this::recovery, users.users()));
+                new HttpServer.Sources(report, metrics::page, this::recovery, this::plans, users.users()));
         report.httpPort(httpServer.port());
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(
@@ -207,6 +213,33 @@ public final class MurmurNode implements AutoCloseable {
                 .scheduleWithFixedDelay(
                         DUPLICATE_PAUSE, DUPLICATE_PAUSE, this::lookForDuplicate, system.executionContext());
         actors.startForming(this::bootstrapChanged, this::lost);
+        var _ = system.scheduler()
+                .scheduleWithFixedDelay(JOIN_EVERY, JOIN_EVERY, this::askToJoin, system.executionContext());
+    }
+
+    /// Also without a token: the node may be the heir of a lost one.
+    private void askToJoin() {
+        if (!isOutside || joining.get()) {
+            return;
+        }
+        actors.epochs().askToJoin();
+        String rejection = actors.epochs().rejection();
+        synchronized (joining) {
+            if (isApplicant() && !rejection.isEmpty() && !joining.get()) {
+                waiting.pause();
+                life.become(NodeView.State.REFUSED, "not admitted: " + rejection);
+            }
+        }
+    }
+
+    /// Whether this node is not among those of its configuration, whose cluster it joins.
+    private boolean isApplicant() {
+        return !settings.cluster().terms().nodes().contains(settings.place().name());
+    }
+
+    private @Nullable PlanService plans() {
+        ServingNode node = serving;
+        return node == null ? null : node.plans();
     }
 
     private @Nullable RecoveryService recovery() {
@@ -232,6 +265,7 @@ public final class MurmurNode implements AutoCloseable {
 
     /// Runs on the thread of the actor, so slow work is passed to another thread.
     private void bootstrapChanged(BootstrapStatus status) {
+        isOutside = status instanceof BootstrapStatus.Refused;
         switch (status) {
             case BootstrapStatus.WaitingFor(var names) ->
                 waiting.waitFor(
@@ -243,6 +277,11 @@ public final class MurmurNode implements AutoCloseable {
                         "voting for cluster " + cluster + " proposed by " + proposer + ", waiting for "
                                 + String.join(", ", names),
                         names);
+            case BootstrapStatus.Refused _
+            when isApplicant() -> {
+                List<String> members = settings.cluster().terms().nodes();
+                waiting.waitFor("asking " + String.join(", ", members) + " to admit this node", members);
+            }
             case BootstrapStatus.Refused(var reasons) -> {
                 waiting.pause();
                 life.become(NodeView.State.REFUSED, String.join("; ", reasons));
@@ -258,14 +297,20 @@ public final class MurmurNode implements AutoCloseable {
     }
 
     private void serve(FormedCluster formed) {
-        life.become(NodeView.State.RECOVERING, "member of cluster " + formed.cluster() + ", reading its journals");
+        synchronized (joining) {
+            life.become(NodeView.State.RECOVERING, "member of cluster " + formed.cluster() + ", reading its journals");
+        }
+        Departure departure = new Departure(actors.self().node(), life, this::sendClientsAway, this::beginAnew);
         try {
             // A member that starts again knows its cluster before it listens for the others.
             isOpen.await();
-            ServingNode node =
-                    new ServingNode(settings, opened, users, actors, recoveries, report, metrics, tls, fatal, formed);
+            ServingNode node = new ServingNode(
+                    settings, opened, users, actors, recoveries, report, metrics, tls, fatal, departure, formed);
             serving = node;
             node.open(this::awaitMembers, () -> lost("its Redis server does not listen any more"));
+            if (departure.hasBegun()) {
+                return;
+            }
             life.become(
                     NodeView.State.READY,
                     "serving on port " + node.redisPort()
@@ -280,6 +325,11 @@ public final class MurmurNode implements AutoCloseable {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void sendClientsAway() {
+        leave();
+        Objects.requireNonNull(serving).drain(settings.shutdown().drainMillis());
     }
 
     private void awaitMembers(List<InetSocketAddress> running) {
@@ -307,7 +357,8 @@ public final class MurmurNode implements AutoCloseable {
                         + " they have seen deleted");
     }
 
-    /// Stops the node for a restart: its data directory has taken over the identity of another node.
+    /// Stops the node for a restart: its data directory has taken over the identity of another node, or it stays in a
+    /// cluster that it was about to leave.
     private void beginAnew() {
         anew = true;
         // Use a thread that close() does not interrupt.

@@ -9,7 +9,6 @@ import io.murmur.actor.Outbox;
 import io.murmur.actor.PeerDirectory;
 import io.murmur.actor.background.OutageWatch;
 import io.murmur.actor.gossip.GossipView;
-import io.murmur.actor.membership.Addresses;
 import io.murmur.actor.membership.BootstrapActor;
 import io.murmur.actor.membership.BootstrapFile;
 import io.murmur.actor.membership.MembershipActor;
@@ -28,6 +27,7 @@ import io.murmur.core.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.core.bootstrap.heartbeat.OwnProgress;
 import io.murmur.core.bootstrap.message.Introduction;
 import io.murmur.core.bootstrap.recovery.Recovery;
+import io.murmur.core.machine.Message;
 import io.murmur.core.membership.MembershipLimits;
 import io.murmur.core.membership.MembershipView;
 import io.murmur.core.membership.PeerProgressTable;
@@ -35,10 +35,12 @@ import io.murmur.core.membership.TransportNotice;
 import io.murmur.core.operation.message.Envelope.Peer;
 import io.murmur.link.FrameLinks;
 import io.murmur.link.LinkThread;
+import io.murmur.node.epochs.EpochMail;
 import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.settings.MembershipSettings;
 import io.murmur.node.settings.NodeAddress;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.transport.AddressBook;
 import io.murmur.node.transport.DuplicateNodes;
 import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.transport.FrameGreeter;
@@ -77,7 +79,6 @@ final class NodeActors {
     private static final int TRANSFERS_WAITING_MAX = 4_096;
     /// One is enough. The others allow for broken connections that have not been detected yet.
     private static final int LINKS_PER_NODE = 4;
-    private static final String BOOTSTRAP_FILE = "formation";
 
     private final ActorSystem<NodeGuardian.Command> system;
     private final NodeSettings settings;
@@ -95,8 +96,12 @@ final class NodeActors {
     private final FrameStatistics statistics = new FrameStatistics();
     private final Inbox<TransferActor.Command> transfers = new Inbox<>(TRANSFERS_WAITING_MAX);
     private final Outbox.Ways ways;
-    private final Addresses addresses;
+    private final AddressBook addresses;
+    private final EpochMail epochs;
     private DataDirectoryStarts starts = DataDirectoryStarts.NONE;
+    private volatile @Nullable FormedCluster current;
+    private @Nullable ActorRef<BootstrapActor.Command> bootstrapActor;
+    private @Nullable ActorRef<MembershipActor.Command> membershipActor;
     private @Nullable HeartbeatDispatcher heartbeats;
     private volatile @Nullable DuplicateNodes duplicates;
     private @Nullable FrameLinks links;
@@ -127,8 +132,8 @@ final class NodeActors {
                 Thread.ofPlatform().name("murmur-lookup").daemon(true)::start);
         this.greeter = new FrameGreeter(system, localIdentity, settings.frames(), statistics, answering);
         this.transport = new PekkoTransport(system, answering);
-        this.addresses = new Addresses(settings.cluster().addresses().stream()
-                .collect(Collectors.toMap(NodeAddress::name, NodeAddress::target)));
+        this.addresses = new AddressBook(settings.cluster(), answering, tls);
+        this.epochs = new EpochMail(settings, localIdentity, greeter, recoveries);
         this.ways = new Outbox.Ways(localIdentity, exchange, peers, TransferActor.mailOf(transfers), statistics);
     }
 
@@ -143,6 +148,14 @@ final class NodeActors {
 
     Introduction self() {
         return self;
+    }
+
+    AddressBook addresses() {
+        return addresses;
+    }
+
+    EpochMail epochs() {
+        return epochs;
     }
 
     Outbox.Ways ways() {
@@ -167,7 +180,8 @@ final class NodeActors {
     }
 
     private @Nullable Consumer<Frame> mailboxOf(String name) {
-        return settings.cluster()
+        return addresses
+                .current()
                 .addressOf(name)
                 .map(address -> greeter.mailboxAt(address.target()))
                 .orElse(null);
@@ -184,14 +198,16 @@ final class NodeActors {
                 settings.bootstrap(),
                 new SecureRandom());
         var surroundings = new BootstrapActor.Surroundings(
-                new BootstrapFile(dataDirectory.file(BOOTSTRAP_FILE)),
-                addresses,
+                new BootstrapFile(dataDirectory.file(BootstrapFile.NAME)),
+                addresses.byName(),
                 greeter,
                 changed,
                 NodeClock.SYSTEM::now);
         ActorRef<BootstrapActor.Command> bootstrap =
                 NodeGuardian.start(system, BootstrapActor.create(plan, surroundings), "formation", Props.empty());
-        HeartbeatDispatcher greetings = new HeartbeatDispatcher(bootstrap, answering, recoveries);
+        bootstrapActor = bootstrap;
+        epochs.whenAdmitted(formed -> bootstrap.tell(new BootstrapActor.Command.HearEpoch(formed)));
+        HeartbeatDispatcher greetings = new HeartbeatDispatcher(bootstrap, answering, recoveries, epochs::receive);
         heartbeats = greetings;
         listen(() -> new FrameIntake(
                 new FrameIntake.Ways(localIdentity, exchange, greetings, statistics), newOutbox(), settings.frames()));
@@ -215,7 +231,7 @@ final class NodeActors {
                 settings.place().bindHost(),
                 settings.place().linkPort(),
                 new FrameLinks.Rules(
-                        LINKS_PER_NODE * settings.cluster().addresses().size(),
+                        () -> LINKS_PER_NODE * (addresses.current().addresses().size() + 1),
                         settings.frames().frameBytesMax(),
                         tls),
                 () -> intakes.get()::take);
@@ -237,8 +253,28 @@ final class NodeActors {
     }
 
     void belongTo(FormedCluster formed, MessageDispatcher dispatcher) {
+        current = formed;
+        addresses.follow(formed);
         localIdentity.belongTo(formed);
         exchange.open(dispatcher);
+    }
+
+    private FormedCluster formed() {
+        return Objects.requireNonNull(current);
+    }
+
+    /// The cluster is in a later epoch.
+    void follow(FormedCluster later) {
+        for (FormedCluster.Member member : formed().members()) {
+            if (later.nameOf(member.node()) == null && later.nameOf(self.node()) != null) {
+                addresses.current().addressOf(member.name()).ifPresent(address -> transport.remove(address.target()));
+            }
+        }
+        current = later;
+        addresses.follow(later);
+        localIdentity.belongTo(later);
+        Objects.requireNonNull(bootstrapActor).tell(new BootstrapActor.Command.FollowEpoch(later));
+        Objects.requireNonNull(membershipActor).tell(new MembershipActor.Command.FollowEpoch(later));
     }
 
     /// Records a start of the data directory, by which members tell it from a copy.
@@ -267,12 +303,14 @@ final class NodeActors {
     ///
     /// @param tracker receives each new view of the members, as does `outages`
     /// @param features learns from heartbeats what the members support
+    /// @param known tells the epoch of this node with each heartbeat
     void startMembership(
             FormedCluster formed,
             ClientEndpoints endpoints,
             ClusterTracker tracker,
             OutageWatch outages,
-            FeatureTracker features) {
+            FeatureTracker features,
+            Supplier<Message> known) {
         StateFile<PeerProgressTable> memories = new StateFile<>(
                 dataDirectory.file("memories"),
                 new StateFile.Form<>(
@@ -288,7 +326,7 @@ final class NodeActors {
                 memories.read(),
                 new MembershipLimits(pace.heartbeatMillis(), pace.unreachableMillis(), pace.clockGuardMillis()));
         greeter.tell(features);
-        DuplicateNodes watch = watchForDuplicates(formed);
+        DuplicateNodes watch = watchForDuplicates(known);
         var stuck = new StuckConnections(system);
         var listeners = new MembershipActor.Listeners(
                 view -> {
@@ -296,7 +334,7 @@ final class NodeActors {
                     outages.update(view);
                     stuck.listenFor(portsOfSilent(view));
                 },
-                this::follow,
+                this::followTransport,
                 refused -> LOG.warn("Not talked to: {}", refused.sentence()),
                 memories::keep,
                 oldCopy -> stopOldCopy(oldCopy.sentence()));
@@ -305,19 +343,20 @@ final class NodeActors {
                 MembershipActor.create(
                         plan,
                         new MembershipActor.Surroundings(
-                                addresses,
+                                addresses.byName(),
                                 greeter,
                                 listeners,
                                 this::progress,
-                                () -> pace.startAlone() || isLastOne(formed),
+                                () -> pace.startAlone() || isLastOne(),
                                 NodeClock.SYSTEM::now)),
                 "membership",
                 Props.empty());
+        membershipActor = membership;
         if (heartbeats != null) {
             heartbeats.open(
                     membership,
                     (process, port, address) ->
-                            reach(formed.nameOf(process.node()), process, port, address, membership),
+                            reach(formed().nameOf(process.node()), process, port, address, membership),
                     watch,
                     features);
         }
@@ -325,17 +364,12 @@ final class NodeActors {
     }
 
     /// Whether an operator has declared the data directories of all others lost, so that nobody is left to ask.
-    private boolean isLastOne(FormedCluster formed) {
+    private boolean isLastOne() {
         Recovery known = recoveries.known();
-        return known != null
-                && known.leavesOnly(
-                        self.node(),
-                        formed.members().stream()
-                                .map(FormedCluster.Member::node)
-                                .toList());
+        return known != null && known.leavesOnly(self.node(), formed().nodes());
     }
 
-    private DuplicateNodes watchForDuplicates(FormedCluster formed) {
+    private DuplicateNodes watchForDuplicates(Supplier<Message> epoch) {
         ObservedAddress sighting = new ObservedAddress(
                 self.node(),
                 self.boot(),
@@ -347,10 +381,11 @@ final class NodeActors {
                 new DuplicateNodeDetector(sighting),
                 () -> starts,
                 node -> {
-                    String name = formed.nameOf(node);
+                    String name = formed().nameOf(node);
                     return name == null
                             ? null
-                            : settings.cluster()
+                            : addresses
+                                    .current()
                                     .addressOf(name)
                                     .map(address -> answering.of(address.target()))
                                     .orElse(null);
@@ -359,7 +394,7 @@ final class NodeActors {
                 fatal);
         greeter.tellFirst(() -> {
             Recovery known = recoveries.known();
-            return known == null ? List.of(sighting) : List.of(known, sighting);
+            return known == null ? List.of(sighting, epoch.get()) : List.of(known, sighting, epoch.get());
         });
         duplicates = watch;
         return watch;
@@ -379,7 +414,8 @@ final class NodeActors {
             ActorRef<MembershipActor.Command> membership) {
         FrameLinks all = links;
         if (all != null && name != null) {
-            settings.cluster()
+            addresses
+                    .current()
                     .addressOf(name)
                     .ifPresent(configured -> all.reach(
                             configured.target(),
@@ -401,16 +437,16 @@ final class NodeActors {
     private Set<Integer> portsOfSilent(MembershipView view) {
         return view.members().stream()
                 .filter(member -> !member.reachable())
-                .flatMap(member -> settings.cluster().addressOf(member.name()).stream())
+                .flatMap(member -> addresses.current().addressOf(member.name()).stream())
                 .map(NodeAddress::port)
                 .collect(Collectors.toSet());
     }
 
-    private void follow(TransportNotice notice) {
+    private void followTransport(TransportNotice notice) {
         switch (notice) {
             case TransportNotice.JoinTransport(var names) ->
                 transport.join(names.stream()
-                        .flatMap(name -> settings.cluster().addressOf(name).stream())
+                        .flatMap(name -> addresses.current().addressOf(name).stream())
                         .map(NodeAddress::target)
                         .toList());
             case TransportNotice.MayFormTransport() -> transport.found();

@@ -23,6 +23,7 @@ import io.murmur.core.value.type.DataTypes;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.metrics.NodeSource;
 import io.murmur.node.settings.AgreedSettings;
+import io.murmur.node.settings.ClusterSettings;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.watch.CertificateWatch;
@@ -48,6 +49,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What the node reports at `/status`, `/health` and `/metrics`. Reads the state of other objects. Thread-safe.
@@ -62,11 +64,13 @@ final class NodeReport implements NodeView {
 
     /// What a node can report once it is a member of its cluster.
     ///
-    /// @param agreed the settings in force
+    /// @param inForce the settings in force
+    /// @param addresses of the members
     /// @param connections the number of open client connections
-    /// @param raft null if there are no `raft` namespaces
+
     record Membership(
-            AgreedSettings agreed,
+            Supplier<AgreedSettings> inForce,
+            Supplier<ClusterSettings> addresses,
             ClusterTracker tracker,
             ReplicaStatistics replicas,
             BackgroundWork background,
@@ -74,11 +78,21 @@ final class NodeReport implements NodeView {
             LongSupplier connections,
             FeatureTracker features,
             RefusedSelects refusedSelects,
-            @Nullable RaftPartitions raft) {
+            RaftPartitions partitions) {
+
+        AgreedSettings agreed() {
+            return inForce.get();
+        }
+
+        /// Null if there are no `raft` namespaces.
+        @Nullable
+        RaftPartitions raft() {
+            return partitions.plan().isEmpty() ? null : partitions;
+        }
 
         @Nullable
         RowScrub rowScrub() {
-            return raft == null ? null : raft.scrub();
+            return partitions.scrub();
         }
 
         NodeStatus.Databases databases() {
@@ -108,11 +122,11 @@ final class NodeReport implements NodeView {
                 kept += partitionMap.isReplica(self, partition) ? 0 : keys;
                 first += partitionMap.replicasOf(partition).getFirst().equals(self) ? keys : 0;
             }
-            ShardStatistics led = raft == null ? null : raft.statistics();
-            if (raft != null && led != null) {
+            ShardStatistics led = partitions.statistics();
+            if (led != null) {
                 for (Map.Entry<Integer, Long> keys : led.keys().entrySet()) {
                     owned += keys.getValue();
-                    first += raft.plan().isPreferredLeader(self, keys.getKey()) ? keys.getValue() : 0;
+                    first += partitions.plan().isPreferredLeader(self, keys.getKey()) ? keys.getValue() : 0;
                 }
             }
             return new NodeStatus.Keys(owned, first, kept);
@@ -176,7 +190,7 @@ final class NodeReport implements NodeView {
         metrics.bindPulls(background.pulls());
         metrics.bindPurge(background.purges());
         metrics.bindHandoff(() -> keys().kept(), background.handoffs());
-        metrics.bindScrub(background.scrub(), now.rowScrub());
+        metrics.bindScrub(background.scrub(), now::rowScrub);
         inCluster = now;
     }
 
@@ -345,7 +359,7 @@ final class NodeReport implements NodeView {
         FormedCluster formed = now.tracker().formed();
         return new Agreement(
                 formed.cluster(),
-                formed.settingsVersion(),
+                formed.epoch(),
                 formed.partitionMap(),
                 now.agreed().namespaces(),
                 now.agreed().overruled());
@@ -354,7 +368,7 @@ final class NodeReport implements NodeView {
     @Override
     public List<Member> members() {
         Membership now = inCluster;
-        return now == null ? declared() : now.tracker().describe(settings.cluster());
+        return now == null ? declared() : now.tracker().describe(now.addresses().get());
     }
 
     /// The configured nodes. Before the cluster is formed, nothing else is known of the members.
@@ -388,7 +402,8 @@ final class NodeReport implements NodeView {
         }
         int needed = now.agreed().namespaces().fallback().writeQuorum();
         return now.tracker().formed().partitionMap().replicaSets().stream()
-                .filter(replicas -> now.tracker().reachableOf(replicas.nodes()) < needed)
+                .filter(replicas -> now.tracker().reachableOf(replicas.nodes())
+                        < Math.min(needed, replicas.nodes().size()))
                 .count();
     }
 

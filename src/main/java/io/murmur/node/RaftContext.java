@@ -12,9 +12,10 @@ import io.murmur.script.ScriptCommands;
 import io.murmur.shard.PartitionPlan;
 import io.murmur.shard.ShardContext;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Connects the commands of `raft` namespaces with scripts, subscribers and the places of keys.
-public record RaftContext(PartitionPlan plan, Broker broker, CommandTable table) implements ShardContext {
+public record RaftContext(Supplier<PartitionPlan> plan, Broker broker, CommandTable table) implements ShardContext {
     @Override
     public Engine.Extension extension() {
         return new ScriptCommands(table);
@@ -25,12 +26,12 @@ public record RaftContext(PartitionPlan plan, Broker broker, CommandTable table)
         return new Surroundings() {
             @Override
             public boolean holds(Key key) {
-                return plan.partitionOf(key) == partition;
+                return plan.get().partitionOf(key) == partition && !plan.get().isReserved(key);
             }
 
             @Override
             public boolean holdsAllWith(Key prefix) {
-                return holds(prefix) && (plan.isTogether(partition) || SlotHash.hasTag(prefix.bytes()));
+                return holds(prefix) && (plan.get().isTogether(partition) || SlotHash.hasTag(prefix.bytes()));
             }
 
             @Override
@@ -47,7 +48,7 @@ public record RaftContext(PartitionPlan plan, Broker broker, CommandTable table)
 
     @Override
     public List<NodeId> nodes() {
-        return plan.nodes();
+        return plan.get().nodes();
     }
 
     @Override

@@ -33,8 +33,11 @@ import io.murmur.storage.partition.RowFiles;
 import io.murmur.storage.partition.RowScrub;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -81,7 +84,6 @@ final class RaftPartitions implements AutoCloseable {
     /// Commands that write without being flagged so.
     private static final List<String> MAY_WRITE = List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE");
 
-    private final PartitionPlan plan;
     private final BooleanSupplier isConfirmed;
     private final LinkThread thread;
     private final ScheduledExecutorService loop;
@@ -93,12 +95,17 @@ final class RaftPartitions implements AutoCloseable {
             READERS,
             Thread.ofPlatform().name("murmur-row-reader-", 0).daemon(true).factory());
     private final ClientCommands commands;
+    /// The partitions as the shard knows them, and as clients do. Those of clients follow when the shard is open.
+    private volatile PartitionPlan plan;
+
+    private volatile PartitionPlan served;
     private volatile @Nullable Shard shard;
     private volatile @Nullable RowScrub scrub;
 
     /// @param isConfirmed whether another node has confirmed that this process is the only one of its node
     RaftPartitions(PartitionPlan plan, LinkThread thread, BooleanSupplier isConfirmed) {
         this.plan = plan;
+        this.served = plan;
         this.thread = thread;
         this.loop = thread.executor();
         this.commands = new ClientCommands(loop, new ClientCommands.Limits(IN_FLIGHT_MAX, IN_FLIGHT_BYTES));
@@ -111,21 +118,56 @@ final class RaftPartitions implements AutoCloseable {
     record Surroundings(
             Outbox outbox, Broker broker, Predicate<NodeId> isHeard, LongSupplier wallMillis, Consumer<String> fatal) {}
 
-    /// Reads what is on the disk, and takes part from then on.
-    void open(NodeSettings settings, DataDirectory data, Surroundings around) throws IOException {
+    /// Takes part in the partitions of a plan from now on. With the first one that has any, it reads what is on the
+    /// disk. Called by one thread at a time.
+    void follow(PartitionPlan next, NodeSettings settings, DataDirectory data, Surroundings around) throws IOException {
+        plan = next;
+        Shard opened = shard;
+        if (opened != null) {
+            ShardSettings changed = settingsOf(settings, data);
+            boolean hasLostData = data.isRebuilding();
+            loop.execute(() -> opened.follow(next.replicas(), changed, hasLostData));
+        } else if (!next.isEmpty()) {
+            open(settings, data, around);
+        }
+        served = next;
+    }
+
+    /// Of some partitions of the map, each with its epoch, those in which this node has caught up with all logs. It
+    /// asks the leaders of the others.
+    Set<Integer> caughtUp(Map<Integer, Long> homes) {
+        Shard opened = shard;
+        Set<Integer> done = new TreeSet<>(homes.keySet());
+        List<Integer> open = new ArrayList<>();
+        homes.forEach((home, epoch) -> {
+            for (int partition : plan.at(home)) {
+                if (opened == null || !opened.hasCaughtUp(partition, epoch)) {
+                    done.remove(home);
+                    open.add(partition);
+                }
+            }
+        });
+        if (opened != null && !open.isEmpty()) {
+            loop.execute(() -> opened.catchUp(open));
+        }
+        return done;
+    }
+
+    private void open(NodeSettings settings, DataDirectory data, Surroundings around) throws IOException {
         Path folder = data.folder().resolve(RowFiles.PARTITIONS);
         DurableFile mark = data.file(MARK);
         // Partitions that were here and are gone had votes that nobody remembers.
         boolean isFirstStart = mark.read() == null;
-        NodeDisk disk = new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart);
+        NodeDisk disk =
+                new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
         CommandTable table = Users.readCommands();
         ShardSupplies supplies = new ShardSupplies(
                 data.identity().node(),
-                plan.members(),
+                plan.replicas(),
                 disk,
                 linksOf(around),
                 commands,
-                new RaftContext(plan, around.broker(), table),
+                new RaftContext(() -> plan, around.broker(), table),
                 loop,
                 background,
                 readers,
@@ -256,8 +298,9 @@ final class RaftPartitions implements AutoCloseable {
         return thread;
     }
 
+    /// The partitions for clients.
     PartitionPlan plan() {
-        return plan;
+        return served;
     }
 
     ClientCommands commands() {

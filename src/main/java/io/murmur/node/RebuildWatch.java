@@ -2,48 +2,40 @@ package io.murmur.node;
 
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
-import io.murmur.core.ring.ClusterState;
-import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.sync.ExchangeNotice;
 import io.murmur.core.sync.Rebuild;
 import io.murmur.storage.DataDirectory;
 import java.io.IOException;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Tracks the rebuild of a data directory that lost data. Once exchanges have restored everything, the node answers
-/// and acknowledges again. Called by one thread.
+/// and acknowledges again. Thread-safe.
 final class RebuildWatch implements Consumer<ExchangeNotice> {
 
     private static final Logger LOG = LoggerFactory.getLogger(RebuildWatch.class);
 
     private final DataDirectory dataDirectory;
-    private final Supplier<ClusterState> cluster;
+    private final CurrentCluster cluster;
+    private final BooleanSupplier knowsEpoch;
     private volatile Rebuild progress;
 
-    RebuildWatch(DataDirectory dataDirectory, Supplier<ClusterState> cluster, Namespaces namespaces) {
+    /// @param knowsEpoch whether this node can be sure that it has no other partitions than its map says
+    RebuildWatch(DataDirectory dataDirectory, CurrentCluster cluster, BooleanSupplier knowsEpoch) {
         this.dataDirectory = dataDirectory;
         this.cluster = cluster;
-        this.progress = Rebuild.of(writeQuorumMin(namespaces), Safeguards.ALL);
-    }
-
-    private static int writeQuorumMin(Namespaces namespaces) {
-        return Stream.concat(Stream.of(namespaces.fallback()), namespaces.named().stream())
-                .mapToInt(Namespace::writeQuorum)
-                .min()
-                .orElse(1);
+        this.knowsEpoch = knowsEpoch;
+        this.progress = Rebuild.of(() -> cluster.current().writeQuorumMin(), Safeguards.ALL);
     }
 
     /// How many complete replicas are needed to rebuild another one.
-    static int sourcesNeeded(PartitionMap partitionMap, Namespaces namespaces) {
-        return Rebuild.sourcesNeeded(partitionMap, writeQuorumMin(namespaces));
+    int sourcesOfOthers() {
+        return Rebuild.sourcesNeeded(
+                cluster.get().partitionMap(), cluster.current().writeQuorumMin());
     }
 
     /// Rebuilds from `left` only, after an operator has declared all other data directories lost.
@@ -54,7 +46,7 @@ final class RebuildWatch implements Consumer<ExchangeNotice> {
     }
 
     @Override
-    public void accept(ExchangeNotice notice) {
+    public synchronized void accept(ExchangeNotice notice) {
         if (dataDirectory.isRebuilding()) {
             progress.note(notice);
             finishIfDone();
@@ -67,8 +59,8 @@ final class RebuildWatch implements Consumer<ExchangeNotice> {
     }
 
     /// Ends the rebuild if it is complete. It is complete at once for a node that shares no partition with others.
-    void finishIfDone() {
-        if (dataDirectory.isRebuilding() && progress.isDone(cluster.get())) {
+    synchronized void finishIfDone() {
+        if (dataDirectory.isRebuilding() && knowsEpoch.getAsBoolean() && progress.isDone(cluster.get())) {
             finish();
         }
     }

@@ -3,6 +3,7 @@ package io.murmur.node;
 import io.murmur.actor.ClusterClock;
 import io.murmur.actor.Outbox;
 import io.murmur.actor.background.Exchanges;
+import io.murmur.actor.background.Filling;
 import io.murmur.actor.background.OutageWatch;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.gossip.GossipView;
@@ -10,24 +11,33 @@ import io.murmur.actor.membership.StartsFile;
 import io.murmur.actor.replica.ReplicaGate;
 import io.murmur.actor.replica.ReplicaStatistics;
 import io.murmur.actor.replica.ReplicaSupplies;
+import io.murmur.consensus.steward.Promise;
 import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.core.bootstrap.message.Introduction;
 import io.murmur.core.bootstrap.recovery.Recovery;
+import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.features.Feature;
+import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.outage.OutageHistory;
 import io.murmur.core.outage.OutageLog;
+import io.murmur.core.plan.Steps;
 import io.murmur.core.purge.PurgeSettings;
 import io.murmur.core.replica.LaneDecider;
 import io.murmur.core.ring.ClusterState;
+import io.murmur.core.ring.Moves;
+import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.version.HybridTime;
 import io.murmur.metrics.MeasuredCommands;
 import io.murmur.metrics.MeasuredOperations;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.node.access.SharedUsers;
 import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.epochs.EpochHost;
+import io.murmur.node.epochs.Plans;
+import io.murmur.node.epochs.PrefixSearch;
 import io.murmur.node.recovery.RecoveryOrder;
 import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.settings.AgreedSettings;
@@ -39,6 +49,7 @@ import io.murmur.node.transport.OwnAddress;
 import io.murmur.node.watch.ReadinessGate;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Loop;
+import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.redis.RedisServer;
 import io.murmur.server.redis.raft.RaftOperations;
@@ -54,6 +65,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -65,7 +77,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A node that is a member of a cluster: its replicas, coordinators, membership and Redis server.
-final class ServingNode implements AutoCloseable {
+final class ServingNode implements AutoCloseable, EpochHost.Member {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServingNode.class);
 
@@ -78,9 +90,9 @@ final class ServingNode implements AutoCloseable {
     private final NodeMetrics metrics;
     private final @Nullable ServerTls tls;
     private final Consumer<String> fatal;
-    private final FormedCluster formed;
+    private final Departure departure;
     private final FeatureTracker features;
-    private final AgreedSettings agreed;
+
     private final CurrentCluster cluster;
     private final ReplicaStatistics replicas;
     private final OutageWatch outages;
@@ -91,14 +103,22 @@ final class ServingNode implements AutoCloseable {
     private final ClusterTracker tracker;
     private final GossipView gossip;
     private final Broker broker;
-    /// Null if there are no `raft` namespaces.
-    private final @Nullable RaftPartitions raft;
+    private final RaftPartitions raft;
+    private final RaftPartitions.Surroundings aroundRaft;
+    private final EpochHost epochs;
+    private final PrefixSearch search;
+    private volatile FormedCluster formed;
+    private volatile AgreedSettings agreed;
+    private volatile @Nullable BackgroundWork background;
+    private volatile @Nullable PlanService plans;
 
     private volatile @Nullable RecoveryService recovery;
     private volatile @Nullable RedisServer server;
+    private boolean isDrained;
 
     /// @param tls for clients; null if their connections are not encrypted
     /// @param fatal stops the process with a message
+    /// @param departure is told when this node leaves the cluster
     /// @throws BadSettings when this version does not know a setting that the cluster agreed on
     ServingNode(
             NodeSettings settings,
@@ -110,6 +130,7 @@ final class ServingNode implements AutoCloseable {
             NodeMetrics metrics,
             @Nullable ServerTls tls,
             Consumer<String> fatal,
+            Departure departure,
             FormedCluster formed)
             throws BadSettings {
         this.settings = settings;
@@ -122,31 +143,39 @@ final class ServingNode implements AutoCloseable {
         this.tls = tls;
         this.fatal = fatal;
         this.formed = formed;
+        this.departure = departure;
         DataDirectory data = opened.dataDirectory();
         this.features = new FeatureTracker(
                 actors.self().node(), formed, new StateFile<>(data.file("features"), FeatureTracker.FORM));
         boolean hasServed = Files.exists(data.file(StartsFile.NAME).path());
-        this.agreed = AgreedSettings.of(settings.cluster().terms(), formed);
+        this.agreed =
+                AgreedSettings.of(settings.cluster().terms(), settings.place().name(), formed);
         agreed.overruled().forEach(sentence -> LOG.warn("Goes by what its cluster agreed on: {}", sentence));
         this.cluster = new CurrentCluster(
                 data.identity().actor(),
-                formed.partitionMap(),
+                formed,
+                agreed.namespaces(),
                 new SlotOrder(formed.partitionMap(), features, hasServed, System::nanoTime));
         this.gossip = new GossipView(formed.members().size(), System::nanoTime);
         this.tracker = actors.track(formed, agreed.namespaces().fallback().together(), cluster, gossip, clock);
         this.broker = openBroker();
-        PartitionPlan plan = new PartitionPlan(agreed.namespaces(), formed.partitionMap());
-        this.raft = plan.isEmpty() ? null : new RaftPartitions(plan, actors.linkThread(), tracker::isConfirmed);
+        this.raft = new RaftPartitions(partitionsOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
+        this.aroundRaft = new RaftPartitions.Surroundings(
+                new Outbox(actors.ways(), settings.frames()),
+                broker,
+                tracker::isHeard,
+                () -> clock.now().wallMillis(),
+                fatal);
         this.replicas = new ReplicaStatistics(formed.partitionMap().partitions().count());
         this.outages = watchOutages();
-        this.rebuilding = new RebuildWatch(data, cluster, agreed.namespaces());
+        this.rebuilding = new RebuildWatch(data, cluster, this::knowsEpoch);
         this.path = new DataPath(
                 opened.lanes(),
                 settings.replicaActors(),
                 settings.coordinators(),
                 settings.coordinator(),
                 supplies(),
-                agreed.namespaces(),
+                cluster,
                 new DataPath.Gossip(
                         formed,
                         Duration.ofMillis(settings.membership().gossipMillis()),
@@ -154,20 +183,40 @@ final class ServingNode implements AutoCloseable {
                         () -> metrics.readsPerSecond() + metrics.writesPerSecond(),
                         () -> report.disk().freeBytes()));
         formed.members().forEach(member -> metrics.delays().name(member.node(), member.name()));
-        ClientOperations carriedOut = raft == null
-                ? path.coordinators()
-                : new RaftOperations(path.coordinators(), raft.plan(), raft.commands());
+        ClientOperations carriedOut = new RaftOperations(path.coordinators(), raft::plan, raft.commands());
         this.operations = new MeasuredOperations(carriedOut, metrics.operations(), metrics.delays(), System::nanoTime);
+        this.search = new PrefixSearch(
+                carriedOut, formed.terms().partitions(), () -> features.has(Feature.DATABASES) ? Key.DATABASES : 1);
+        this.epochs =
+                new EpochHost(settings, data, formed, actors.epochs(), actors.addresses(), recoveries, features, this);
+        tracker.whenUpdated(view -> {
+            BrokerHost.show(view, tracker.members(), actors.self().node(), broker);
+            rebuilding.finishIfDone();
+        });
+    }
+
+    private static PartitionPlan partitionsOf(FormedCluster formed, AgreedSettings agreed) {
+        return new PartitionPlan(agreed.namespaces(), formed.partitionMap(), formed.nodes());
+    }
+
+    /// An old copy of a data directory may have an old map, by which it lacks nothing. Those who confirm a start know
+    /// no later epoch, and most members cannot all have missed one.
+    private boolean knowsEpoch() {
+        List<NodeId> nodes = formed.nodes();
+        return nodes.size() == 1
+                || (tracker.isConfirmed()
+                        && (formed.epoch() == 1
+                                || recoveries.isFilling()
+                                || nodes.stream().filter(tracker::isHeard).count()
+                                        >= Quorums.majorityOf(nodes.size())));
     }
 
     private Broker openBroker() {
-        Broker made = new Broker(
+        return new Broker(
                 settings.redis().pubsub(),
                 actors.self().boot(),
                 Loop.of(actors.linkThread().executor()),
                 new BrokerHost(new Outbox(actors.ways(), settings.frames()), opened.dataDirectory()));
-        tracker.whenUpdated(view -> BrokerHost.show(view, actors.self().node(), made));
-        return made;
     }
 
     private OutageWatch watchOutages() {
@@ -188,7 +237,7 @@ final class ServingNode implements AutoCloseable {
 
     private ReplicaSupplies supplies() {
         DataDirectory dataDirectory = opened.dataDirectory();
-        var decider = new LaneDecider(agreed.namespaces(), settings.replica(), Safeguards.ALL);
+        var decider = new LaneDecider(cluster, settings.replica(), Safeguards.ALL);
         var gate = new ReplicaGate(dataDirectory::hasRoom, this::answers, tracker::isClockOff, recoveries::isFilling);
         return new ReplicaSupplies(
                 dataDirectory.identity().actor(),
@@ -218,16 +267,17 @@ final class ServingNode implements AutoCloseable {
             throws IOException, ExecutionException, InterruptedException {
         actors.noteStart();
         // Before the data directory may count as whole again, and may hear that it is filled from what is left.
-        openRaft();
-        recoveries.belongTo(formed.cluster(), this::fillFromWhatIsLeft);
+        raft.follow(raft.plan(), settings, opened.dataDirectory(), aroundRaft);
+        Promise promise = epochs.readPromise();
+        recoveries.belongTo(
+                formed.cluster(),
+                this::fillFromWhatIsLeft,
+                () -> cluster.get().partitions().isEmpty());
         rebuilding.finishIfDone();
-        actors.belongTo(
-                formed,
-                path.dispatcher(
-                        actors.transfers(), users.inbox(), raft == null ? (_, _) -> {} : raft::receive, broker));
+        actors.belongTo(formed, path.dispatcher(actors.transfers(), users.inbox(), raft::receive, broker));
         long boot = actors.self().boot();
         var recovered = path.start(actors.guardian(), opened.clean(), rebuilding.sourcesNeeded() > 0, boot);
-        BackgroundWork background = new BackgroundWork(
+        BackgroundWork work = new BackgroundWork(
                 actors.guardian(),
                 boot,
                 path,
@@ -240,31 +290,37 @@ final class ServingNode implements AutoCloseable {
                         notice -> {
                             rebuilding.accept(notice);
                             outages.note(notice);
-                        }));
+                        }),
+                () -> Steps.catchesUpAll(formed, actors.self().node()));
+        background = work;
         recovered.get();
         users.start(
                 actors.guardian(),
-                others(_ -> true),
+                () -> others(_ -> true),
                 Duration.ofMillis(settings.membership().gossipMillis()),
                 new Outbox(actors.ways(), settings.frames()),
                 features,
                 tracker::isConfirmed);
         RedisServer bound = RedisServer.bind(
                 settings.redis(),
-                new RedisServer.Services(
-                        operations, tracker, agreed.namespaces(), users.users(), broker, tls, raftServices()),
+                new RedisServer.Services(operations, tracker, cluster, users.users(), broker, tls, raftServices()),
                 new SecureRandom());
         server = bound;
         metrics.bindAccess(users.users().audit().counts());
-        bound.whenBroken(broken);
+        bound.whenBroken(() -> {
+            if (!departure.hasBegun()) {
+                broken.run();
+            }
+        });
         metrics.bindServer(bound::connections, bound.statistics());
         metrics.bindGossip(() -> gossip.oldestSeconds(actors.self().node()));
         report.singlePort(bound.singlePort());
         report.serving(new NodeReport.Membership(
-                agreed,
+                () -> agreed,
+                actors.addresses()::current,
                 tracker,
                 replicas,
-                background,
+                work,
                 outages,
                 bound::connections,
                 features,
@@ -274,34 +330,108 @@ final class ServingNode implements AutoCloseable {
         ClientEndpoints endpoints =
                 new ClientEndpoints(settings.place().address().host(), bound.port(), report.httpPort());
         tracker.opened(endpoints);
-        actors.startMembership(formed, endpoints, tracker, outages, features);
+        actors.startMembership(formed, endpoints, tracker, outages, features, epochs::withHeartbeat);
+        epochs.start(actors.guardian(), actors.self(), promise);
+        plans = new Plans(epochs, search, settings.exchange().bytesPerSecond());
         lookForDuplicate();
         MembershipSettings pace = settings.membership();
         new ReadinessGate(pace.unreachableMillis(), pace.heartbeatMillis())
-                .await(() -> new ReadinessGate.Sight(silent(), report.partitionsShort() == 0), waiting);
+                .await(
+                        () -> new ReadinessGate.Sight(
+                                departure.hasBegun() ? List.of() : silent(), report.partitionsShort() == 0),
+                        waiting);
         prepareUsers();
-        bound.open();
-    }
-
-    private void openRaft() throws IOException {
-        if (raft != null) {
-            Outbox outbox = new Outbox(actors.ways(), settings.frames());
-            raft.open(
-                    settings,
-                    opened.dataDirectory(),
-                    new RaftPartitions.Surroundings(
-                            outbox, broker, tracker::isHeard, () -> clock.now().wallMillis(), fatal));
+        if (!departure.hasBegun()) {
+            bound.open();
         }
     }
 
-    private RedisServer.@Nullable RaftServices raftServices() {
-        return raft == null
-                ? null
-                : new RedisServer.RaftServices(
-                        raft.plan(),
-                        raft.commands(),
-                        new MeasuredCommands(metrics.operations(), metrics.delays()),
-                        raft.thread());
+    @Override
+    public void follow(FormedCluster later) throws IOException, BadSettings {
+        NodeId self = actors.self().node();
+        if (later.nameOf(self) == null) {
+            actors.follow(later);
+            departure.ended(later);
+            return;
+        }
+        AgreedSettings next =
+                AgreedSettings.of(settings.cluster().terms(), settings.place().name(), later);
+        Set<NodeId> joined = new TreeSet<>(later.nodes());
+        formed.nodes().forEach(joined::remove);
+        raft.follow(partitionsOf(later, next), settings, opened.dataDirectory(), aroundRaft);
+        cluster.follow(later, next.namespaces());
+        agreed = next;
+        formed = later;
+        Map<NodeId, Set<Integer>> shared = new TreeMap<>();
+        others(_ -> true)
+                .forEach(node -> shared.put(node, new TreeSet<>(cluster.get().sharedWith(node))));
+        outages.follow(shared, joined);
+        features.follow(others(_ -> true));
+        later.members().forEach(member -> metrics.delays().name(member.node(), member.name()));
+        actors.follow(later);
+        tracker.follow(later);
+        path.follow(later);
+        Objects.requireNonNull(background).follow();
+        departure.follow(later);
+    }
+
+    @Override
+    public Steps.Facts facts() {
+        FormedCluster known = formed;
+        NodeId self = actors.self().node();
+        Filling.Progress moves = Objects.requireNonNull(background).moves();
+        Map<Integer, Long> caughtUp = new TreeMap<>(moves.done().caughtUp());
+        Map<Integer, Long> moving = new TreeMap<>();
+        for (int partition = 0; partition < known.terms().partitions(); partition++) {
+            PartitionMap.ReplicaSet set = known.partitionMap().replicaSets().get(partition);
+            if (self.equals(set.catchingUp())) {
+                moving.put(partition, set.epoch());
+            }
+        }
+        Set<Integer> led = raft.caughtUp(moving);
+        caughtUp.keySet().removeIf(partition -> moving.containsKey(partition) && !led.contains(partition));
+        boolean mayGo = moves.emptyEpoch() == known.epoch() && departure.isDrained(known);
+        return new Steps.Facts(
+                new Moves.Done(caughtUp, moves.done().emptied()),
+                mayGo ? moves.emptyEpoch() : 0,
+                Steps.searches(known, self)
+                        ? search.of(known, settings.redis().commandTimeoutMillis())
+                        : Steps.Prefix.UNKNOWN);
+    }
+
+    @Override
+    public boolean isConfirmed() {
+        return tracker.isConfirmed();
+    }
+
+    @Override
+    public boolean counts(NodeId node) {
+        return cluster.get().isReachable(node);
+    }
+
+    @Override
+    public boolean isHeard(NodeId node) {
+        return tracker.isHeard(node);
+    }
+
+    @Override
+    public long storedBytes() {
+        ShardStatistics led = raft.statistics();
+        return opened.dataDirectory().objects().bytes() + (led == null ? 0 : led.bytes());
+    }
+
+    /// Null while the node is not in contact with the other members.
+    @Nullable
+    PlanService plans() {
+        return plans;
+    }
+
+    private RedisServer.RaftServices raftServices() {
+        return new RedisServer.RaftServices(
+                raft::plan,
+                raft.commands(),
+                new MeasuredCommands(metrics.operations(), metrics.delays()),
+                raft.thread());
     }
 
     /// Tells the operator why this node refuses what needs no other one.
@@ -326,9 +456,7 @@ final class ServingNode implements AutoCloseable {
     }
 
     private void fillFromWhatIsLeft(Recovery recovery) {
-        if (raft != null) {
-            raft.recover(recovery.named().keySet());
-        }
+        raft.recover(recovery.named().keySet());
         rebuilding.fillFrom(recovery.named().keySet(), node -> cluster.get().isReachable(node));
     }
 
@@ -340,27 +468,23 @@ final class ServingNode implements AutoCloseable {
 
     private RecoveryOrder recoveryOrder() {
         return new RecoveryOrder(
-                formed,
-                recoveries,
-                tracker::members,
-                this::newestWrite,
-                RebuildWatch.sourcesNeeded(formed.partitionMap(), agreed.namespaces()));
+                () -> formed, recoveries, tracker::members, this::newestWrite, rebuilding::sourcesOfOthers);
     }
 
     /// The hybrid time of the newest write on this node; 0 if there is none.
     private long newestWrite() {
-        ShardStatistics led = raft == null ? null : raft.statistics();
+        ShardStatistics led = raft.statistics();
         return Math.max(replicas.newest(), led == null ? 0 : HybridTime.atMillis(led.newestMillis()));
     }
 
     /// The addresses of the unreachable members.
     private List<InetSocketAddress> silent() {
-        return tracker.silent(settings.cluster());
+        return tracker.silent(actors.addresses().current());
     }
 
     /// Checks for another process with this node's identity. Members in contact with others learn it from them.
     void lookForDuplicate() {
-        if (tracker.isAlone()) {
+        if (tracker.isAlone() && !departure.hasBegun()) {
             Introduction self = actors.self();
             NodePlace place = settings.place();
             String duplicate = new OwnAddress(
@@ -382,9 +506,10 @@ final class ServingNode implements AutoCloseable {
     }
 
     /// Accepts no new commands and completes those in progress.
-    void drain(long millis) {
+    synchronized void drain(long millis) {
         RedisServer opened = server;
-        if (opened != null) {
+        if (opened != null && !isDrained) {
+            isDrained = true;
             opened.stop(millis);
         }
     }
@@ -392,8 +517,6 @@ final class ServingNode implements AutoCloseable {
     /// Closes what is not closed with the actors.
     @Override
     public void close() throws IOException {
-        if (raft != null) {
-            raft.close();
-        }
+        raft.close();
     }
 }

@@ -48,6 +48,11 @@ public final class SlotOrder {
         this.isSettled = !hasServed || features.has(Feature.SLOTS_IN_RUNS);
     }
 
+    /// The order for the map of a later epoch.
+    SlotOrder of(PartitionMap later) {
+        return new SlotOrder(later, features, false, nanos);
+    }
+
     /// The features that all members support.
     public CommonFeatures features() {
         return features;

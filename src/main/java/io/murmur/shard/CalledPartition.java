@@ -15,7 +15,7 @@ import java.util.List;
 final class CalledPartition implements CallerStep, Ticking {
 
     /// The nodes of its replicas.
-    final List<NodeId> members;
+    List<NodeId> members;
 
     private final int number;
     private final Shard shard;
@@ -30,6 +30,11 @@ final class CalledPartition implements CallerStep, Ticking {
 
     void call(PartitionCaller.Call call, int timeoutMillis) {
         caller.submit(call, timeoutMillis, this);
+    }
+
+    void follow(List<NodeId> next) {
+        members = next;
+        caller.follow(next, this);
     }
 
     void receive(NodeId from, PartitionMessage.ToCaller answer) {

@@ -31,7 +31,7 @@ final class DamageRepair {
 
     private final Shard shard;
     private final NodeId self;
-    private final SortedMap<Integer, List<NodeId>> hosted;
+
     private final Path folder;
     private final BooleanSupplier hasRoom;
     private boolean isBusy;
@@ -43,16 +43,21 @@ final class DamageRepair {
     DamageRepair(Shard shard, ShardSupplies supplies, Path folder, BooleanSupplier hasRoom) {
         this.shard = shard;
         this.self = supplies.self();
-        this.hosted = new TreeMap<>(supplies.partitions());
+
         this.folder = folder;
         this.hasRoom = hasRoom;
         this.againNanos = shard.now().nanos();
+    }
+
+    private SortedMap<Integer, List<NodeId>> hosted() {
+        SortedMap<Integer, List<NodeId>> hosted = new TreeMap<>(shard.members);
         hosted.values().removeIf(members -> !members.contains(self));
+        return hosted;
     }
 
     /// Whether the partitions have so many replicas that the others can be a majority.
     boolean isPossible() {
-        return hosted.values().stream().allMatch(members -> hasMajority(members, _ -> true));
+        return hosted().values().stream().allMatch(members -> hasMajority(members, _ -> true));
     }
 
     private boolean hasMajority(Collection<NodeId> members, Predicate<NodeId> counts) {
@@ -87,13 +92,13 @@ final class DamageRepair {
         if (!hasRoom.getAsBoolean()) {
             return "the disk has no room for a second copy. Make room";
         }
-        boolean areThere = hosted.values().stream().allMatch(members -> hasMajority(members, shard::isReachable));
+        boolean areThere = hosted().values().stream().allMatch(members -> hasMajority(members, shard::isReachable));
         return areThere ? null : "too few other replicas take part. Bring them back";
     }
 
     private void compare(boolean reads, Runnable then) {
         CompletableFuture<List<ComparedReplicas>> done = new CompletableFuture<>();
-        shard.audit(audits -> audits.compare(List.copyOf(hosted.keySet()), reads, 0, Integer.MAX_VALUE, done));
+        shard.audit(audits -> audits.compare(List.copyOf(hosted().keySet()), reads, 0, Integer.MAX_VALUE, done));
         var _ = done.whenComplete((found, refused) -> shard.runLater(() -> {
             if (refused == null && found.stream().allMatch(this::isWholeElsewhere)) {
                 then.run();

@@ -53,7 +53,13 @@ final class Detours implements ShardLinks {
         this.self = self;
         this.start = start;
         this.direct = direct;
-        nodes.forEach(node -> ways.put(node, new Way()));
+        follow(nodes);
+    }
+
+    /// The cluster has these nodes now.
+    void follow(Set<NodeId> nodes) {
+        ways.keySet().retainAll(nodes);
+        nodes.forEach(node -> ways.computeIfAbsent(node, _ -> new Way()));
         ways.remove(self);
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /// What is wrong with the disks of this node and the others. For the thread of the shard.
 ///
@@ -44,21 +44,22 @@ final class DiskStates {
 
     private final NodeId self;
     private final ShardLinks links;
-    private final Set<NodeId> others = new TreeSet<>();
+    private final Supplier<Set<NodeId>> nodes;
     private final Map<NodeId, Heard> heard = new TreeMap<>();
     private State own = State.FINE;
 
-    DiskStates(ShardSupplies supplies, ShardLinks links) {
-        this.self = supplies.self();
+    DiskStates(NodeId self, Supplier<Set<NodeId>> nodes, ShardLinks links) {
+        this.self = self;
         this.links = links;
-        supplies.partitions().values().forEach(others::addAll);
-        others.remove(self);
+        this.nodes = nodes;
     }
 
     /// Notes the state of this node's disk and tells the others. Call it several times a second.
     void announce(State state, Now now) {
         if (state != State.FINE || own != State.FINE) {
-            others.stream().filter(links::isReachable).forEach(node -> links.send(node, new byte[] {state.code}));
+            nodes.get().stream()
+                    .filter(node -> !node.equals(self) && links.isReachable(node))
+                    .forEach(node -> links.send(node, new byte[] {state.code}));
         }
         own = state;
         heard.values().removeIf(one -> now.hasReached(one.untilNanos()));

@@ -44,7 +44,7 @@ final class DiskWatch {
         this.shard = shard;
         this.supplies = supplies;
         this.repairs = repairs;
-        this.states = new DiskStates(supplies, shard.links);
+        this.states = new DiskStates(supplies.self(), shard::nodes, shard.links);
     }
 
     void begin(RowScrub reading, Supplier<Room> left, Predicate<Request> writes, StoredRows stored) {

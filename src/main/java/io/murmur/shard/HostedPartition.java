@@ -6,6 +6,7 @@ import io.murmur.consensus.partition.PartitionStep;
 import io.murmur.consensus.partition.WantedRows;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
+import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
@@ -33,6 +34,9 @@ final class HostedPartition implements PartitionStep {
     private final Set<WantedRows> loading = new HashSet<>();
 
     private boolean hasLoaded;
+
+    /// Whether the node has given up this replica. What was under way for it is not finished.
+    private boolean hasLeft;
 
     HostedPartition(int number, Shard shard, PartitionReplica replica, RecentRows rows, EntryPlaces places) {
         this.number = number;
@@ -69,6 +73,9 @@ final class HostedPartition implements PartitionStep {
     }
 
     void endBatch() {
+        if (hasLeft) {
+            return;
+        }
         if (hasLoaded) {
             replica.loaded(this);
             hasLoaded = replica.isHolding() && !hasRoom();
@@ -80,7 +87,7 @@ final class HostedPartition implements PartitionStep {
     }
 
     boolean needsTicks() {
-        return hasLoaded || replica.needsTicks(this) || rows.hasManyEnded();
+        return !hasLeft && (hasLoaded || replica.needsTicks(this) || rows.hasManyEnded());
     }
 
     void tick() {
@@ -89,6 +96,19 @@ final class HostedPartition implements PartitionStep {
         if (rows.hasManyEnded() && shard.mayExpire()) {
             expire();
         }
+    }
+
+    void follow(Replicas replicas) {
+        replica.follow(replicas, this);
+    }
+
+    boolean hasCaughtUp() {
+        return replica.hasCaughtUp(this);
+    }
+
+    void leave() {
+        replica.leave(this);
+        hasLeft = true;
     }
 
     void recover(Set<NodeId> left) {
@@ -105,7 +125,9 @@ final class HostedPartition implements PartitionStep {
     }
 
     void synced() {
-        replica.synced(appended, this);
+        if (!hasLeft) {
+            replica.synced(appended, this);
+        }
     }
 
     /// Whether all rows were fetched, so that they have to be written now.
@@ -126,7 +148,9 @@ final class HostedPartition implements PartitionStep {
 
     void endSettling() {
         rows.endSettling();
-        replica.settled(settledIndex, this);
+        if (!hasLeft) {
+            replica.settled(settledIndex, this);
+        }
     }
 
     /// The first record of the log that this partition still needs.

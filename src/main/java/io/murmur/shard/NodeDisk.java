@@ -1,7 +1,13 @@
 package io.murmur.shard;
 
-/// Whose disk a shard writes to.
+/// Whose data a shard opens.
 ///
-/// @param incarnation of the node's data, never 0. Another one than before means that something was lost
-/// @param isWhole whether nothing was lost, so that partitions without rows are new
-public record NodeDisk(long incarnation, boolean isWhole) {}
+/// @param incarnation of the node's data; another one than before tells that something was lost
+/// @param isWhole whether files that are not there have never been there
+/// @param hasLostData whether the node may have forgotten partitions of which its files know nothing
+public record NodeDisk(long incarnation, boolean isWhole, boolean hasLostData) {
+
+    public NodeDisk(long incarnation, boolean isWhole) {
+        this(incarnation, isWhole, !isWhole);
+    }
+}

@@ -1,5 +1,6 @@
 package io.murmur.shard;
 
+import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.namespace.Namespace;
@@ -10,7 +11,6 @@ import io.murmur.core.ring.Partitions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -31,11 +31,18 @@ public final class PartitionPlan {
     private final Partitions homes;
     private final List<NodeId> nodes;
     private final SortedMap<Integer, List<NodeId>> members = new TreeMap<>();
+    private final SortedMap<Integer, Replicas> replicas = new TreeMap<>();
 
+    /// For a cluster in which every node has replicas.
     public PartitionPlan(Namespaces namespaces, PartitionMap map) {
+        this(namespaces, map, map.nodes());
+    }
+
+    /// @param nodes all members of the cluster
+    public PartitionPlan(Namespaces namespaces, PartitionMap map, List<NodeId> nodes) {
         this.namespaces = namespaces;
         this.homes = map.partitions();
-        this.nodes = map.nodes();
+        this.nodes = List.copyOf(nodes);
         // Clients of Redis Cluster are sent to the first replica in this order, so that one should lead.
         List<List<NodeId>> contacts =
                 namespaces.all().stream().anyMatch(Namespace::isLed) ? ContactOrder.of(map) : List.of();
@@ -43,6 +50,8 @@ public final class PartitionPlan {
             if (namespaces.all().get(place).isLed()) {
                 for (int home : homesOf(place)) {
                     members.put(numberOf(place, home), contacts.get(home));
+                    replicas.put(
+                            numberOf(place, home), Replicas.of(map.replicaSets().get(home), contacts.get(home)));
                 }
             }
         }
@@ -119,12 +128,27 @@ public final class PartitionPlan {
 
     /// Whether a node leads a partition whenever it can.
     public boolean isPreferredLeader(NodeId node, int partition) {
-        return Objects.requireNonNull(members.get(partition)).getFirst().equals(node);
+        return members.getOrDefault(partition, List.of()).indexOf(node) == 0;
     }
 
     /// The replicas of each partition. The one that leads whenever it can is the first.
     public SortedMap<Integer, List<NodeId>> members() {
         return Collections.unmodifiableSortedMap(members);
+    }
+
+    /// The same with their epochs, and with the nodes that join.
+    public SortedMap<Integer, Replicas> replicas() {
+        return Collections.unmodifiableSortedMap(replicas);
+    }
+
+    /// Whether a key must not be used at the moment, since it will belong to a namespace that is being added.
+    public boolean isReserved(Key key) {
+        return namespaces.isReserved(key);
+    }
+
+    /// Whether there are such keys.
+    public boolean hasReserved() {
+        return namespaces.hasReserved();
     }
 
     /// All nodes, also those without a replica of these partitions.

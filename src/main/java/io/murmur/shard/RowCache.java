@@ -66,6 +66,11 @@ final class RowCache {
         return null;
     }
 
+    /// Forgets all rows.
+    void clear() {
+        Arrays.fill(places, 0);
+    }
+
     /// Keeps a row that [#find] has missed, unless it is large.
     void add(int partition, Key key, Row row) {
         // The weight of an item has room for what stands beside it here.

@@ -8,9 +8,11 @@ import io.murmur.consensus.partition.PartitionMessage;
 import io.murmur.consensus.partition.PartitionReplica;
 import io.murmur.consensus.partition.PartitionSettings;
 import io.murmur.consensus.partition.Served;
+import io.murmur.consensus.partition.SettledState;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
@@ -34,10 +36,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -77,7 +82,7 @@ public final class Shard implements AutoCloseable {
 
     private final ShardSupplies supplies;
     private final Path folder;
-    private final ShardSettings settings;
+
     private final Engine engine;
     /// The number of this start, see [Caller].
     private final long start;
@@ -91,6 +96,17 @@ public final class Shard implements AutoCloseable {
     private final Map<Integer, HostedPartition> partitions = new LinkedHashMap<>();
     private final Map<Integer, CalledPartition> called = new LinkedHashMap<>();
     private final Audits audits;
+    private ShardSettings settings;
+    private volatile SortedMap<Integer, Replicas> replicas;
+
+    /// The whole replicas of each partition.
+    final SortedMap<Integer, List<NodeId>> members = new TreeMap<>();
+
+    /// The partitions in whose moves this node has caught up, each with the epoch in which it did.
+    private final Map<Integer, Long> caughtUp = new ConcurrentHashMap<>();
+
+    private final SplittableRandom random;
+    private Hosting hosting;
     private volatile ShardStatistics statistics;
 
     // The turn.
@@ -126,7 +142,8 @@ public final class Shard implements AutoCloseable {
     /// @throws IOException when the log or the rows cannot be read, or lack something that was there
     public Shard(Path folder, ShardSettings settings, ShardSupplies supplies) throws IOException {
         this.supplies = supplies;
-        this.audits = new Audits(this, supplies.partitions());
+        this.replicas = supplies.partitions();
+        this.audits = new Audits(this, members);
         this.now = currentTime();
         this.folder = folder;
         this.settings = settings;
@@ -135,16 +152,11 @@ public final class Shard implements AutoCloseable {
         this.files = CompletableFuture.completedFuture(found);
         // A disk that was lost or put back has forgotten earlier starts, but leaders remember their commands.
         this.start = found.rows.nextStart(now.wallMillis());
-        Set<NodeId> nodes = new TreeSet<>(supplies.context().nodes());
-        supplies.partitions().values().forEach(nodes::addAll);
-        this.links = new Detours(supplies.self(), start, nodes, supplies.links());
+        this.random = new SplittableRandom(start ^ supplies.self().bits() ^ System.nanoTime());
+        this.links = new Detours(supplies.self(), start, nodes(), supplies.links());
         this.disk = new DiskWatch(this, supplies, () -> new DamageRepair(this, supplies, folder, this::hasRoomForCopy));
         host(found);
-        supplies.partitions().forEach((number, members) -> {
-            PartitionCaller caller =
-                    new PartitionCaller(new Caller(supplies.self(), start), members, settings.caller());
-            called.put(number, new CalledPartition(number, members, this, caller));
-        });
+        replicas.forEach(this::call);
         every(DiskWatch.TICK_MILLIS, () -> {
             disk.tick(isStopped ? null : log);
             links.tick(now);
@@ -155,13 +167,81 @@ public final class Shard implements AutoCloseable {
     }
 
     private StoredShard openFiles(NodeDisk whose) throws IOException {
-        Set<Integer> hosted = new TreeSet<>();
-        supplies.partitions().forEach((number, members) -> {
-            if (members.contains(supplies.self())) {
-                hosted.add(number);
-            }
+        return new StoredShard(folder, settings, supplies.self(), replicas, whose, listener());
+    }
+
+    /// All nodes of the cluster.
+    Set<NodeId> nodes() {
+        Set<NodeId> nodes = new TreeSet<>(supplies.context().nodes());
+        replicas.values().forEach(one -> nodes.addAll(one.all()));
+        return nodes;
+    }
+
+    /// Lets the clients of this node use a partition with these replicas.
+    private void call(int number, Replicas current) {
+        members.put(number, current.whole());
+        CalledPartition known = called.get(number);
+        if (known == null) {
+            var caller = new PartitionCaller(new Caller(supplies.self(), start), current.whole(), settings.caller());
+            called.put(number, new CalledPartition(number, current.whole(), this, caller));
+        } else {
+            known.follow(current.whole());
+        }
+    }
+
+    /// The partition map has changed.
+    ///
+    /// @param changed for replicas that are created from now on
+    /// @param hasLostData see [NodeDisk]
+    public void follow(SortedMap<Integer, Replicas> next, ShardSettings changed, boolean hasLostData) {
+        run(() -> {
+            SortedMap<Integer, Replicas> before = replicas;
+            replicas = next;
+            settings = changed;
+            links.follow(nodes());
+            next.forEach((number, one) -> {
+                if (!one.equals(before.get(number))) {
+                    call(number, one);
+                    adjust(number, one, hasLostData);
+                }
+            });
         });
-        return new StoredShard(folder, settings, hosted, whose, listener());
+    }
+
+    private void adjust(int number, Replicas current, boolean hasLostData) {
+        HostedPartition hosted = partitions.get(number);
+        if (!current.has(supplies.self())) {
+            hosting.drop(number, hosted != null);
+            if (hosted != null) {
+                hosted.leave();
+                partitions.remove(number);
+            }
+        } else if (hosted == null) {
+            hosting.add(number, StoredShard.blank(supplies.self(), current, !hasLostData));
+        } else {
+            touch(hosted).follow(current);
+        }
+    }
+
+    /// Begins a replica whose blank state is on the disk.
+    void host(int number, SettledState blank) {
+        // It may have rows of an earlier replica.
+        cache.clear();
+        partitions.put(number, touch(hosted(number, StoredShard.StoredPartition.of(blank, settings))));
+    }
+
+    /// Asks whether moves may go on in which this node has to catch up; [#hasCaughtUp] tells a moment later.
+    public void catchUp(List<Integer> moving) {
+        run(() -> moving.stream().map(partitions::get).filter(Objects::nonNull).forEach(one -> {
+            if (disk.takesPart() && touch(one).hasCaughtUp()) {
+                caughtUp.put(one.number, replicasOf(one.number).epoch());
+            }
+        }));
+    }
+
+    /// Whether this node has caught up in a partition within an epoch. On any thread.
+    public boolean hasCaughtUp(int partition, long epoch) {
+        return Long.valueOf(epoch).equals(caughtUp.get(partition));
     }
 
     private void host(StoredShard found) {
@@ -171,14 +251,13 @@ public final class Shard implements AutoCloseable {
         settler = new Settler(
                 this, stored, log, partitions.values(), settings.unsettledBytesMax(), supplies.background());
         statistics = new ShardStatistics(stored, this::readAside);
-        SplittableRandom random = new SplittableRandom(start ^ supplies.self().bits() ^ System.nanoTime());
-        found.partitions.forEach(
-                (number, one) -> partitions.put(number, hosted(number, membersOf(number), one, settings, random)));
+        hosting = new Hosting(this, supplies.background());
+        found.partitions.forEach((number, one) -> partitions.put(number, hosted(number, one)));
         isStopped = false;
     }
 
-    private List<NodeId> membersOf(int partition) {
-        return Objects.requireNonNull(supplies.partitions().get(partition));
+    private Replicas replicasOf(int partition) {
+        return Objects.requireNonNull(replicas.get(partition));
     }
 
     /// Begins to scrub the rows, and to heed how much room the disk has.
@@ -200,14 +279,10 @@ public final class Shard implements AutoCloseable {
         }
     }
 
-    private HostedPartition hosted(
-            int number,
-            List<NodeId> members,
-            StoredShard.StoredPartition one,
-            ShardSettings settings,
-            SplittableRandom random) {
+    private HostedPartition hosted(int number, StoredShard.StoredPartition one) {
         RecentRows rows = new RecentRows(number, stored, cache);
-        RaftReplica raft = new RaftReplica(supplies.self(), members, one.log(), settings.raft(), random.split());
+        RaftReplica raft =
+                new RaftReplica(supplies.self(), replicasOf(number), one.log(), settings.raft(), random.split());
         PartitionReplica replica = new PartitionReplica(
                 raft,
                 engine,
@@ -318,6 +393,8 @@ public final class Shard implements AutoCloseable {
                 HostedPartition hosted = partitions.get(one.partition());
                 if (hosted != null) {
                     touch(hosted).receive(one.from(), other);
+                } else if (other instanceof PartitionMessage.Submit submit) {
+                    send(one.partition(), one.from(), PartitionReplica.notHere(submit));
                 }
             }
         }
@@ -389,6 +466,8 @@ public final class Shard implements AutoCloseable {
         var _ = files.whenComplete((blank, failed) -> runLater(() -> {
             if (failed == null) {
                 host(blank);
+                // The map may have changed meanwhile.
+                replicas.forEach((number, one) -> adjust(number, one, true));
                 disk.replaced(RowFiles.asideOf(folder), stored);
             } else {
                 fail("the corrupt files in " + folder + " cannot be replaced: " + failed.getMessage());
@@ -463,6 +542,7 @@ public final class Shard implements AutoCloseable {
             // go on if the replicas come across damage.
             endTurnAfterReading();
             append();
+            hosting.write(stored, log.last() + 1);
             if (bytesSinceSettling > SETTLE_BYTES) {
                 bytesSinceSettling = 0;
                 settler.settle();
@@ -480,6 +560,7 @@ public final class Shard implements AutoCloseable {
 
     private void goOn() {
         turnBytes = 0;
+        hosting.write(stored, log.last() + 1);
         settler.settleIfMuch();
         if (!arrived.isEmpty() && !isTurnOpen) {
             isTurnOpen = true;

@@ -51,6 +51,11 @@ public final class ShardStatistics {
         return keys;
     }
 
+    /// About how much the rows take.
+    public long bytes() {
+        return stored.bytes();
+    }
+
     /// How many partitions lack rows here, which are fetched from their leaders.
     public int fetching() {
         return fetching;

@@ -1,7 +1,7 @@
 package io.murmur.shard;
 
+import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.machine.NodeId;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /// What a shard works with.
 ///
-/// @param partitions the replicas of each partition, preferred leader first. This node need not have one
+/// @param partitions the replicas of each partition at the start. This node need not have one
 /// @param disk a node that has lost data takes part again when it has fetched all rows
 /// @param loop the thread of the shard
 /// @param background writes rows to RocksDB
@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 /// @param fatal ends the node with a message, since its disk cannot be relied on
 public record ShardSupplies(
         NodeId self,
-        SortedMap<Integer, List<NodeId>> partitions,
+        SortedMap<Integer, Replicas> partitions,
         NodeDisk disk,
         ShardLinks links,
         ShardClients clients,

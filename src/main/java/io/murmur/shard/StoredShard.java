@@ -6,6 +6,8 @@ import io.murmur.consensus.partition.SettledState;
 import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
+import io.murmur.consensus.raft.Replicas;
+import io.murmur.core.machine.NodeId;
 import io.murmur.log.Log;
 import io.murmur.storage.partition.RowFiles;
 import io.murmur.storage.partition.StoredRows;
@@ -17,15 +19,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// What a shard finds on its disk when it starts: the settled rows, and the log that is replayed behind them.
 final class StoredShard {
 
     /// A replica as it was.
-    record StoredPartition(SettledState settled, LogState log, EntryPlaces places) {}
+    record StoredPartition(SettledState settled, LogState log, EntryPlaces places) {
+
+        static StoredPartition of(SettledState settled, ShardSettings settings) {
+            return new StoredPartition(settled, settled.log(settings.raft().safeguards()), new EntryPlaces());
+        }
+    }
 
     private static final long NOBODY = 0;
 
@@ -33,9 +42,17 @@ final class StoredShard {
     final Log log;
     final TreeMap<Integer, StoredPartition> partitions = new TreeMap<>();
 
-    /// @param numbers the partitions of which this node has a replica
+    private final Map<Integer, Long> firstRecords = new TreeMap<>();
+
+    /// @param all the replicas of all partitions
     /// @param disk whose data it is
-    StoredShard(Path folder, ShardSettings settings, Set<Integer> numbers, NodeDisk disk, Log.Listener listener)
+    StoredShard(
+            Path folder,
+            ShardSettings settings,
+            NodeId self,
+            SortedMap<Integer, Replicas> all,
+            NodeDisk disk,
+            Log.Listener listener)
             throws IOException {
         rows = new StoredRows(folder.resolve(RowFiles.ROWS), settings.cacheBytes() / 2, settings.bufferBytes());
         try {
@@ -44,15 +61,26 @@ final class StoredShard {
                 if (Files.exists(folder.resolve("log"))) {
                     throw new IOException("the rows in " + folder + " are missing, though their log is there");
                 }
-                begin(numbers, disk);
+                begin(self, all, disk);
             }
-            for (int number : numbers) {
-                SettledState settled = Objects.requireNonNull(rows.state(number));
-                partitions.put(
-                        number,
-                        new StoredPartition(settled, settled.log(settings.raft().safeguards()), new EntryPlaces()));
-            }
+            // The map may have changed while the process ended.
+            SortedMap<Integer, @Nullable SettledState> reset = new TreeMap<>();
+            all.forEach((number, replicas) -> {
+                SettledState settled = rows.state(number);
+                if (replicas.has(self) == (settled == null)) {
+                    reset.put(number, replicas.has(self) ? blank(self, replicas, !disk.hasLostData()) : null);
+                } else if (settled != null) {
+                    partitions.put(number, StoredPartition.of(settled, settings));
+                    firstRecords.put(number, rows.firstRecord(number));
+                }
+            });
             log = Log.open(folder.resolve("log"), settings.log(), rows.knownRecord(), this::replay, listener);
+            if (!reset.isEmpty()) {
+                rows.reset(reset, log.last() + 1);
+                reset.values().removeIf(Objects::isNull);
+                reset.forEach((number, blank) ->
+                        partitions.put(number, StoredPartition.of(Objects.requireNonNull(blank), settings)));
+            }
             if (owner != NOBODY && owner != disk.incarnation()) {
                 suspendAll();
                 rows.belongTo(disk.incarnation());
@@ -66,11 +94,20 @@ final class StoredShard {
         }
     }
 
+    /// The state of a replica without rows. It takes part at once only if the partition is as new as it is.
+    static SettledState blank(NodeId self, Replicas replicas, boolean hasForgottenNothing) {
+        return SettledState.nothing(hasForgottenNothing && replicas.whole().contains(self));
+    }
+
     /// Written before anybody acts on it: whether a replica without rows is new can be told only now.
-    private void begin(Set<Integer> numbers, NodeDisk disk) throws IOException {
+    private void begin(NodeId self, SortedMap<Integer, Replicas> all, NodeDisk disk) throws IOException {
         List<StoredRows.Changes> states = new ArrayList<>();
-        SettledState blank = SettledState.nothing(disk.isWhole());
-        numbers.forEach(number -> states.add(new StoredRows.Changes(number, Collections.emptySortedMap(), blank)));
+        all.forEach((number, replicas) -> {
+            if (replicas.has(self)) {
+                states.add(new StoredRows.Changes(
+                        number, Collections.emptySortedMap(), blank(self, replicas, disk.isWhole())));
+            }
+        });
         rows.write(states, 0);
         rows.flush();
         rows.belongTo(disk.incarnation());
@@ -84,7 +121,7 @@ final class StoredShard {
             int partition = in.count(Integer.MAX_VALUE);
             RaftRecord written = RaftFormat.readRecord(in);
             StoredPartition stored = partitions.get(partition);
-            if (stored != null) {
+            if (stored != null && number >= firstRecords.getOrDefault(partition, 0L)) {
                 stored.log().apply(written);
                 stored.places().note(written, number);
             }

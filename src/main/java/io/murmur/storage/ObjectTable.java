@@ -71,6 +71,11 @@ public final class ObjectTable {
         }
     }
 
+    /// An estimate of the size of all objects, as stored.
+    public long bytes() {
+        return database.bytes(Family.OBJECTS);
+    }
+
     /// Receives the keys of a scan.
     @FunctionalInterface
     public interface RowVisitor {

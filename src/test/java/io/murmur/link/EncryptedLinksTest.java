@@ -49,7 +49,7 @@ final class EncryptedLinksTest {
     }
 
     private FrameLinks listen(@Nullable NodeTls tls) throws IOException {
-        return FrameLinks.listen(HOST, 0, new FrameLinks.Rules(8, LARGE.length(), tls), () -> taken::add);
+        return FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, LARGE.length(), tls), () -> taken::add);
     }
 
     /// Connects until a frame is accepted, as heartbeats do.

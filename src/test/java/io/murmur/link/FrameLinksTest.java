@@ -38,8 +38,8 @@ final class FrameLinksTest {
 
     @BeforeEach
     void listen() throws IOException {
-        here = FrameLinks.listen(HOST, 0, new FrameLinks.Rules(8, FRAME_BYTES_MAX, null), () -> taken::add);
-        there = FrameLinks.listen(HOST, 0, new FrameLinks.Rules(8, FRAME_BYTES_MAX, null), () -> taken::add);
+        here = FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add);
+        there = FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add);
     }
 
     @AfterEach
@@ -91,7 +91,7 @@ final class FrameLinksTest {
         connect();
         there.close();
         await(() -> !here.send("there", frame(1)));
-        there = FrameLinks.listen(HOST, 0, new FrameLinks.Rules(8, FRAME_BYTES_MAX, null), () -> taken::add);
+        there = FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add);
         taken.clear();
         connect();
         assertTrue(here.send("there", frame(2)));
@@ -103,7 +103,7 @@ final class FrameLinksTest {
     void connectsToANewProcessWhileTheOldLinkSeemsOpen() throws Exception {
         connect();
         try (FrameLinks next = FrameLinks.listen(
-                HOST, 0, new FrameLinks.Rules(8, FRAME_BYTES_MAX, null), () -> frame -> taken.add(frame(7)))) {
+                HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> frame -> taken.add(frame(7)))) {
             await(() -> {
                 here.reach("there", 2, new FrameLinks.Place(HOST, next.port(), null), () -> {});
                 here.send("there", frame(1));
@@ -133,7 +133,7 @@ final class FrameLinksTest {
     /// Another node may have that address by now, and would take the frames for good.
     @Test
     void leavesAnAddressThatTheNameDoesNotLeadTo() throws Exception {
-        FrameLinks.Rules rules = new FrameLinks.Rules(8, FRAME_BYTES_MAX, null);
+        FrameLinks.Rules rules = new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null);
         try (FrameLinks doubting = FrameLinks.listen(HOST, 0, rules, () -> taken::add, 50)) {
             await(() -> {
                 doubting.reach("there", 1, new FrameLinks.Place("127.0.0.99", there.port(), HOST), () -> {});
@@ -169,8 +169,8 @@ final class FrameLinksTest {
 
     @Test
     void closesConnectionsBeyondTheirLimit() throws Exception {
-        try (FrameLinks narrow =
-                        FrameLinks.listen(HOST, 0, new FrameLinks.Rules(1, FRAME_BYTES_MAX, null), () -> taken::add);
+        try (FrameLinks narrow = FrameLinks.listen(
+                        HOST, 0, new FrameLinks.Rules(() -> 1, FRAME_BYTES_MAX, null), () -> taken::add);
                 Socket first = new Socket(InetAddress.getLoopbackAddress(), narrow.port());
                 Socket second = new Socket(InetAddress.getLoopbackAddress(), narrow.port())) {
             assertTrue(first.isConnected());
@@ -182,7 +182,7 @@ final class FrameLinksTest {
     void closesConnectionsThatAreBeingAccepted() throws Exception {
         for (int i = 0; i < 50; i++) {
             FrameLinks ending =
-                    FrameLinks.listen(HOST, 0, new FrameLinks.Rules(8, FRAME_BYTES_MAX, null), () -> taken::add);
+                    FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add);
             try (Socket fresh = new Socket(InetAddress.getLoopbackAddress(), ending.port())) {
                 ending.close();
                 fresh.setSoTimeout((int) TimeUnit.SECONDS.toMillis(SECONDS_MAX));
@@ -213,7 +213,7 @@ final class FrameLinksTest {
             free.acquireUninterruptibly();
         };
         try (FrameLinks slow =
-                FrameLinks.listen(HOST, 0, new FrameLinks.Rules(8, FRAME_BYTES_MAX, null), () -> intake)) {
+                FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> intake)) {
             slow.reach("there", 1, new FrameLinks.Place(HOST, there.port(), null), () -> {});
             await(() -> slow.send("there", frame(0)));
             there.reach("slow", 1, new FrameLinks.Place(HOST, slow.port(), null), () -> {});
@@ -257,7 +257,7 @@ final class FrameLinksTest {
         IOException refused = assertThrows(
                 IOException.class,
                 () -> FrameLinks.listen(
-                        HOST, there.port(), new FrameLinks.Rules(8, FRAME_BYTES_MAX, null), () -> taken::add));
+                        HOST, there.port(), new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add));
         assertTrue(String.valueOf(refused.getMessage()).contains("murmur.ports.links"));
     }
 }

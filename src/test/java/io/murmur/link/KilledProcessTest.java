@@ -26,7 +26,7 @@ final class KilledProcessTest {
 
         public static void main(String[] arguments) throws Exception {
             FrameLinks links =
-                    FrameLinks.listen("127.0.0.1", 0, new FrameLinks.Rules(10, 1 << 20, null), () -> _ -> {});
+                    FrameLinks.listen("127.0.0.1", 0, new FrameLinks.Rules(() -> 10, 1 << 20, null), () -> _ -> {});
             System.out.println(links.port());
             // Its parent keeps this open until it ends.
             var _ = System.in.read();
@@ -37,7 +37,7 @@ final class KilledProcessTest {
     void tellsAtOnceThatProcessHasEnded() throws IOException, InterruptedException {
         int told = 0;
         try (FrameLinks links =
-                FrameLinks.listen("127.0.0.1", 0, new FrameLinks.Rules(10, 1 << 20, null), () -> _ -> {})) {
+                FrameLinks.listen("127.0.0.1", 0, new FrameLinks.Rules(() -> 10, 1 << 20, null), () -> _ -> {})) {
             for (int i = 0; i < TIMES; i++) {
                 told += isTold(links, "node" + i) ? 1 : 0;
             }

@@ -229,7 +229,8 @@ final class ThreeNodes {
                             () -> 0,
                             () -> node.dataDirectory().syncedChain()
                                     + node.cluster().changes(),
-                            _ -> {})));
+                            _ -> {}),
+                    () -> false));
             recovered.get(SECONDS_MAX, TimeUnit.SECONDS);
         }
     }
@@ -256,7 +257,8 @@ final class ThreeNodes {
         Outbox.Ways ways = new Outbox.Ways(localIdentity, exchange, peers, TransferActor.mailOf(transfers), statistics);
         CurrentCluster cluster = new CurrentCluster(
                 data.identity().actor(),
-                base.partitionMap(),
+                base,
+                namespaces,
                 new SlotOrder(base.partitionMap(), CommonFeatures.ALL, false, System::nanoTime));
         var supplies = supplies(data, self.node(), cluster, ways, replicas);
         DataPath path = new DataPath(

@@ -9,6 +9,7 @@ import io.murmur.consensus.partition.Row;
 import io.murmur.consensus.partition.Served;
 import io.murmur.consensus.partition.SettledState;
 import io.murmur.consensus.raft.RaftSettings;
+import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
@@ -138,11 +139,11 @@ final class ThreeShards implements AutoCloseable {
     void start(int place) {
         Node node = nodes.get(place);
         List<NodeId> members = nodes.stream().map(one -> one.id).toList();
-        TreeMap<Integer, List<NodeId>> partitions = new TreeMap<>();
+        TreeMap<Integer, Replicas> partitions = new TreeMap<>();
         for (int i = 0; i < PARTITIONS; i++) {
             List<NodeId> rotated = new ArrayList<>(members);
             Collections.rotate(rotated, i);
-            partitions.put(i, rotated.subList(0, replicas));
+            partitions.put(i, Replicas.first(rotated.subList(0, replicas)));
         }
         var settings = new ShardSettings(
                 new RaftSettings(100, 200, 1 << 18, 1_000, 1 << 20, Safeguards.ALL),

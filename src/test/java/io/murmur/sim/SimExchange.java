@@ -103,7 +103,7 @@ final class SimExchange implements Holdings {
         this.exchanges = cluster.options().exchanges();
         this.pulls = new PullMachine(self, PullSettings.of(400, settings), dialogues);
         PurgeSettings purging = new PurgeSettings(300, 16, 64, 200, 3, 2_000, 10_000, cluster.safeguards());
-        this.purges = new PurgeMachine(shell.known(), cluster.namespaces().anySloppy(), purging, dialogues.keep());
+        this.purges = new PurgeMachine(shell.known(), cluster::namespaces, purging, dialogues.keep());
         this.restores = new RestoreMachine(
                 new RestoreSettings(cluster.namespaces(), 200, 300, 4_000, 4, 8, cluster.safeguards()),
                 dialogues.keep());

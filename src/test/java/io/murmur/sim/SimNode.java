@@ -117,7 +117,7 @@ final class SimNode implements SimExchange.Shell {
         }
         lanes.forEach(lane -> lane.start(clean, lostData));
         every(ReplicationLimits.DEFAULT.tickMillis(), () -> step(new CoordinatorInput.Ticked()));
-        bootstrap = Rebuild.of(cluster.options().writeQuorum(), cluster.safeguards());
+        bootstrap = Rebuild.of(() -> cluster.options().writeQuorum(), cluster.safeguards());
         lostData &= !bootstrap.isDone(known());
         SimExchange started = exchange;
         if (started != null) {

@@ -86,7 +86,6 @@ final class GoldenGreetings {
                 CLUSTER,
                 TERMS,
                 List.of(new FormedCluster.Member("ant", A), new FormedCluster.Member("bee", B)),
-                partitionMap,
-                1);
+                partitionMap);
     }
 }

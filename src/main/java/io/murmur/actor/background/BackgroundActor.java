@@ -56,6 +56,9 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         /// @param report completed in any case, possibly with [AuditRefused]
         record Explain(Key key, AuditPlan plan, CompletableFuture<KeyReport> report) implements Command {}
 
+        /// The partition map has changed.
+        record FollowEpoch() implements Command {}
+
         /// Messages are waiting in the inbox.
         record Drain() implements Command {}
     }
@@ -72,6 +75,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             Pulls pulls,
             Purging purging,
             Handoffs handoffs,
+            Filling filling,
             Scrubbing scrubbing,
             Restoring restoring,
             Audits audits,
@@ -120,6 +124,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
                 inbox.drain(BATCH_MAX, this::step);
             }
             case Command.TakeSync _,
+                    Command.FollowEpoch _,
                     Command.TakeReply _,
                     Command.TakeNotice _,
                     Command.Verify _,
@@ -145,6 +150,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             case Command.TakeReply(var from, var reply) -> {
                 jobs.exchanges().stored(reply);
                 jobs.pulls().stored(reply);
+                jobs.filling().stored(reply);
                 jobs.purging().replied(from, reply);
                 jobs.restoring().replied(from, reply);
                 jobs.handoffs().replied(from, reply);
@@ -155,11 +161,12 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             case Command.Verify(var plan, var report) -> jobs.audits().verify(plan, report);
             case Command.Explain(var key, var plan, var report) -> jobs.audits().explain(key, plan, report);
             case TickDue _ -> {
-                dozes = quiet;
+                dozes = quiet && !jobs.filling().isBusy();
                 quiet = true;
                 timers.startSingleTimer(new TickDue(), dozes ? QUIET_TICK : TICK);
                 tick();
             }
+            case Command.FollowEpoch _ -> tick();
             case Command.Drain _ -> {}
         }
     }
@@ -172,6 +179,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             case SyncReply reply -> {
                 jobs.exchanges().answered(from, reply);
                 jobs.pulls().answered(from, reply);
+                jobs.filling().answered(from, reply);
                 jobs.audits().answered(from, reply);
                 jobs.handoffs().answered(from, reply);
                 if (from.equals(self)) {
@@ -213,5 +221,6 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         jobs.restoring().tick(mayAct);
         jobs.purging().tick(mayAct);
         jobs.handoffs().tick(mayAct);
+        jobs.filling().tick();
     }
 }

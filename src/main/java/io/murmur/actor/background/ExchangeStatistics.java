@@ -2,10 +2,10 @@ package io.murmur.actor.background;
 
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.sync.ExchangeNotice;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
@@ -13,13 +13,11 @@ import java.util.function.LongSupplier;
 /// exchange actor, read by any thread.
 public final class ExchangeStatistics {
 
-    private static final long NEVER = Long.MIN_VALUE;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final LongSupplier nanoClock;
-    private final long startedNanos;
-    private final Map<NodeId, AtomicLongArray> agreedNanos;
-    private final Map<NodeId, int[]> sharedWith;
+
+    private final Map<NodeId, Map<Integer, Long>> agreedNanos = new TreeMap<>();
     private final LongAdder ended = new LongAdder();
     private final LongAdder givenUp = new LongAdder();
     private final LongAdder differing = new LongAdder();
@@ -31,27 +29,30 @@ public final class ExchangeStatistics {
     /// @param nanoClock monotonic nanoseconds
     public ExchangeStatistics(Map<NodeId, int[]> shared, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
-        this.startedNanos = nanoClock.getAsLong();
-        this.sharedWith = Collections.unmodifiableMap(new TreeMap<>(shared));
-        Map<NodeId, AtomicLongArray> agreed = new TreeMap<>();
-        shared.forEach((peer, partitions) -> {
-            int highest = partitions.length == 0 ? 0 : partitions[partitions.length - 1];
-            AtomicLongArray times = new AtomicLongArray(highest + 1);
-            for (int partition : partitions) {
-                times.set(partition, NEVER);
-            }
-            agreed.put(peer, times);
-        });
-        this.agreedNanos = Collections.unmodifiableMap(agreed);
+        follow(shared);
     }
 
-    void note(ExchangeNotice notice) {
+    /// The partitions shared with each peer are these now. For new ones the time begins now.
+    public synchronized void follow(Map<NodeId, int[]> shared) {
+        long now = nanoClock.getAsLong();
+        Map<NodeId, Map<Integer, Long>> before = new TreeMap<>(agreedNanos);
+        agreedNanos.clear();
+        shared.forEach((peer, partitions) -> {
+            Map<Integer, Long> known = before.getOrDefault(peer, Collections.emptyMap());
+            Map<Integer, Long> times = new TreeMap<>();
+            Arrays.stream(partitions).forEach(partition -> times.put(partition, known.getOrDefault(partition, now)));
+            agreedNanos.put(peer, times);
+        });
+    }
+
+    /// Counts what an exchange, or the filling of a replica, has come to.
+    public synchronized void note(ExchangeNotice notice) {
         switch (notice) {
             case ExchangeNotice.Agreed(var peer, var partitions) -> {
-                AtomicLongArray times = agreedNanos.get(peer);
-                long now = nanoClock.getAsLong();
+                Map<Integer, Long> times = agreedNanos.get(peer);
+                Long now = nanoClock.getAsLong();
                 if (times != null) {
-                    partitions.forEach(partition -> times.set(partition, now));
+                    partitions.forEach(partition -> times.replace(partition, now));
                 }
             }
             case ExchangeNotice.CaughtUp _, ExchangeNotice.PurgedRemoved _, ExchangeNotice.Pulled _ -> {}
@@ -99,22 +100,18 @@ public final class ExchangeStatistics {
 
     /// Time since this node and `peer` last held the same data in a partition, the maximum over all partitions; since
     /// the start, if they never did.
-    public double agreementAgeSeconds(NodeId peer) {
-        AtomicLongArray times = agreedNanos.get(peer);
-        int[] partitions = sharedWith.get(peer);
+    public synchronized double agreementAgeSeconds(NodeId peer) {
         long now = nanoClock.getAsLong();
         long oldest = 0;
-        if (times != null && partitions != null) {
-            for (int partition : partitions) {
-                long agreed = times.get(partition);
-                oldest = Math.max(oldest, now - (agreed == NEVER ? startedNanos : agreed));
-            }
+        for (long agreed :
+                agreedNanos.getOrDefault(peer, Collections.emptyMap()).values()) {
+            oldest = Math.max(oldest, now - agreed);
         }
         return oldest / NANOS_PER_SECOND;
     }
 
     /// The maximum of [#agreementAgeSeconds] over all peers.
-    public double agreementAgeSeconds() {
+    public synchronized double agreementAgeSeconds() {
         double oldest = 0;
         for (NodeId peer : agreedNanos.keySet()) {
             oldest = Math.max(oldest, agreementAgeSeconds(peer));

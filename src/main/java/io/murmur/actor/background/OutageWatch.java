@@ -8,9 +8,11 @@ import io.murmur.core.outage.OutageLog;
 import io.murmur.core.replica.event.RowChange;
 import io.murmur.core.sync.ExchangeNotice;
 import io.murmur.core.value.Sibling;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /// Records the outages between this node and others. Informed by membership, exchanges and lanes; read by any thread.
 ///
@@ -23,6 +25,9 @@ public final class OutageWatch {
     private final LongSupplier wallMillis;
     private final Consumer<OutageHistory> keep;
     private volatile Set<NodeId> apart;
+
+    /// A view may still show a node that has just left.
+    private Predicate<NodeId> members = _ -> true;
 
     /// A record from the start of a process.
     ///
@@ -42,10 +47,17 @@ public final class OutageWatch {
     /// The set of reachable nodes may have changed.
     public synchronized void update(MembershipView view) {
         for (MemberView member : view.members()) {
-            if (!member.node().equals(self)) {
+            if (!member.node().equals(self) && members.test(member.node())) {
                 update(member);
             }
         }
+        changed();
+    }
+
+    /// See [OutageLog#follow].
+    public synchronized void follow(Map<NodeId, Set<Integer>> shared, Set<NodeId> joined) {
+        members = shared.keySet()::contains;
+        log.follow(shared, joined, wallMillis.getAsLong());
         changed();
     }
 

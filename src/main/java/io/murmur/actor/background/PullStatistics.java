@@ -2,9 +2,8 @@ package io.murmur.actor.background;
 
 import io.murmur.core.machine.NodeId;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -17,15 +16,19 @@ public final class PullStatistics {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final LongSupplier nanoClock;
-    private final Map<NodeId, AtomicLong> sinceNanos;
+    private final Map<NodeId, AtomicLong> sinceNanos = new ConcurrentHashMap<>();
     private volatile LongConsumer lags = _ -> {};
 
     /// @param nanoClock the actor's monotonic clock, in nanoseconds
     public PullStatistics(Collection<NodeId> peers, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
-        Map<NodeId, AtomicLong> since = new TreeMap<>();
-        peers.forEach(peer -> since.put(peer, new AtomicLong(NOTHING)));
-        this.sinceNanos = Collections.unmodifiableMap(since);
+        follow(peers);
+    }
+
+    /// The nodes that share partitions with this one are these now.
+    public void follow(Collection<NodeId> peers) {
+        sinceNanos.keySet().retainAll(peers);
+        peers.forEach(peer -> sinceNanos.computeIfAbsent(peer, _ -> new AtomicLong(NOTHING)));
     }
 
     /// Sets a listener for the lag of each fetch, in nanoseconds.

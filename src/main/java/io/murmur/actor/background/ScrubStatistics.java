@@ -5,7 +5,8 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
@@ -15,8 +16,7 @@ public final class ScrubStatistics {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final LongSupplier nanoClock;
-    private final List<Integer> partitions;
-    private final AtomicLongArray finishedNanos;
+    private final Map<Integer, Long> finishedNanos = new ConcurrentHashMap<>();
     private final LongAdder rows = new LongAdder();
     private final LongAdder bytes = new LongAdder();
     private final LongAdder restored = new LongAdder();
@@ -28,15 +28,20 @@ public final class ScrubStatistics {
     /// @param nanoClock monotonic nanoseconds
     public ScrubStatistics(List<Integer> partitions, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
-        this.partitions = List.copyOf(partitions);
-        this.finishedNanos = new AtomicLongArray(partitions.isEmpty() ? 0 : partitions.getLast() + 1);
-        long now = nanoClock.getAsLong();
-        partitions.forEach(partition -> finishedNanos.set(partition, now));
+
         Map<Flaw.Kind, LongAdder> counters = new EnumMap<>(Flaw.Kind.class);
         for (Flaw.Kind kind : Flaw.Kind.values()) {
             counters.put(kind, new LongAdder());
         }
         this.found = Collections.unmodifiableMap(counters);
+        follow(partitions);
+    }
+
+    /// The partitions of this node are these now. For new ones the time begins now.
+    public void follow(List<Integer> partitions) {
+        long now = nanoClock.getAsLong();
+        finishedNanos.keySet().retainAll(new TreeSet<>(partitions));
+        partitions.forEach(partition -> finishedNanos.putIfAbsent(partition, now));
     }
 
     void read(int moreRows, long moreBytes) {
@@ -64,7 +69,7 @@ public final class ScrubStatistics {
     }
 
     void finished(int partition) {
-        finishedNanos.set(partition, nanoClock.getAsLong());
+        finishedNanos.replace(partition, nanoClock.getAsLong());
     }
 
     public long rows() {
@@ -107,8 +112,8 @@ public final class ScrubStatistics {
     public double ageSeconds() {
         long now = nanoClock.getAsLong();
         long oldest = 0;
-        for (Integer partition : partitions) {
-            oldest = Math.max(oldest, now - finishedNanos.get(partition));
+        for (long finished : finishedNanos.values()) {
+            oldest = Math.max(oldest, now - finished);
         }
         return oldest / NANOS_PER_SECOND;
     }

@@ -5,6 +5,7 @@ import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
 import io.murmur.core.gossip.GossipInput;
 import io.murmur.core.gossip.GossipMachine;
+import io.murmur.core.gossip.Members;
 import io.murmur.core.gossip.message.GossipMessage;
 import io.murmur.core.gossip.message.NodeCondition;
 import io.murmur.core.machine.Message;
@@ -27,6 +28,9 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
     public sealed interface Command {
         /// A message from another node.
         record TakeGossip(NodeId from, GossipMessage message) implements Command {}
+
+        /// The cluster has other members now.
+        record FollowMembers(Members members) implements Command {}
 
         /// Messages are waiting in the inbox.
         record Drain() implements Command {}
@@ -89,7 +93,7 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
     public Behavior<Command> onMessage(Command command) {
         switch (command) {
             case Command.Drain _ -> inbox.drain(BATCH_MAX, this::step);
-            case Command.TakeGossip _, Private _ -> step(command);
+            case Command.TakeGossip _, Command.FollowMembers _, Private _ -> step(command);
         }
         supplies.board().show(supplies.machine().table());
         supplies.outbox().flush();
@@ -99,6 +103,7 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
     private void step(Command command) {
         switch (command) {
             case Command.TakeGossip(var from, var message) -> advance(new GossipInput.Told(from, message));
+            case Command.FollowMembers(var members) -> advance(new GossipInput.MembersChanged(members));
             case RoundDue _ ->
                 advance(new GossipInput.Ticked(supplies.condition().get()));
             case Command.Drain _ -> {}

@@ -5,14 +5,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Node-to-node addresses ("host:port") of the configured nodes, by name. Immutable.
+/// Node-to-node addresses ("host:port") of the known nodes, by name. Thread-safe.
 public final class Addresses {
 
-    private final Map<String, String> byName;
+    private volatile Map<String, String> byName;
 
     /// @param byName as in `murmur.cluster.nodes`
     public Addresses(Map<String, String> byName) {
         this.byName = new TreeMap<>(byName);
+    }
+
+    /// The nodes have these addresses now.
+    public void replace(Map<String, String> current) {
+        byName = new TreeMap<>(current);
     }
 
     /// Checks that each of `names` has an address.

@@ -8,8 +8,10 @@ import io.murmur.core.bootstrap.BootstrapLimits;
 import io.murmur.core.bootstrap.BootstrapState;
 import io.murmur.core.bootstrap.BootstrapStatus;
 import io.murmur.core.bootstrap.QuestionSender;
+import io.murmur.core.bootstrap.durable.BootstrapPhase;
 import io.murmur.core.bootstrap.durable.BootstrapRecord;
 import io.murmur.core.bootstrap.durable.ClusterTerms;
+import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.message.BootstrapMessage;
 import io.murmur.core.bootstrap.message.Introduction;
 import io.murmur.core.machine.Decision;
@@ -41,6 +43,12 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
         record HearQuestion(BootstrapMessage.Question question) implements Command {}
 
         record HearAnswer(BootstrapMessage.Answer answer) implements Command {}
+
+        /// A member tells an epoch, in which this node may have been admitted.
+        record HearEpoch(FormedCluster formed) implements Command {}
+
+        /// The node has stored a later epoch. From its first one on it writes the record by itself.
+        record FollowEpoch(FormedCluster formed) implements Command {}
     }
 
     /// Parameters of the bootstrap.
@@ -115,6 +123,11 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
             case Command.HearQuestion(var question) ->
                 decide(new BootstrapCommand.Asked(question.round(), question), question.replyTo());
             case Command.HearAnswer(var answer) -> decide(new BootstrapCommand.Answered(answer), Port.NOBODY);
+            case Command.HearEpoch(var formed) -> decide(new BootstrapCommand.Admitted(formed), Port.NOBODY);
+            case Command.FollowEpoch(var formed) -> {
+                state = state.with(new BootstrapPhase.Member(formed));
+                yield this;
+            }
             case TickDue() -> {
                 ticks.came();
                 yield decide(new BootstrapCommand.Tick(), Port.NOBODY);

@@ -41,7 +41,7 @@ public final class BootstrapFile {
 
     /// Replaces the record, durably. Must not be called again after a failure, since it is unknown what the disk
     /// holds.
-    void write(BootstrapRecord record) throws IOException {
+    public void write(BootstrapRecord record) throws IOException {
         file.write(record.encode());
     }
 }

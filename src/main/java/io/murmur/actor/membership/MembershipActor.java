@@ -52,6 +52,9 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
         /// A member's process with this boot number seems to have ended.
         record NoteEnd(NodeId node, long boot) implements Command {}
 
+        /// The cluster is in a later epoch. One in which this node is no member ends its heartbeats.
+        record FollowEpoch(FormedCluster formed) implements Command {}
+
         /// This node has joined or left the Pekko cluster.
         record NoteTransport(boolean joined) implements Command {}
     }
@@ -115,14 +118,17 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     }
 
     private final Surroundings surroundings;
-    private final Outputs<Void> outputs;
+    private final NodeId self;
     private final MembershipMachine machine;
+    private Outputs<Void> outputs;
+    private boolean hasLeft;
 
     private MembershipActor(ActorContext<Command> context, Plan plan, Surroundings surroundings) {
         super(context);
         this.surroundings = surroundings;
         this.outputs = new Port(plan.formed(), surroundings);
         this.machine = plan.machine();
+        this.self = plan.self().node();
     }
 
     @Override
@@ -132,6 +138,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
                 advance(new MembershipInput.HeartbeatHeard(heartbeat, senderWallMillis));
             case Command.HearFrames(var senders) -> advance(new MembershipInput.FramesHeard(senders));
             case Command.NoteEnd(var node, var boot) -> advance(new MembershipInput.ProcessEnded(node, boot));
+            case Command.FollowEpoch(var formed) -> follow(formed);
             case Command.NoteTransport(var joined) -> advance(new MembershipInput.TransportChanged(joined));
             case TickDue() ->
                 advance(new MembershipInput.Ticked(
@@ -140,8 +147,16 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
         };
     }
 
+    private Behavior<Command> follow(FormedCluster formed) {
+        hasLeft |= formed.nameOf(self) == null;
+        outputs = new Port(formed, surroundings);
+        return advance(new MembershipInput.EpochChanged(formed));
+    }
+
     private Behavior<Command> advance(MembershipInput input) {
-        machine.on(input, surroundings.clock().get(), outputs);
+        if (!hasLeft) {
+            machine.on(input, surroundings.clock().get(), outputs);
+        }
         return this;
     }
 

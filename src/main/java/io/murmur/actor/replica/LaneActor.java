@@ -13,6 +13,7 @@ import io.murmur.core.replica.event.ReplicaEvent;
 import io.murmur.core.replica.message.Deadline;
 import io.murmur.core.replica.message.ReplicaReply;
 import io.murmur.core.replica.message.ReplicaRequest;
+import io.murmur.core.ring.ClusterState;
 import io.murmur.core.sync.answer.SurveyAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -191,10 +192,14 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private Effect<LaneBatch, LaneState> start(LaneState state) {
         started = true;
         tables.makeTreesWhole(state);
+        ClusterState cluster = supplies.cluster().get();
         var decision = supplies.decider()
                 .decide(
                         state,
-                        new LaneCommand.Start(lane.clean(), lane.lost()),
+                        new LaneCommand.Start(
+                                lane.clean(),
+                                lane.lost(),
+                                cluster.partitionMap().foreignTo(cluster.self())),
                         supplies.clock().now());
         return carryOut(decision).thenRun((LaneState ready) -> {
             ready.replicas().forEach(replica -> {

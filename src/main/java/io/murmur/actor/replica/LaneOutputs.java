@@ -111,6 +111,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                         ReplicaEvent.GapVoided _,
                         ReplicaEvent.TreeCorrected _,
                         ReplicaEvent.EventsLost _,
+                        ReplicaEvent.ClockCleared _,
                         ReplicaEvent.Voted _ -> 0;
             };
             int partition = recorded.event().partition();

@@ -12,17 +12,18 @@ import io.murmur.core.replica.message.Deadline;
 import io.murmur.core.replica.message.ReplicaReply;
 import io.murmur.core.replica.message.ReplicaRequest;
 import io.murmur.core.replica.message.Routing;
-import io.murmur.core.ring.ClusterState;
 import io.murmur.core.value.ObjectDigest;
 import io.murmur.core.value.StoredObject;
 import io.murmur.core.value.change.Refusal;
 import io.murmur.storage.ObjectTable;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// Answers read requests from durable data, independently of the lanes, so that a read never waits for a sync.
@@ -110,22 +111,24 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
             supplies.statistics().expired();
             return;
         }
-        Routing routing = look.request().routing();
-        Refusal closed = supplies.gate().closedForLooks();
-        ReplicaReply reply;
-        ClusterState cluster = supplies.cluster().get();
-        long epoch = cluster.epochOf(routing.partition());
-        if (!supplies.decider().mayShow(look.request(), cluster)) {
-            reply = new ReplicaReply.Refused(routing.correlation(), Refusal.NOT_AN_OWNER);
-        } else if (routing.epoch() != epoch) {
-            reply = new ReplicaReply.StaleEpoch(routing.correlation(), routing.partition(), epoch);
-        } else if (closed != null) {
-            reply = new ReplicaReply.Refused(routing.correlation(), closed);
-        } else {
-            reply = look(look.request(), routing);
+        ReplicaReply reply = objectionTo(look.request());
+        if (reply == null) {
+            reply = look(look.request(), look.request().routing());
+            // Under the next epoch the rows may have been dropped while they were read.
+            reply = Objects.requireNonNullElse(objectionTo(look.request()), reply);
         }
+
         var asked = new Outbox.Asked(look.arrivedNanos(), now.nanos() - look.arrivedNanos());
         outbox.answer(look.from(), reply, asked);
+    }
+
+    private @Nullable ReplicaReply objectionTo(ReplicaRequest.Look request) {
+        ReplicaReply objection =
+                supplies.decider().objectionTo(request, supplies.cluster().get());
+        Refusal closed = supplies.gate().closedForLooks();
+        return objection == null && closed != null
+                ? new ReplicaReply.Refused(request.routing().correlation(), closed)
+                : objection;
     }
 
     private ReplicaReply look(ReplicaRequest.Look request, Routing routing) {
@@ -153,9 +156,11 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
                 : new ReplicaReply.HeldDigest(routing.correlation(), ObjectDigest.of(object));
     }
 
-    /// The clock is read before the object: then the object contains at least all events in that clock.
+    /// The clock is read before the object: then the object contains at least all events in that clock. The
+    /// clock of a joining node may cover events whose rows it has once handed over.
     private ReplicaReply readAfter(ReplicaRequest.ReadAfter after, Routing routing) {
-        boolean isBehind = !supplies.statistics().applied(routing.partition()).dominates(after.seen());
+        boolean isBehind = supplies.cluster().get().isJoining(routing.partition())
+                || !supplies.statistics().applied(routing.partition()).dominates(after.seen());
         ReplicaReply reply = read(routing, after.key(), isBehind ? Integer.MAX_VALUE : after.fullBytesMax());
         return isBehind && reply instanceof ReplicaReply.Held(var correlation, var object)
                 ? new ReplicaReply.HeldBehind(correlation, object)

@@ -116,6 +116,17 @@ public final class NodeClient implements AutoCloseable {
         return answer(http.request(address, path).POST(BodyPublishers.noBody()));
     }
 
+    /// The same, parsed by `reader`.
+    ///
+    /// @throws CommandFailed with the reason when there is no response, an error, or a malformed response
+    public <T> T post(String path, AnswerReader<T> reader) throws CommandFailed, InterruptedException {
+        try {
+            return reader.read(post(path));
+        } catch (IOException garbled) {
+            throw unanswered(garbled);
+        }
+    }
+
     private byte[] answer(HttpRequest.Builder request) throws CommandFailed, InterruptedException {
         try {
             HttpResponse<byte[]> response = send(client, request.timeout(timeout));

@@ -114,7 +114,7 @@ public final class PartitionCaller {
     private static final int LOST_AFTER = 3;
 
     private final Caller self;
-    private final List<NodeId> members;
+
     private final CallerSettings settings;
     private final TreeMap<Long, Open> open = new TreeMap<>();
     private final LookupTable<Long, Open> lastOfConnection = new LookupTable<>();
@@ -124,6 +124,7 @@ public final class PartitionCaller {
     private final TreeSet<Entry> announced =
             new TreeSet<>(Comparator.comparingLong(Entry::term).thenComparingLong(Entry::index));
 
+    private List<NodeId> members;
     private NodeId target;
     private long lastNumber;
 
@@ -144,6 +145,14 @@ public final class PartitionCaller {
         this.settings = settings;
         this.target = members.getFirst();
         this.blocked = new BlockedCalls(this::begin, settings.safeguards());
+    }
+
+    /// The partition has other replicas now.
+    public void follow(List<NodeId> next, CallerStep step) {
+        members = List.copyOf(next);
+        if (!members.contains(target)) {
+            turnTo(members.getFirst(), step);
+        }
     }
 
     /// Whether it wants to be told that time passes.

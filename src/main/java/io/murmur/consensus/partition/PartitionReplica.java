@@ -9,6 +9,7 @@ import io.murmur.consensus.raft.LogEntry;
 import io.murmur.consensus.raft.Membership;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.engine.Engine;
@@ -134,6 +135,32 @@ public final class PartitionReplica {
             fetch.tick(leader, isMember, isMember ? applied : 0, step);
         }
         react(step);
+    }
+
+    /// See [RaftReplica#follow].
+    public void follow(Replicas replicas, PartitionStep step) {
+        raft.follow(replicas, step);
+        react(step);
+    }
+
+    /// See [RaftReplica#hasCaughtUp].
+    public boolean hasCaughtUp(PartitionStep step) {
+        boolean has = raft.hasCaughtUp(step);
+        react(step);
+        return has;
+    }
+
+    /// This node has no part in the log any more. Those who wait for it are sent elsewhere.
+    public void leave(PartitionStep step) {
+        if (led != null) {
+            led.resign(step);
+            led = null;
+        }
+    }
+
+    /// What a node answers that has no replica. It may have had one when another copy of the message came.
+    public static Declined notHere(Submit submit) {
+        return new Declined(submit.name(), true, null);
     }
 
     /// See [RaftReplica#recover].

@@ -2,7 +2,9 @@ package io.murmur.consensus.raft;
 
 import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.machine.NodeId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,9 @@ final class Leading implements Role {
         final NodeId node;
         /// Up to which entry its log is on disk and equal.
         long matched;
+        /// The same as far as it has said so in the current epoch. Only that counts towards a majority.
+        long held;
+
         /// The first entry it was not sent yet.
         long next;
         /// The last round it was asked to confirm, and the last one it has confirmed.
@@ -87,7 +92,13 @@ final class Leading implements Role {
 
     /// The first entry of this term. When it is committed, so is all that earlier leaders have committed.
     final long firstIndex;
-    final Follower[] followers;
+    Follower[] followers = {};
+
+    /// The first entry that this leader has appended in the current epoch.
+    long epochIndex;
+
+    private final NodeId self;
+    private Replicas replicas;
     /// Followers that wait for a sign of life, which they get after the next sync.
     final TreeSet<NodeId> probes = new TreeSet<>();
     /// The last round that somebody waits for.
@@ -95,13 +106,30 @@ final class Leading implements Role {
     /// When the preferred leader may be asked to take over.
     long handOverNanos;
 
-    Leading(NodeId self, List<NodeId> members, long firstIndex, long handOverNanos) {
+    Leading(NodeId self, Replicas replicas, long firstIndex, long handOverNanos) {
+        this.self = self;
+        this.replicas = replicas;
         this.handOverNanos = handOverNanos;
         this.firstIndex = firstIndex;
-        this.followers = members.stream()
-                .filter(member -> !member.equals(self))
-                .map(member -> new Follower(member, firstIndex))
-                .toArray(Follower[]::new);
+        begin(replicas, firstIndex);
+    }
+
+    /// Begins an epoch, in which no earlier answer counts.
+    ///
+    /// @param index of the next entry
+    void begin(Replicas next, long index) {
+        List<Follower> all = new ArrayList<>();
+        for (NodeId node : next.all()) {
+            if (!node.equals(self)) {
+                Follower one = Objects.requireNonNullElseGet(follower(node), () -> new Follower(node, index));
+                one.held = 0;
+                one.round = 0;
+                all.add(one);
+            }
+        }
+        followers = all.toArray(Follower[]::new);
+        replicas = next;
+        epochIndex = index;
     }
 
     @Nullable
@@ -119,7 +147,7 @@ final class Leading implements Role {
     /// @param own up to which entry this node has
     /// @param without a node that does not count; null if all do
     long heldByMajority(long own, @Nullable NodeId without) {
-        return reachedByMajority(own, follower -> follower.node.equals(without) ? 0 : follower.matched);
+        return reachedByMajority(own, follower -> follower.node.equals(without) ? 0 : follower.held);
     }
 
     /// The last entry that all followers have on disk.
@@ -145,17 +173,29 @@ final class Leading implements Role {
         long greatest = 0;
         for (int i = 0; i <= followers.length; i++) {
             long number = i == followers.length ? own : reached.applyAsLong(followers[i]);
-            int count = own >= number ? 1 : 0;
-            for (Follower follower : followers) {
-                count += reached.applyAsLong(follower) >= number ? 1 : 0;
+            if (number > greatest && isReachedByMajority(number, own, reached)) {
+                greatest = number;
             }
-            greatest = count >= Quorums.majorityOf(followers.length + 1) ? Math.max(greatest, number) : greatest;
         }
         return greatest;
     }
 
+    private boolean isReachedByMajority(long number, long own, ToLongFunction<Follower> reached) {
+        if (replicas.joining() != null || replicas.isJoint()) {
+            return replicas.isMajority(node -> {
+                Follower follower = follower(node);
+                return (follower == null ? own : reached.applyAsLong(follower)) >= number;
+            });
+        }
+        int count = own >= number ? 1 : 0;
+        for (Follower follower : followers) {
+            count += reached.applyAsLong(follower) >= number ? 1 : 0;
+        }
+        return count >= Quorums.majorityOf(followers.length + 1);
+    }
+
     /// Whether a follower has not answered, or not heard what is committed.
     boolean isBehind(Follower follower, long lastIndex, long commitIndex) {
-        return follower.matched < lastIndex || follower.round < round || follower.told < commitIndex;
+        return follower.held < lastIndex || follower.round < round || follower.told < commitIndex;
     }
 }

@@ -17,6 +17,9 @@ public final class RaftFormat {
     private static final int SETTLED = 5;
     private static final int PROBE = 6;
     private static final int TAKE_OVER = 7;
+    private static final int ASK_CAUGHT_UP = 8;
+    private static final int CAUGHT_UP = 9;
+    private static final int IN_EPOCH = 10;
 
     private static final int BALLOT = 1;
     private static final int OPEN_BALLOT = 2;
@@ -47,6 +50,10 @@ public final class RaftFormat {
             }
             case RaftMessage.Settled(var term, var baseIndex, var baseTerm) ->
                 out.u8(SETTLED).varint(term).varint(baseIndex).varint(baseTerm);
+            case RaftMessage.AskCaughtUp(var term) -> out.u8(ASK_CAUGHT_UP).varint(term);
+            case RaftMessage.CaughtUp(var term) -> out.u8(CAUGHT_UP).varint(term);
+            case RaftMessage.InEpoch(var epoch, var inner) ->
+                write(inner, out.u8(IN_EPOCH).varint(epoch));
             case RaftMessage.Probe(var term) -> out.u8(PROBE).varint(term);
             case RaftMessage.TakeOver(var term) -> out.u8(TAKE_OVER).varint(term);
         }
@@ -54,6 +61,12 @@ public final class RaftFormat {
 
     public static RaftMessage readMessage(BytesReader in) {
         int kind = in.u8();
+        return kind == IN_EPOCH
+                ? new RaftMessage.InEpoch(in.varint(), readMessage(in.u8(), in))
+                : readMessage(kind, in);
+    }
+
+    private static RaftMessage readMessage(int kind, BytesReader in) {
         long term = in.varint();
         return switch (kind) {
             case ASK_VOTE -> new RaftMessage.AskVote(term, in.varint(), in.varint(), in.u8() != 0);
@@ -72,6 +85,8 @@ public final class RaftFormat {
             }
             case APPENDED -> new RaftMessage.Appended(term, in.u8() != 0, in.varint(), in.varint(), in.varint());
             case SETTLED -> new RaftMessage.Settled(term, in.varint(), in.varint());
+            case ASK_CAUGHT_UP -> new RaftMessage.AskCaughtUp(term);
+            case CAUGHT_UP -> new RaftMessage.CaughtUp(term);
             case PROBE -> new RaftMessage.Probe(term);
             case TAKE_OVER -> new RaftMessage.TakeOver(term);
             default -> throw new MalformedBytes("no message of a log has the number " + kind);

@@ -82,6 +82,27 @@ public sealed interface RaftMessage extends Message {
     /// Asks the leader for a sign of life that takes a sync, since a hung disk does not keep a node from sending.
     record Probe(long term) implements RaftMessage {}
 
+    /// Asks whether a move may go to its next stage. Who does not lead sees to it that somebody does.
+    record AskCaughtUp(long term) implements RaftMessage {
+
+        @Override
+        public boolean isOnTrial() {
+            return true;
+        }
+    }
+
+    /// Answers [AskCaughtUp]: the asker has an entry that was appended and committed in this epoch.
+    record CaughtUp(long term) implements RaftMessage {}
+
+    /// A message of a later epoch of the partition than the first one. A replica in another epoch drops it.
+    record InEpoch(long epoch, RaftMessage message) implements RaftMessage {
+
+        @Override
+        public long term() {
+            return message.term();
+        }
+    }
+
     /// The leader wants this replica to take over.
     record TakeOver(long term) implements RaftMessage {}
 }

@@ -1,6 +1,5 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.machine.Invariant;
 import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.NodeId;
@@ -23,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A leader sends entries while its disk syncs. Its own disk counts when [#synced] is told, as that of a follower
 /// counts when it says so.
+///
+/// Who the replicas are, the partition map says ([#follow]). Only replicas in the same epoch hear each other.
 public final class RaftReplica {
 
     /// How many full messages a follower is sent before it has acknowledged the first of them.
@@ -32,24 +33,27 @@ public final class RaftReplica {
     private static final int FOLLOWER_PART = 8;
 
     private final NodeId self;
-    private final List<NodeId> members;
+
     private final RaftSettings settings;
     private final RandomGenerator random;
     private final LogState state;
     private final RecentEntries entries;
     private final SyncMarks disk;
     private Role role = new Role.Following();
+    private Replicas replicas;
     private long commitIndex;
+
+    /// The last epoch in which a leader has said that this replica has caught up.
+    private long caughtUpEpoch;
     /// The replicas whose disks are all that is left, after an operator has said so; else empty.
     private Set<NodeId> left = Collections.emptySet();
 
-    /// @param members all replicas of the log; the first one leads whenever it can
+    /// @param replicas of the log, this one among them
     /// @param state as it is on disk
     /// @param random decides which of several candidates is first
-    public RaftReplica(
-            NodeId self, List<NodeId> members, LogState state, RaftSettings settings, RandomGenerator random) {
+    public RaftReplica(NodeId self, Replicas replicas, LogState state, RaftSettings settings, RandomGenerator random) {
         this.self = self;
-        this.members = List.copyOf(members);
+        this.replicas = counting(replicas, settings);
         this.state = state;
         this.entries = state.entries();
         this.settings = settings;
@@ -57,8 +61,14 @@ public final class RaftReplica {
         this.disk = new SyncMarks(entries.lastIndex());
         this.commitIndex = entries.baseIndex();
         if (self.equals(state.vote()) && !settings.safeguards().has(Safeguard.FOLLOW_AFTER_RESTART)) {
-            role = new Leading(self, this.members, entries.lastIndex() + 1, Long.MAX_VALUE);
+            role = new Leading(self, this.replicas, entries.lastIndex() + 1, Long.MAX_VALUE);
         }
+    }
+
+    private static Replicas counting(Replicas replicas, RaftSettings settings) {
+        return settings.safeguards().has(Safeguard.ASK_BOTH_LISTS)
+                ? replicas
+                : new Replicas(replicas.epoch(), replicas.whole(), replicas.joining(), null, false);
     }
 
     // What its owner asks.
@@ -196,13 +206,71 @@ public final class RaftReplica {
     /// A leader needs the votes of all that are left, so nobody holds more than it. Votes that a lost disk had
     /// given are worth nothing any more: whoever counted on them is not there, and does not come back with its old
     /// disk.
-    public void recover(Set<NodeId> replicas) {
-        left = new TreeSet<>(replicas);
-        left.retainAll(members);
+    public void recover(Set<NodeId> remaining) {
+        left = new TreeSet<>(remaining);
+        left.retainAll(replicas.whole());
+    }
+
+    /// The partition map has changed. This replica is still among the replicas.
+    public void follow(Replicas next, RaftStep step) {
+        boolean isNewEpoch = next.epoch() != replicas.epoch();
+        replicas = counting(next, settings);
+        if (role instanceof Leading leading && next.whole().contains(self)) {
+            if (isNewEpoch) {
+                leading.begin(replicas, entries.lastIndex() + 1);
+                append(Value.EMPTY, step);
+            }
+            leading.handOverNanos = step.now().nanos();
+        } else if (role instanceof Role.Following following) {
+            if (following.leader != null && !next.whole().contains(following.leader)) {
+                role = new Role.Following();
+            }
+            following.confirmed = 0;
+        } else if (isNewEpoch) {
+            role = new Role.Following();
+        }
+    }
+
+    /// Whether a move may go to its next stage, as far as this replica is concerned. If that is not known yet, it asks.
+    public boolean hasCaughtUp(RaftStep step) {
+        if (role instanceof Leading leading && commitIndex >= leading.epochIndex) {
+            caughtUpEpoch = replicas.epoch();
+        } else if (caughtUpEpoch != replicas.epoch()) {
+            want(false, step);
+            sendToAll(new RaftMessage.AskCaughtUp(state.term()), step);
+        }
+        return caughtUpEpoch == replicas.epoch();
+    }
+
+    private void askedIfCaughtUp(NodeId from, RaftStep step) {
+        if (!(role instanceof Leading leading)) {
+            want(false, step);
+            return;
+        }
+        Leading.Follower follower = leading.follower(from);
+        boolean isCommitted = commitIndex >= leading.epochIndex;
+        if (!settings.safeguards().has(Safeguard.COMMIT_WHILE_MOVING)
+                || (follower != null && follower.held >= leading.epochIndex && isCommitted)) {
+            tell(step, from, new RaftMessage.CaughtUp(state.term()));
+        } else if (follower != null && follower.isAwake(step)) {
+            send(leading, follower, step);
+        }
+    }
+
+    private void tell(RaftStep step, NodeId to, RaftMessage message) {
+        step.send(to, replicas.epoch() == 1 ? message : new RaftMessage.InEpoch(replicas.epoch(), message));
+    }
+
+    private void sendToAll(RaftMessage message, RaftStep step) {
+        for (NodeId node : replicas.all()) {
+            if (!node.equals(self)) {
+                tell(step, node, message);
+            }
+        }
     }
 
     private boolean mayLead() {
-        return state.isMember() || left.contains(self);
+        return (state.isMember() || left.contains(self)) && !self.equals(replicas.joining());
     }
 
     /// Somebody needs a leader.
@@ -331,19 +399,22 @@ public final class RaftReplica {
     /// The replica that others prefer takes over when it has everything. It never takes over by an election: two
     /// nodes that are cut from each other would depose one another for ever.
     private void handOver(Leading leading, RaftStep step) {
-        Leading.Follower first = leading.follower(members.getFirst());
+        Leading.Follower first = leading.follower(replicas.whole().getFirst());
         if (first != null
                 && step.isReachable(first.node)
                 && commitIndex >= leading.firstIndex
                 && first.matched == entries.lastIndex()
                 && step.now().hasReached(leading.handOverNanos)) {
             leading.handOverNanos = step.now().nanosAfterMillis(settings.patienceMillis());
-            step.send(first.node, new RaftMessage.TakeOver(state.term()));
+            tell(step, first.node, new RaftMessage.TakeOver(state.term()));
         }
     }
 
-    public void receive(NodeId from, RaftMessage message, RaftStep step) {
-        if (!members.contains(from)) {
+    public void receive(NodeId from, RaftMessage sent, RaftStep step) {
+        long epoch = sent instanceof RaftMessage.InEpoch later ? later.epoch() : 1;
+        RaftMessage message = sent instanceof RaftMessage.InEpoch later ? later.message() : sent;
+        if (!replicas.has(from)
+                || (epoch != replicas.epoch() && settings.safeguards().has(Safeguard.REFUSE_OTHER_EPOCH))) {
             return;
         }
         if (message.term() > state.term() && !message.isOnTrial()) {
@@ -356,6 +427,9 @@ public final class RaftReplica {
             case RaftMessage.Append append -> follow(from, append, step);
             case RaftMessage.Appended appended -> appended(from, appended, step);
             case RaftMessage.Settled settled -> compareBase(from, settled, step);
+            case RaftMessage.AskCaughtUp _ -> askedIfCaughtUp(from, step);
+            case RaftMessage.CaughtUp _ -> caughtUpEpoch = epoch;
+            case RaftMessage.InEpoch _ -> {}
             case RaftMessage.Probe probe -> {
                 if (role instanceof Leading leading && probe.term() == state.term()) {
                     leading.probes.add(from);
@@ -363,7 +437,7 @@ public final class RaftReplica {
                 }
             }
             case RaftMessage.TakeOver(var term) -> {
-                if (term == state.term() && role instanceof Role.Following && state.isMember()) {
+                if (term == state.term() && role instanceof Role.Following && state.isMember() && mayLead()) {
                     campaign(false, step);
                 }
             }
@@ -396,7 +470,7 @@ public final class RaftReplica {
     private void probe(Role.Following following, RaftStep step) {
         if (following.leader != null && following.probedNanos == Role.Following.NEVER) {
             following.probedNanos = step.now().nanos();
-            step.send(following.leader, new RaftMessage.Probe(state.term()));
+            tell(step, following.leader, new RaftMessage.Probe(state.term()));
         }
     }
 
@@ -416,12 +490,7 @@ public final class RaftReplica {
     /// If there is a leader, a trial also makes it tell that it leads.
     private void askForVotes(boolean isTrial, RaftStep step) {
         long term = isTrial ? state.term() + 1 : state.term();
-        RaftMessage ask = new RaftMessage.AskVote(term, entries.lastIndex(), entries.lastTerm(), isTrial);
-        for (NodeId member : members) {
-            if (!member.equals(self)) {
-                step.send(member, ask);
-            }
-        }
+        sendToAll(new RaftMessage.AskVote(term, entries.lastIndex(), entries.lastTerm(), isTrial), step);
     }
 
     private void asked(NodeId from, RaftMessage.AskVote ask, RaftStep step) {
@@ -433,9 +502,9 @@ public final class RaftReplica {
         boolean mayVote = remembers && hasAll;
         if (ask.isTrial()) {
             boolean isGranted = !hasLeader(from, step) && mayVote && ask.term() > state.term();
-            step.send(from, new RaftMessage.Vote(isGranted ? ask.term() : state.term(), isGranted, true));
+            tell(step, from, new RaftMessage.Vote(isGranted ? ask.term() : state.term(), isGranted, true));
         } else if (ask.term() < state.term()) {
-            step.send(from, new RaftMessage.Vote(state.term(), false, false));
+            tell(step, from, new RaftMessage.Vote(state.term(), false, false));
         } else if (mayVote && role instanceof Role.Following following) {
             if (state.vote() == null) {
                 write(new RaftRecord.Ballot(state.term(), from), step);
@@ -454,7 +523,7 @@ public final class RaftReplica {
     private boolean goesFirst(NodeId rival, RaftMessage.AskVote ask) {
         return ask.lastTerm() != entries.lastTerm()
                 || ask.lastIndex() != entries.lastIndex()
-                || members.indexOf(rival) < members.indexOf(self);
+                || replicas.whole().indexOf(rival) < replicas.whole().indexOf(self);
     }
 
     /// Whether a candidate must not depose the leader. Who wants to hears of the leader instead.
@@ -483,7 +552,7 @@ public final class RaftReplica {
     private void answerCandidate(Role.Following following, RaftStep step) {
         if (following.candidate != null
                 && (disk.isBallotSynced() || !settings.safeguards().has(Safeguard.VOTE_IS_SYNCED))) {
-            step.send(following.candidate, new RaftMessage.Vote(state.term(), true, false));
+            tell(step, following.candidate, new RaftMessage.Vote(state.term(), true, false));
             following.candidate = null;
         }
     }
@@ -499,8 +568,9 @@ public final class RaftReplica {
     }
 
     private void count(Role.Campaigning campaign, RaftStep step) {
-        int own = campaign.isTrial || disk.isBallotSynced() ? 1 : 0;
-        if (campaign.votes.size() + own < Quorums.majorityOf(members.size()) || lacksVotes(campaign)) {
+        boolean hasOwn = campaign.isTrial || disk.isBallotSynced();
+        if (!replicas.isMajority(node -> node.equals(self) ? hasOwn : campaign.votes.contains(node))
+                || lacksVotes(campaign)) {
             return;
         }
         if (campaign.isTrial) {
@@ -510,7 +580,7 @@ public final class RaftReplica {
                 write(new RaftRecord.Reinstated(membership().suspensions()), step);
             }
             Leading leading = new Leading(
-                    self, members, entries.lastIndex() + 1, step.now().nanosAfterMillis(settings.patienceMillis()));
+                    self, replicas, entries.lastIndex() + 1, step.now().nanosAfterMillis(settings.patienceMillis()));
             role = leading;
             append(Value.EMPTY, step);
             flush(step);
@@ -529,14 +599,16 @@ public final class RaftReplica {
         follower.await(settings, step);
         long previous = follower.next - 1;
         if (previous < entries.baseIndex()) {
-            step.send(
+            tell(
+                    step,
                     follower.node,
                     new RaftMessage.Settled(state.term(), entries.baseIndex(), entries.termAt(entries.baseIndex())));
             return;
         }
         List<LogEntry> news = mayGetMore(follower) ? entries.from(follower.next, settings.appendBytesMax()) : List.of();
         long round = follower.round < leading.round ? leading.round : 0;
-        step.send(
+        tell(
+                step,
                 follower.node,
                 new RaftMessage.Append(
                         state.term(),
@@ -571,6 +643,7 @@ public final class RaftReplica {
         if (answer.isMatch()) {
             follower.isResting &= answer.index() <= follower.matched;
             follower.matched = Math.max(follower.matched, answer.index());
+            follower.held = Math.max(follower.held, answer.index());
             follower.next = Math.max(follower.next, follower.matched + 1);
             follower.told = Math.max(follower.told, answer.commitIndex());
             commit(leading);
@@ -632,9 +705,9 @@ public final class RaftReplica {
             if (following.early.size() < settings.unansweredMax()) {
                 following.early.put(previous, append);
             }
-            step.send(from, RaftMessage.Appended.mismatch(state.term(), entries.lastIndex()));
+            tell(step, from, RaftMessage.Appended.mismatch(state.term(), entries.lastIndex()));
         } else if (isOther(append)) {
-            step.send(from, RaftMessage.Appended.mismatch(state.term(), beforeTermOf(previous)));
+            tell(step, from, RaftMessage.Appended.mismatch(state.term(), beforeTermOf(previous)));
         } else {
             take(append, following, step);
             while (!following.early.isEmpty() && following.early.firstKey() <= entries.lastIndex()) {
@@ -666,7 +739,7 @@ public final class RaftReplica {
     /// A leader that hears of a later term follows. Else it would go on with a majority, and this replica would
     /// never be led again.
     private void answerOldLeader(NodeId from, RaftStep step) {
-        step.send(from, RaftMessage.Appended.mismatch(state.term(), 0));
+        tell(step, from, RaftMessage.Appended.mismatch(state.term(), 0));
     }
 
     private void compareBase(NodeId from, RaftMessage.Settled settled, RaftStep step) {
@@ -722,8 +795,10 @@ public final class RaftReplica {
         long held = waits ? Math.min(following.matched, disk.index()) : following.matched;
         boolean isAll = held == following.matched;
         if ((following.owesAnswer && isAll) || following.round > following.confirmed) {
-            step.send(
-                    following.leader, new RaftMessage.Appended(state.term(), true, held, following.round, commitIndex));
+            tell(
+                    step,
+                    following.leader,
+                    new RaftMessage.Appended(state.term(), true, held, following.round, commitIndex));
             following.confirmed = following.round;
             following.owesAnswer &= !isAll;
         }

@@ -5,7 +5,6 @@ import io.murmur.consensus.register.RegisterMessage.Accepted;
 import io.murmur.consensus.register.RegisterMessage.Prepare;
 import io.murmur.consensus.register.RegisterMessage.Promised;
 import io.murmur.consensus.register.RegisterMessage.Refused;
-import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.machine.Value;
@@ -41,9 +40,8 @@ public sealed interface Proposer {
     /// What follows from an answer.
     ///
     /// @param place of its sender among the acceptors
-    /// @param acceptors how many there are, at most 32
-    default Proposer on(int place, RegisterMessage.Answer answer, int acceptors, Safeguards safeguards) {
-        int majority = Quorums.majorityOf(acceptors);
+    /// @param majority how many of the acceptors have to answer; there are at most 32
+    default Proposer on(int place, RegisterMessage.Answer answer, int majority, Safeguards safeguards) {
         if (this instanceof Preparing phase && answer.ballot().equals(phase.request.ballot())) {
             if (answer instanceof Promised(var ballot, var accepted)) {
                 boolean isLater = accepted.ballot().isAfter(phase.latest.ballot())

@@ -1,5 +1,5 @@
 /// A register that is written once, by a majority of its acceptors and without a leader (Lamport, Paxos Made Simple,
-/// 2001). It is meant to decide each epoch of the partition map.
+/// 2001). It decides each epoch of the partition map.
 ///
 /// Entry classes: [Proposer] and [Acceptor], both immutable. Whoever runs them sends requests again until they are
 /// answered, and stores an acceptor before he sends its answer.

@@ -1,5 +1,6 @@
 package io.murmur.core.bootstrap;
 
+import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.message.BootstrapMessage;
 
 /// The commands of [BootstrapDecider].
@@ -16,4 +17,7 @@ public sealed interface BootstrapCommand {
 
     /// Another node has answered.
     record Answered(BootstrapMessage.Answer answer) implements BootstrapCommand {}
+
+    /// A member tells an epoch of its cluster, which this node has asked to join.
+    record Admitted(FormedCluster formed) implements BootstrapCommand {}
 }

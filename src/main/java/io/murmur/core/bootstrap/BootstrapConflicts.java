@@ -169,9 +169,9 @@ final class BootstrapConflicts {
         NodeId known = formed.idOf(self.name());
         if (known == null) {
             reasons.add("node " + name + " belongs to cluster " + formed.cluster() + ", which does not know node "
-                    + self.name() + ": the members of a cluster are fixed when it is formed. It goes on without this"
-                    + " node, which does not serve. Stop this node, or correct its murmur.cluster.nodes if it belongs"
-                    + " to another cluster");
+                    + self.name()
+                    + ". To let this node join, give it murmur.cluster.join-token; if it belongs to another cluster,"
+                    + " correct its murmur.cluster.nodes");
         } else if (!known.equals(self.node())) {
             reasons.add(missing(self, formed.cluster(), known));
         } else if (!mayJoin(state.phase(), formed)) {
@@ -197,7 +197,8 @@ final class BootstrapConflicts {
         return "this data directory is blank and has the id " + self.node() + ", but in cluster " + cluster + " node "
                 + self.name() + " has the id " + missing + ". It owns nothing there and does not serve: bring back the"
                 + " data directory " + missing
-                + ", or a backup of it; if both are lost for good, name the nodes that are left in"
-                + " murmur recover";
+                + ", or a backup of it. If both are lost for good, murmur plan replace " + self.name()
+                + " gives its places to this one; if most disks are lost, name the nodes that are left in murmur"
+                + " recover";
     }
 }

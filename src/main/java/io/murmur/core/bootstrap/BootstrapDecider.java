@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///   the same terms.
 /// - Proposed -> Member ([BootstrapEvent.ClusterFormed]): all others answered "voted for this" in this round.
 /// - Blank, Voted, Barred -> Member ([BootstrapEvent.ClusterJoined]): a node answered whose cluster contains this data
-///   directory.
+///   directory, or has admitted it. So does one that has left a cluster, and is admitted again.
 /// - Blank, Proposed -> Barred ([BootstrapEvent.ClusterSeen]): a node answered whose cluster has another data
 ///   directory under this node's name.
 ///
@@ -72,6 +72,11 @@ public final class BootstrapDecider
             }
             case BootstrapCommand.Asked(var correlation, var question) -> answer(draft, correlation, question);
             case BootstrapCommand.Answered(var answer) -> hear(draft, answer);
+            case BootstrapCommand.Admitted(var formed) -> {
+                if (outlookOn(state).mayEnter(formed)) {
+                    draft.record(new BootstrapEvent.ClusterJoined(formed));
+                }
+            }
         }
         if (draft.hasEvents()) {
             advance(draft);

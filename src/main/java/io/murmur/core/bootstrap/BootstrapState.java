@@ -17,7 +17,7 @@ public record BootstrapState(BootstrapRecord record, PeerAnswers answers) {
         return record.phase();
     }
 
-    BootstrapState with(BootstrapPhase next) {
+    public BootstrapState with(BootstrapPhase next) {
         return new BootstrapState(record.with(next), answers);
     }
 

@@ -2,6 +2,7 @@ package io.murmur.core.bootstrap;
 
 import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.machine.Message;
+import io.murmur.core.machine.NodeId;
 import io.murmur.core.ring.ClusterId;
 import java.util.List;
 
@@ -38,5 +39,14 @@ public sealed interface BootstrapStatus extends Message {
         public Refused {
             reasons = List.copyOf(reasons);
         }
+    }
+
+    /// Why a node does not serve that was a member in an earlier epoch than this one.
+    static String outside(NodeId node, FormedCluster formed) {
+        return formed.lostNodes().contains(node)
+                ? "this data directory was declared lost (murmur plan), and the cluster went on without it; stop this"
+                        + " node. To let it join anew, empty its data directory"
+                : "this node has left its cluster and holds no data of it; stop it. If it is started with"
+                        + " murmur.cluster.join-token, it joins again";
     }
 }

@@ -62,6 +62,9 @@ final class BootstrapView {
     /// A cluster keeps the settings with which it was formed, whatever the configuration says later. But a
     /// configuration without any of the other members belongs to another cluster.
     private @Nullable String conflictWith(FormedCluster formed) {
+        if (formed.epoch() > 1) {
+            return formed.nameOf(self.node()) == null ? BootstrapStatus.outside(self.node(), formed) : null;
+        }
         List<String> others = formed.members().stream()
                 .map(FormedCluster.Member::name)
                 .filter(name -> !name.equals(self.name()))
@@ -82,6 +85,18 @@ final class BootstrapView {
                     + " itself; it is for the nodes that are left";
         }
         return null;
+    }
+
+    /// Whether this node may become a member of a running cluster that has admitted it.
+    boolean mayEnter(FormedCluster formed) {
+        if (!isOwn(state.record(), self) || !self.node().equals(formed.idOf(self.name()))) {
+            return false;
+        }
+        return state.phase() instanceof BootstrapPhase.Member(var last)
+                ? last.cluster().equals(formed.cluster())
+                        && last.epoch() < formed.epoch()
+                        && last.nameOf(self.node()) == null
+                : BootstrapConflicts.mayJoin(state.phase(), formed);
     }
 
     /// A cluster from the answers of this round that contains this data directory and that it may join; null if there

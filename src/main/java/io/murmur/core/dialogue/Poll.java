@@ -34,11 +34,16 @@ public final class Poll {
     /// @param nodes who is asked
     /// @param needed how many of them have to agree
     public Poll(List<NodeId> nodes, int needed, Patience patience) {
-        this.nodes = nodes;
+        this(Voters.of(nodes), needed, patience);
+    }
+
+    /// The same for nodes that may be two lists.
+    public Poll(Voters voters, int needed, Patience patience) {
+        this.nodes = voters.nodes();
         this.needed = needed;
         this.patience = patience;
-        this.agreed = new Tally(nodes);
-        this.declined = new Tally(nodes);
+        this.agreed = new Tally(voters);
+        this.declined = new Tally(voters);
     }
 
     /// Asks all that have not agreed: who has declined may have changed its mind.
@@ -115,12 +120,12 @@ public final class Poll {
 
     /// How many have agreed.
     public int agreed() {
-        return agreed.count();
+        return agreed.quorum();
     }
 
     /// Whether as many have agreed as are needed.
     public boolean isEnough() {
-        return agreed.count() >= needed;
+        return agreed.quorum() >= needed;
     }
 
     /// Whether as many have agreed as are needed, or may: those that can be reached.
@@ -132,6 +137,6 @@ public final class Poll {
         if (isEnough()) {
             return Status.ENOUGH;
         }
-        return isOver() || nodes.size() - declined.count() < needed ? Status.IMPOSSIBLE : Status.OPEN;
+        return isOver() || declined.quorumOfOthers() < needed ? Status.IMPOSSIBLE : Status.OPEN;
     }
 }

@@ -8,12 +8,19 @@ import java.util.function.Predicate;
 /// Which of several nodes have done something, each counted once. Mutable.
 public final class Tally {
 
+    private final Voters voters;
     private final List<NodeId> nodes;
     private final BitSet done;
 
     /// A tally of nobody yet.
     public Tally(List<NodeId> nodes) {
-        this.nodes = nodes;
+        this(Voters.of(nodes));
+    }
+
+    /// The same for nodes that may be two lists.
+    public Tally(Voters voters) {
+        this.voters = voters;
+        this.nodes = voters.nodes();
         this.done = new BitSet(nodes.size());
     }
 
@@ -45,11 +52,17 @@ public final class Tally {
 
     /// Whether so many are counted, or may be: those of them that can be counted on.
     public boolean canReach(int needed, Predicate<NodeId> isReachable) {
-        int may = 0;
-        for (NodeId node : nodes) {
-            may += has(node) || isReachable.test(node) ? 1 : 0;
-        }
-        return may >= needed;
+        return voters.count(node -> has(node) || isReachable.test(node)) >= needed;
+    }
+
+    /// The greatest quorum that those are who were counted.
+    public int quorum() {
+        return voters.isJoint() ? voters.count(this::has) : count();
+    }
+
+    /// The same of those who were not.
+    public int quorumOfOthers() {
+        return voters.count(node -> !has(node));
     }
 
     /// How many were counted.

@@ -9,15 +9,23 @@ public enum Feature {
     /// Commands can set users, which are the same on all nodes.
     SHARED_USERS(1),
     /// Keys can be in numbered databases. An operator switches them on in clusters that existed before.
-    DATABASES(2);
+    DATABASES(2),
+
+    /// Members, the places of replicas and the namespaces can change.
+    EPOCHS(3);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 2;
+    static final int OWN_LEVEL = 3;
 
     private final int level;
 
     Feature(int level) {
         this.level = level;
+    }
+
+    /// The level that a cluster has reached if it uses the feature.
+    public int level() {
+        return level;
     }
 
     /// Whether all members of a cluster at `commonLevel` support the feature.

@@ -25,6 +25,13 @@ public final class FeatureAgreement {
         raise();
     }
 
+    /// The other members are these now.
+    public void follow(Collection<NodeId> nodes) {
+        others.keySet().retainAll(nodes);
+        nodes.forEach(node -> others.putIfAbsent(node, new Told(0, 0)));
+        raise();
+    }
+
     /// A heartbeat of a member's process arrived. Until the process reports its level, it counts as the first release.
     public void greeted(NodeId node, long boot) {
         Told told = others.get(node);

@@ -6,22 +6,30 @@ import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Outputs;
 import io.murmur.core.ring.ClusterMachine;
 import io.murmur.core.ring.ClusterState;
+import io.murmur.core.ring.Move;
+import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.sync.message.ReplicaClock;
 import io.murmur.core.sync.message.SyncReply;
 import io.murmur.core.sync.message.SyncRequest;
 import io.murmur.core.version.ActorId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Brings home what this node keeps of partitions it does not own, one partition after the other. Nothing of it has
-/// to survive: what is not home yet is found again. Not thread-safe.
+/// Brings home what this node keeps of partitions it does not own, one partition after the other: writes that it took
+/// for others, and replicas that it has given up. Nothing of it has to survive: what is not home yet is found again.
+/// Not thread-safe.
 ///
 /// Resting -> Looking which partitions have something -> one [HandoffRound] for each of which enough replicas can be
 /// reached -> Resting.
 public final class HandoffMachine implements ClusterMachine<HandoffInput, HandoffNotice> {
+
+    /// So often a leaving node lets anti-entropy bring its last events to the others, before it pushes all its keys.
+    private static final int WAITS_MAX = 5;
 
     private final ActorId self;
     private final HandoffSettings settings;
@@ -29,6 +37,14 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     private final ArrayDeque<ReplicaClock> due = new ArrayDeque<>();
     /// Up to which of its own events this process has had replicas told that nothing is missing.
     private final TreeMap<Integer, Long> accountedFor = new TreeMap<>();
+    /// The partitions that this node is leaving and holds nothing of any more, each with its epoch.
+    private final TreeMap<Integer, Long> emptied = new TreeMap<>();
+
+    /// How often the replicas of a partition that this node is leaving have lacked some of its events.
+    private final TreeMap<Integer, Integer> waits = new TreeMap<>();
+
+    private long lookedEpoch;
+    private long emptyEpoch;
     private @Nullable HandoffRound round;
     private long lookCorrelation;
     private long lookNanos;
@@ -43,6 +59,16 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         this.correlations = correlations;
     }
 
+    /// The partitions that this node has left behind, each with the epoch in which it did. A live view.
+    public Map<Integer, Long> emptied() {
+        return Collections.unmodifiableMap(emptied);
+    }
+
+    /// The last epoch of the map in which this node kept nothing for others; 0 if there was none.
+    public long emptyEpoch() {
+        return emptyEpoch;
+    }
+
     @Override
     public void on(HandoffInput input, ClusterState cluster, Now now, Outputs<HandoffNotice> out) {
         switch (input) {
@@ -52,7 +78,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
                 }
             }
             case HandoffInput.Told(var from, SyncReply.ClocksShown(var correlation, var clocks))
-            when correlation == lookCorrelation && from.equals(self.node()) -> found(clocks);
+            when correlation == lookCorrelation && from.equals(self.node()) -> found(clocks, cluster);
             case HandoffInput.Told(var from, var reply) -> {
                 if (round != null) {
                     round.on(from, reply, now, out);
@@ -70,10 +96,18 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         }
         if (round != null) {
             round.tick(now, out);
-        } else if (mayAct && due.isEmpty() && settings.namespaces().anySloppy() && now.hasReached(lookNanos)) {
+        } else if (mayAct && due.isEmpty() && isLookDue(cluster.partitionMap().epoch(), now)) {
             lookNanos = now.nanosAfterMillis(settings.lookMillis());
-            look(cluster.partitionMap().foreignTo(self.node()), out);
+            lookedEpoch = cluster.partitionMap().epoch();
+            List<Integer> foreign = cluster.partitionMap().foreignTo(self.node());
+            foreign.removeIf(cluster::isJoining);
+            look(foreign, out);
         }
+    }
+
+    private boolean isLookDue(long epoch, Now now) {
+        boolean mayKeepSome = epoch > 1 || settings.namespaces().current().anySloppy();
+        return mayKeepSome && (epoch != lookedEpoch || now.hasReached(lookNanos));
     }
 
     private void look(List<Integer> partitions, Outputs<HandoffNotice> out) {
@@ -84,15 +118,25 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     }
 
     /// What was released is gone from the rows, but events that it had superseded may not be accounted for yet.
-    private void found(List<ReplicaClock> clocks) {
+    private void found(List<ReplicaClock> clocks, ClusterState cluster) {
         lookCorrelation = 0;
         due.clear();
+        emptied.clear();
         for (ReplicaClock clock : clocks) {
             long own = clock.clock().appliedOf(self).contiguousTo();
             if (clock.root() != 0 || own > accountedFor.getOrDefault(clock.partition(), 0L)) {
                 due.add(clock);
+            } else if (isLeaving(clock.partition(), cluster)) {
+                emptied.put(clock.partition(), clock.epoch());
+                waits.remove(clock.partition());
             }
         }
+        emptyEpoch = due.isEmpty() ? lookedEpoch : emptyEpoch;
+    }
+
+    private boolean isLeaving(int partition, ClusterState cluster) {
+        PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
+        return replicas.isIn(Move.Stage.LEAVING) && self.node().equals(replicas.leaving());
     }
 
     private void goOn(ClusterState cluster, Now now, Outputs<HandoffNotice> out) {
@@ -102,17 +146,28 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
             if (ended.hasAccountedForAll()) {
                 accountedFor.put(ended.partition(), ended.ceiling());
             }
+            if (ended.hasDroppedAll()) {
+                lookNanos = now.nanos();
+            }
         }
         while (round == null && !due.isEmpty()) {
             ReplicaClock clock = due.remove();
             List<NodeId> owners =
                     new ArrayList<>(cluster.replicasOf(clock.partition()).nodes());
             owners.removeIf(owner -> !cluster.isReachable(owner));
-            int replicas = cluster.partitionMap().replicationFactor();
-            if (owners.size() >= settings.quorumOf(replicas)) {
+            int replicas = cluster.replicasOf(clock.partition()).nodes().size();
+            if (owners.size() >= settings.quorumOf(replicas) && clock.epoch() == cluster.epochOf(clock.partition())) {
                 round = new HandoffRound(self, replicas, settings, clock, correlations);
-                round.begin(owners, now, out);
+                round.begin(owners, mannerOf(clock.partition(), cluster), now, out);
             }
         }
+    }
+
+    private HandoffRound.Manner mannerOf(int partition, ClusterState cluster) {
+        if (!isLeaving(partition, cluster)) {
+            return HandoffRound.Manner.PUSH;
+        }
+        boolean mayWait = waits.merge(partition, 1, Integer::sum) <= WAITS_MAX;
+        return mayWait ? HandoffRound.Manner.DROP_OR_WAIT : HandoffRound.Manner.DROP_OR_PUSH;
     }
 }

@@ -37,13 +37,24 @@ import org.jspecify.annotations.Nullable;
 /// its owner from ever vouching for a deleted key (`src/docs/design-repair.md`, "Purging deleted keys"). Whoever is
 /// told must hold what lives of those events; once something of them is released, one that comes later could not be
 /// pushed all of it.
+///
+/// A replica that is leaving takes no more writes. If enough replicas have applied all its events, Asking -> Dropping:
+/// its keys are released without being pushed.
 final class HandoffRound {
+
+    /// How the keys go.
+    enum Manner {
+        PUSH,
+        DROP_OR_WAIT,
+        DROP_OR_PUSH
+    }
 
     private enum Phase {
         ASKING,
         PUSHING,
         FILLING,
         RELEASING,
+        DROPPING,
         DONE
     }
 
@@ -64,6 +75,12 @@ final class HandoffRound {
     private long correlation;
     private long known;
     private int nextSegment;
+    private Manner manner = Manner.PUSH;
+
+    /// The replicas that have applied all events that this node has.
+    private final TreeSet<NodeId> covering = new TreeSet<>();
+
+    private boolean hasDroppedAll;
     private boolean unread;
     private int released;
 
@@ -81,7 +98,8 @@ final class HandoffRound {
         this.ceiling = own.clock().appliedOf(self).contiguousTo();
     }
 
-    void begin(List<NodeId> replicas, Now now, Outputs<HandoffNotice> out) {
+    void begin(List<NodeId> replicas, Manner how, Now now, Outputs<HandoffNotice> out) {
+        manner = how;
         taking.addAll(replicas);
         correlation = correlations.next();
         ask(new SyncRequest.ShowClocks(correlation, List.of(partition())), replicas, now, out);
@@ -141,6 +159,9 @@ final class HandoffRound {
             if (clock.partition() == partition() && clock.epoch() == own.epoch()) {
                 known = Math.max(known, clock.clock().appliedOf(self).contiguousTo());
                 poll.agree(from);
+                if (clock.clock().coversAll(own.clock())) {
+                    covering.add(from);
+                }
                 return;
             }
         }
@@ -152,7 +173,11 @@ final class HandoffRound {
             return;
         }
         boolean releasesAtOnce = !settings.safeguards().has(Safeguard.RELEASE_WHAT_IS_HOME);
-        if (known >= ceiling || releasesAtOnce) {
+        if (manner != Manner.PUSH && (covering.size() >= quorum || releasesAtOnce)) {
+            walk(Phase.DROPPING, now, out);
+        } else if (manner == Manner.DROP_OR_WAIT) {
+            end(out);
+        } else if (known >= ceiling || releasesAtOnce) {
             walk(Phase.RELEASING, now, out);
         } else if (settings.safeguards().has(Safeguard.FILL_WHAT_IS_HOME)) {
             walk(Phase.PUSHING, now, out);
@@ -188,7 +213,7 @@ final class HandoffRound {
 
     /// Starts with further keys. Lists them as if the latest possible time had come: then all count as expired.
     private void goOn(Now now, Outputs<HandoffNotice> out) {
-        if (phase != Phase.PUSHING && phase != Phase.RELEASING) {
+        if (phase != Phase.PUSHING && phase != Phase.RELEASING && phase != Phase.DROPPING) {
             return;
         }
         underWay.removeIf(this::isOver);
@@ -196,9 +221,14 @@ final class HandoffRound {
             return;
         }
         while (underWay.size() < settings.atOnce() && !page.isEmpty()) {
-            KeyHandoff key = new KeyHandoff(plan(), page.remove().key(), taking, correlations);
+            ListedKey listed = page.remove();
+            KeyHandoff key = new KeyHandoff(plan(), listed.key(), taking, correlations);
             underWay.add(key);
-            key.begin(now, out);
+            if (phase == Phase.DROPPING) {
+                key.release(listed.digest(), now, out);
+            } else {
+                key.begin(now, out);
+            }
         }
         if (!underWay.isEmpty() || listing.isWaiting(now)) {
             return;
@@ -226,7 +256,10 @@ final class HandoffRound {
     }
 
     private void walked(Now now, Outputs<HandoffNotice> out) {
-        if (phase == Phase.RELEASING) {
+        if (phase == Phase.DROPPING) {
+            hasDroppedAll = released > 0 || own.root() == 0;
+            phase = Phase.DONE;
+        } else if (phase == Phase.RELEASING) {
             end(out);
         } else if (unread) {
             walk(Phase.RELEASING, now, out);
@@ -286,6 +319,11 @@ final class HandoffRound {
     /// Whether enough replicas know that nothing is missing of this node's events up to [#ceiling].
     boolean hasAccountedForAll() {
         return known >= ceiling;
+    }
+
+    /// Whether a leaving replica has gone through all its keys.
+    boolean hasDroppedAll() {
+        return hasDroppedAll;
     }
 
     /// The last of this node's own events before the round.

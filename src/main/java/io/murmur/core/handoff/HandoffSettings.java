@@ -2,7 +2,7 @@ package io.murmur.core.handoff;
 
 import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.machine.Safeguards;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 
 /// How what was kept for others is brought home.
 ///
@@ -12,12 +12,12 @@ import io.murmur.core.namespace.Namespaces;
 /// @param atOnce keys that are on their way at one time
 /// @param safeguards all on, but in tests
 public record HandoffSettings(
-        Namespaces namespaces, long lookMillis, long answerMillis, int atOnce, Safeguards safeguards) {
+        NamespaceSource namespaces, long lookMillis, long answerMillis, int atOnce, Safeguards safeguards) {
 
     /// Of a running node.
     ///
     /// @param namespaces say how many replicas have to hold a write
-    public static HandoffSettings of(Namespaces namespaces) {
+    public static HandoffSettings of(NamespaceSource namespaces) {
         return new HandoffSettings(namespaces, 1_000, 2_000, 16, Safeguards.ALL);
     }
 
@@ -25,6 +25,6 @@ public record HandoffSettings(
     ///
     /// @param replicas N
     int quorumOf(int replicas) {
-        return Math.max(namespaces.sloppyWriteQuorumMax(), Quorums.majorityOf(replicas));
+        return Math.clamp(namespaces.current().sloppyWriteQuorumMax(), Quorums.majorityOf(replicas), replicas);
     }
 }

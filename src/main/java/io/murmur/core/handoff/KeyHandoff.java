@@ -151,7 +151,7 @@ final class KeyHandoff {
         if (!object.isKnown()) {
             phase = Phase.DONE;
         } else if (plan.releases() && !plan.settings().safeguards().has(Safeguard.RELEASE_WHAT_IS_HOME)) {
-            release(now, out);
+            release(ObjectDigest.contentOf(object), now, out);
         } else {
             push(now, out);
         }
@@ -194,7 +194,7 @@ final class KeyHandoff {
             denials.clear();
             ask(Phase.DOUBTING, showKey(), replicas, now, out);
         } else if (plan.releases() && poll.isEnough() && isAccountedFor()) {
-            release(now, out);
+            release(ObjectDigest.contentOf(object), now, out);
         } else {
             phase = Phase.DONE;
         }
@@ -205,8 +205,9 @@ final class KeyHandoff {
         return object.context().counterOf(plan.writer()) <= plan.ceiling();
     }
 
-    private void release(Now now, Outputs<?> out) {
-        var release = new ReplicaRequest.Release(routing(), key, ObjectDigest.contentOf(object));
+    /// Drops the key here, unless its object has another digest by now.
+    void release(long digest, Now now, Outputs<?> out) {
+        var release = new ReplicaRequest.Release(routing(), key, digest);
         ask(Phase.RELEASING, release, List.of(plan.self()), now, out);
     }
 
@@ -217,7 +218,8 @@ final class KeyHandoff {
             return;
         }
         int needed = Quorums.meeting(
-                plan.replicas(), plan.settings().namespaces().of(key).writeQuorum());
+                plan.replicas(),
+                Math.min(plan.replicas(), plan.settings().namespaces().of(key).writeQuorum()));
         List<Dot> gone = new ArrayList<>(denials.keySet());
         gone.removeIf(dot -> denials.getOrDefault(dot, 0) < needed);
         if (gone.isEmpty()) {

@@ -213,5 +213,26 @@ public enum Safeguard {
     /// An acceptor of a register refuses ballots before the one that it has promised.
     KEEP_PROMISE,
     /// A proposer takes over the latest value that one of its majority has accepted.
-    PROPOSE_WHAT_MAY_BE_CHOSEN
+    PROPOSE_WHAT_MAY_BE_CHOSEN,
+
+    /// In the joint stage of a move a quorum is one of the old and of the new list.
+    ASK_BOTH_LISTS,
+
+    /// A replica refuses what was asked under another epoch than its own.
+    REFUSE_OTHER_EPOCH,
+
+    /// A joining replica catches up with N - min(W, R) + 1 old ones in the joint stage.
+    FILL_FROM_ENOUGH,
+
+    /// It fetches all rows, whatever its clock covers from earlier times.
+    FILL_FROM_SCRATCH,
+
+    /// From then on it does not claim that earlier operations were never carried out.
+    FORGET_BEFORE_JOINING,
+
+    /// A joining replica of a log has an entry that was committed in the current stage of its move.
+    COMMIT_WHILE_MOVING,
+
+    /// A steward whose disk may have forgotten a promise gives none until others have decided an epoch for it.
+    BLANK_STEWARD_IS_SILENT
 }

@@ -1,5 +1,6 @@
 package io.murmur.core.membership;
 
+import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.heartbeat.Heartbeat;
 import io.murmur.core.bootstrap.heartbeat.OwnProgress;
 import io.murmur.core.machine.NodeId;
@@ -31,6 +32,9 @@ public sealed interface MembershipInput {
     ///
     /// @param boot the boot number of the process
     record ProcessEnded(NodeId node, long boot) implements MembershipInput {}
+
+    /// The cluster is in a later epoch, in which this node is still a member.
+    record EpochChanged(FormedCluster formed) implements MembershipInput {}
 
     /// This node has joined or left the Pekko cluster.
     record TransportChanged(boolean joined) implements MembershipInput {}

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The membership of a node in a formed cluster, during the life of one process.
@@ -39,17 +40,19 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private static final long MEMORIES_MILLIS = 5_000;
 
     private final Introduction self;
-    private final FormedCluster formed;
+
     private final ClientEndpoints endpoints;
     private final MembershipLimits limits;
-    private final HeartbeatCheck check;
+
     private final ClockGuard clockGuard;
     private final MedianClock middleClock;
     private final StartConfirmation confirmation;
     private final RefusalLog refusals = new RefusalLog();
-    /// All other members, sorted by name.
+    /// All other members.
     private final Map<NodeId, PeerState> peers = new LinkedHashMap<>();
 
+    private FormedCluster formed;
+    private HeartbeatCheck check;
     private boolean joined;
     private boolean mayForm;
     private long heartbeatDueAt;
@@ -108,6 +111,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
                 hear(heartbeat, senderWallMillis, now, out);
             case MembershipInput.FramesHeard(var senders) -> senders.forEach(sender -> frameHeard(sender, now));
             case MembershipInput.ProcessEnded(var node, var boot) -> end(node, boot);
+            case MembershipInput.EpochChanged(var later) -> follow(later, now, out);
             case MembershipInput.TransportChanged(var isJoined) -> joined = isJoined;
             case MembershipInput.Ticked(var own, var isAllowed) -> {
                 mayBeAlone = isAllowed;
@@ -146,6 +150,19 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         inputAt = now.nanos();
     }
 
+    private void follow(FormedCluster later, Now now, Outputs<Void> out) {
+        formed = later;
+        check = new HeartbeatCheck(self, later);
+        peers.keySet().retainAll(later.nodes());
+        for (FormedCluster.Member member : later.members()) {
+            if (!member.node().equals(self.node()) && !peers.containsKey(member.node())) {
+                PeerState peer = new PeerState(member, self.boot(), saved.of(member.node()), limits);
+                peers.put(member.node(), peer);
+                greet(peer, now, out);
+            }
+        }
+    }
+
     private void hear(Heartbeat heartbeat, long senderWallMillis, Now now, Outputs<Void> out) {
         NodeId sender = heartbeat.self().node();
         PeerState peer = peers.get(sender);
@@ -159,7 +176,9 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
             case HeartbeatVerdict.Refused refused -> {
                 if (peer != null && refused.reason() == HeartbeatVerdict.Reason.COPIED_VOLUME) {
                     peer.suspect(refused);
-                } else {
+                } else if (heartbeat.epoch() <= formed.epoch()
+                        || !heartbeat.cluster().equals(formed.cluster())) {
+                    // Else the sender may be a member in an epoch that this node is about to learn.
                     report(sender, refused, now, out);
                 }
             }
@@ -241,8 +260,10 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         if (settled) {
             return;
         }
-        boolean byAll = peers.values().stream().allMatch(PeerState::hasHeardUs);
-        wasHeard |= peers.values().stream().anyMatch(PeerState::hasHeardUs);
+        // Who knows a later epoch confirms nothing: this node may have more replicas than it knows, or none.
+        Predicate<PeerState> confirms = peer -> peer.hasHeardUs() && peer.epoch() <= formed.epoch();
+        boolean byAll = peers.values().stream().allMatch(confirms);
+        wasHeard |= peers.values().stream().anyMatch(confirms);
         if (confirmation.isGiven(byAll, wasHeard, now.hasReached(settledAt), mayBeAlone)) {
             settled = true;
             // From now on other members count this node's replicas.
@@ -260,7 +281,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         OwnProgress report = dataDirectory.answeringIf(settled);
         out.send(
                 peer.member().node(),
-                new Heartbeat(formed.cluster(), self, formed.settingsVersion(), endpoints, report, contact));
+                new Heartbeat(formed.cluster(), self, formed.epoch(), endpoints, report, contact));
     }
 
     /// Only the node with the lowest name may found the Pekko cluster, and only while no other member is in one. So

@@ -58,6 +58,11 @@ final class PeerState {
         return heardUs;
     }
 
+    /// The last epoch that it has said to know; 0 if it was not heard.
+    long epoch() {
+        return last == null ? 0 : last.epoch();
+    }
+
     /// Known progress of its data directory.
     PeerProgress remembered() {
         return remembered;

@@ -6,10 +6,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the namespace of a key by its prefix up to the first `:`. Keys without a configured prefix belong to the
 /// default namespace. A namespace holds in all numbered databases. Immutable.
-public final class Namespaces {
+public final class Namespaces implements NamespaceSource {
 
     private static final byte SEPARATOR = ':';
 
@@ -17,17 +18,65 @@ public final class Namespaces {
     private final List<Namespace> named;
     private final List<Namespace> all;
     private final List<byte[]> prefixes;
+    private final boolean isChanging;
+    private final byte @Nullable [] reserved;
 
     /// @param fallback the default namespace
     /// @param named the other namespaces, with distinct names
     public Namespaces(Namespace fallback, List<Namespace> named) {
+        this(fallback, named, false, null);
+    }
+
+    private Namespaces(Namespace fallback, List<Namespace> named, boolean isChanging, @Nullable String reserved) {
+        this.isChanging = isChanging;
+        this.reserved = reserved == null ? null : prefixOf(reserved);
         this.fallback = fallback;
         this.named = List.copyOf(named);
         this.all = Stream.concat(Stream.of(fallback), this.named.stream()).toList();
         this.prefixes = new ArrayList<>(named.size());
         for (Namespace namespace : this.named) {
-            prefixes.add((namespace.name() + (char) SEPARATOR).getBytes(StandardCharsets.UTF_8));
+            prefixes.add(prefixOf(namespace.name()));
         }
+    }
+
+    private static byte[] prefixOf(String name) {
+        return (name + (char) SEPARATOR).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// The same namespaces while their quorums, or the number of replicas, change.
+    ///
+    /// @param reserved a namespace that is being added, whose keys nobody may use meanwhile; null if there is none
+    public Namespaces changing(@Nullable String reserved) {
+        return new Namespaces(fallback, named, true, reserved);
+    }
+
+    @Override
+    public Namespaces current() {
+        return this;
+    }
+
+    /// Whether some keys must not be used at the moment.
+    public boolean hasReserved() {
+        return reserved != null;
+    }
+
+    /// Whether a key will belong to a namespace that is being added.
+    public boolean isReserved(Key key) {
+        return reserved != null && hasPrefix(key, reserved);
+    }
+
+    /// The least W at which a write may have been acknowledged, unless its client asked for less.
+    public int writeQuorumMin() {
+        return isChanging
+                ? 1
+                : all.stream().mapToInt(Namespace::writeQuorum).min().orElse(1);
+    }
+
+    /// The same of W and R.
+    public int quorumMin() {
+        return Math.min(
+                writeQuorumMin(),
+                all.stream().mapToInt(Namespace::readQuorum).min().orElse(1));
     }
 
     public Namespace fallback() {
@@ -66,21 +115,24 @@ public final class Namespaces {
         return all;
     }
 
+    @Override
     public Namespace of(Key key) {
         return all.get(placeOf(key));
     }
 
     /// The place of the key's namespace in [#all].
     public int placeOf(Key key) {
-        byte[] bytes = key.bytes();
-        int from = key.nameAt();
         for (int i = 0; i < prefixes.size(); i++) {
-            byte[] prefix = prefixes.get(i);
-            int to = from + prefix.length;
-            if (bytes.length >= to && Arrays.equals(bytes, from, to, prefix, 0, prefix.length)) {
+            if (hasPrefix(key, prefixes.get(i))) {
                 return i + 1;
             }
         }
         return 0;
+    }
+
+    private static boolean hasPrefix(Key key, byte[] prefix) {
+        byte[] bytes = key.bytes();
+        int to = key.nameAt() + prefix.length;
+        return bytes.length >= to && Arrays.equals(bytes, key.nameAt(), to, prefix, 0, prefix.length);
     }
 }

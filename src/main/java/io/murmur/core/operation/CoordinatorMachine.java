@@ -7,7 +7,7 @@ import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Outputs;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Failure;
 import io.murmur.core.operation.message.Outcome;
@@ -20,13 +20,16 @@ import io.murmur.core.operation.quorum.StaleReplicas;
 import io.murmur.core.operation.quorum.Target;
 import io.murmur.core.operation.quorum.Targets;
 import io.murmur.core.replica.event.ReplicaEvent;
+import io.murmur.core.replica.message.ReplicaReply;
 import io.murmur.core.ring.ClusterMachine;
 import io.murmur.core.ring.ClusterState;
 import io.murmur.core.trace.OperationTrace;
 import io.murmur.core.trace.ServiceTime;
 import io.murmur.core.trace.Turn;
 import io.murmur.core.version.VersionVector;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /// Coordinates operations: creates a [RequestMachine] for each, passes replies to it, and advances its time.
@@ -40,7 +43,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Maximum number of keys being read for scans.
     private static final int PARTS_MAX = 1024;
 
-    private final Namespaces namespaces;
+    private final NamespaceSource namespaces;
     private Targets targets;
     private final ReplicationLimits limits;
     private final CoordinatorSettings settings;
@@ -62,9 +65,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     ///
     /// @param cluster the initial state; each input brings the current one
     /// @param boot random per start of the coordinator
-    public CoordinatorMachine(ClusterState cluster, Namespaces namespaces, CoordinatorSettings settings, long boot) {
+    public CoordinatorMachine(
+            ClusterState cluster, NamespaceSource namespaces, CoordinatorSettings settings, long boot) {
         this.namespaces = namespaces;
-        this.targets = new Targets(cluster, namespaces);
+        this.targets = new Targets(cluster, namespaces, settings.safeguards());
         this.limits = settings.limits();
         this.settings = settings;
         this.ackTimes = new AckTimes(limits.resendMillis());
@@ -80,7 +84,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     @Override
     public void on(CoordinatorInput input, ClusterState cluster, Now now, Outputs<Outcome> outputs) {
         if (cluster != targets.cluster()) {
-            targets = new Targets(cluster, namespaces);
+            targets = new Targets(cluster, namespaces, settings.safeguards());
         }
         if (now.nanos() != turn.beganNanos()) {
             turn = new Turn(now.nanos());
@@ -105,7 +109,15 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void tick(Now now) {
         // Parts first: a scan that ends with its last part is then removed in the same tick.
         parts.sweep(part -> tick(part, now));
-        requests.sweep(request -> tick(request, now));
+        List<RequestMachine> outdated = new ArrayList<>(0);
+        requests.sweep(request -> {
+            if (isOutdated(request, now)) {
+                outdated.add(request);
+            } else {
+                tick(request, now);
+            }
+        });
+        outdated.forEach(request -> goOn(request, now));
         out.note(null);
         voids.sweep(offer -> offer.tick(now, out));
     }
@@ -115,6 +127,32 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         if (ticket != null && !request.isDone()) {
             begin(ticket);
             request.advance(targets.cluster()::isReachable, now, out);
+        }
+    }
+
+    /// Whether an operation has to go on under another epoch than that of its request.
+    private boolean isOutdated(RequestMachine request, Now now) {
+        Ticket ticket = request.ticket();
+        if (ticket == null || request.isDone() || !ticket.isWorthMore(now) || !request.mayGoOnAnew()) {
+            return false;
+        }
+        return request instanceof ForwardMachine || targets.isOutdated(ticket.target());
+    }
+
+    /// Goes on under the current epoch, with a correlation of its own, so that no earlier answer counts.
+    private void goOn(RequestMachine request, Now now) {
+        Ticket ticket = Objects.requireNonNull(request.ticket());
+        requests.remove(ticket.target().correlation());
+        if (request instanceof WriteMachine write && write.hasEvent()) {
+            begin(ticket);
+            ClientOperation.OfKey put = write.operation();
+            Target target = targets.of(put, requests.nextCorrelation());
+            ticket.goesTo(target);
+            requests.add(write);
+            write.resume(target, levelOf(put, target), now, out);
+        } else {
+            request.abandon();
+            submit(ticket, ticket.operation(), now);
         }
     }
 
@@ -142,6 +180,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     private void submit(Ticket ticket, ClientOperation operation, Now now) {
         begin(ticket);
+        ticket.isFor(operation);
         if (requests.isFull()) {
             ticket.fail(Failure.OVERLOADED, out);
             return;
@@ -149,8 +188,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         Target target = switch (operation) {
             case ClientOperation.OfKey ofKey -> targets.of(ofKey, requests.nextCorrelation());
             case ClientOperation.List list -> targets.of(list.partition(), requests.nextCorrelation());
-            case ClientOperation.Count count -> targets.of(count.partition(), requests.nextCorrelation());
-            case ClientOperation.Confirm confirm -> targets.of(confirm.partition(), requests.nextCorrelation());
+            case ClientOperation.Count count -> targets.ofWhole(count.partition(), requests.nextCorrelation());
+            case ClientOperation.Confirm confirm -> targets.ofWhole(confirm.partition(), requests.nextCorrelation());
         };
         List<NodeId> reachable = targets.inOrder(target);
         switch (operation) {
@@ -193,7 +232,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     private void read(Asked asked, ClientOperation.Get get, List<NodeId> preferred, Now now) {
         Target target = asked.target();
-        int readQuorum = targets.readQuorum(get, target.replicas());
+        int readQuorum = targets.readQuorum(get, target);
         if (!targets.canReach(readQuorum, target)) {
             asked.ticket().fail(Failure.TOO_FEW_OWNERS, out);
             return;
@@ -204,9 +243,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private ReadMachine reading(Asked asked, Key key, int readQuorum, List<NodeId> preferred, Now now) {
         Namespace namespace = namespaces.of(key);
         int writeQuorum =
-                Math.min(namespace.writeQuorum(), asked.target().replicas().size());
+                Math.min(namespace.writeQuorum(), asked.target().voters().size());
         var level = new Level(readQuorum, writeQuorum, namespace.conflict(), true);
-        boolean allReachable = targets.canReach(preferred.size(), asked.target());
+        boolean allReachable = targets.cluster().reachableOf(preferred) == preferred.size();
         List<NodeId> order = allReachable ? laggards.last(preferred, now) : preferred;
         var request = new ReadRequest(key, level, namespace.repair(), order, allReachable, asked.seen());
         return new ReadMachine(asked.target(), asked.ticket(), request, settings);
@@ -215,7 +254,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// A page may hold keys of all namespaces, so it needs the greatest read quorum of any of them.
     private int listReplicas(Target target) {
         boolean asksEnough = settings.safeguards().has(Safeguard.LIST_FROM_ENOUGH);
-        return asksEnough ? targets.readQuorumMax(target.replicas()) : 1;
+        return asksEnough ? targets.readQuorumMax(target) : 1;
     }
 
     private void look(Target target, Ticket ticket, ScanMachine.Look look, Now now) {
@@ -243,17 +282,23 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     private void write(Asked asked, ClientOperation.Put put, Now now) {
         Target target = asked.target();
-        int writeQuorum = targets.writeQuorum(put, target.replicas());
-        if (!targets.canReach(writeQuorum, target)) {
+        Level level = levelOf(put, target);
+        if (!targets.canReach(level.writeQuorum(), target)) {
             asked.ticket().fail(Failure.TOO_FEW_OWNERS, out);
             return;
         }
-        Namespace namespace = namespaces.of(put.key());
-        int readQuorum = targets.readQuorum(put, target.replicas());
-        var level = new Level(readQuorum, writeQuorum, namespace.conflict(), namespace.pushes(writeQuorum));
+
         var machine = new WriteMachine(target, asked.ticket(), put, level, settings);
         machine.follow(asked.seen(), writePatience);
         start(target, machine, now);
+    }
+
+    /// A leaving replica is no quorum by itself, so it sends what others would fetch.
+    private Level levelOf(ClientOperation.OfKey put, Target target) {
+        Namespace namespace = namespaces.of(put.key());
+        int writeQuorum = targets.writeQuorum(put, target);
+        boolean pushes = namespace.pushes(writeQuorum) || target.isLeaving();
+        return new Level(targets.readQuorum(put, target), writeQuorum, namespace.conflict(), pushes);
     }
 
     private static Failure cannotForward(Ticket ticket) {
@@ -288,7 +333,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void forward(WriteMachine write, Failure refused, Now now) {
         ClientOperation.OfKey put = write.operation();
         Target target = targets.of(put, requests.nextCorrelation());
-        int needed = targets.writeQuorum(put, target.replicas());
+        int needed = targets.writeQuorum(put, target);
         int storing = targets.reachableOthers(target).size() + (refused == Failure.CLOCK_AHEAD ? 1 : 0);
         boolean isForwarded = settings.safeguards().has(Safeguard.HAND_OVER_REFUSED);
         if (!isForwarded || storing < needed || !write.ticket().isWorthMore(now)) {
@@ -303,7 +348,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             OperationTrace trace = new OperationTrace(targets.cluster().self(), arrivedNanos, forward.isDetailed());
             long deadlineNanos = now.nanosAfterMillis(forward.timeoutMillis());
             Ticket ticket = new Ticket(from, forward.correlation(), deadlineNanos, trace);
-            submit(ticket, forwards.operationOf(forward, namespaces), now);
+            submit(ticket, forwards.operationOf(forward, targets), now);
         }
     }
 
@@ -312,9 +357,12 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             OperationTrace trace = machine.ticket().trace();
             trace.step(turn, from, result.correlation(), serviceTime, result.path());
             out.note(trace);
-            machine.forwarded(from, result.outcome(), now, out);
+            machine.forwarded(
+                    from, result.outcome(), targets.isMoving(machine.ticket().target()), now, out);
             removeIfDone(requests, result.correlation(), machine);
-            if (machine.isLeftToUs() && machine.operation() instanceof ClientOperation.OfKey operation) {
+            if (machine.isLeftToUs() && targets.isOutdated(machine.ticket().target())) {
+                submit(machine.ticket(), machine.operation(), now);
+            } else if (machine.isLeftToUs() && machine.operation() instanceof ClientOperation.OfKey operation) {
                 Target target = targets.of(operation, requests.nextCorrelation());
                 Asked asked = new Asked(target, machine.ticket(), seenBy(operation));
                 carryOut(operation, asked, targets.inOrder(target), now);
@@ -325,7 +373,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void offerVoid(ReplicaEvent.GapVoided gap, Now now) {
         out.note(null);
         if (!voids.isFull()) {
-            Target target = targets.of(gap.partition(), voids.nextCorrelation());
+            Target target = targets.ofWhole(gap.partition(), voids.nextCorrelation());
             var offer =
                     new GapMachine(target, gap, limits, () -> targets.cluster().isReachable(target.self()));
             start(voids, target, offer, now);
@@ -337,6 +385,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     }
 
     private void start(RequestTable table, Target target, RequestMachine machine, Now now) {
+        Ticket ticket = machine.ticket();
+        if (ticket != null) {
+            ticket.goesTo(target);
+        }
         table.add(machine);
         machine.begin(now, out);
         removeIfDone(table, target.correlation(), machine);
@@ -373,6 +425,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         } else if (ticket != null && ticket.part() != null) {
             ScanMachine page = ticket.part().page();
             removeIfDone(requests, page.correlation(), page);
+        } else if (replied.reply() instanceof ReplicaReply.StaleEpoch && isOutdated(machine, now)) {
+            goOn(machine, now);
         }
     }
 

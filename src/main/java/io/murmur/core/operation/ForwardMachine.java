@@ -37,6 +37,9 @@ final class ForwardMachine implements RequestMachine {
     private long start;
     private boolean leftToUs;
 
+    /// Whether all nodes have said that they are no replicas, so that the operation is to be submitted again.
+    private boolean isMisdirected;
+
     /// Creates the request; nothing is sent yet.
     ///
     /// @param startOf see [ClusterState#startOf]; asked again each time
@@ -64,8 +67,9 @@ final class ForwardMachine implements RequestMachine {
         // Replicas reply to the coordinator that asked them. This one asks coordinators, see forwarded().
     }
 
-    void forwarded(NodeId from, Outcome outcome, Now now, Outputs<Outcome> out) {
-        if (isDone() || !(from.equals(current()) || isLateRead(outcome))) {
+    /// @param isMoving whether the other nodes may know another epoch of the partition
+    void forwarded(NodeId from, Outcome outcome, boolean isMoving, Now now, Outputs<Outcome> out) {
+        if (isDone() || isMisdirected || !(from.equals(current()) || isLateRead(outcome))) {
             return;
         }
         boolean isLeftToOthers =
@@ -74,9 +78,17 @@ final class ForwardMachine implements RequestMachine {
             askNext(now, out);
         } else if (isLeftToOthers && way.thenHere()) {
             leftToUs = true;
+        } else if (isLeftToOthers && isMoving && outcome.equals(new Outcome.Failed(Failure.TRY_AGAIN))) {
+            isMisdirected = true;
         } else {
             ticket.answer(outcome, out);
         }
+    }
+
+    /// Who was handed the operation goes on with it, whatever its epoch.
+    @Override
+    public boolean mayGoOnAnew() {
+        return isMisdirected;
     }
 
     private NodeId current() {
@@ -90,7 +102,7 @@ final class ForwardMachine implements RequestMachine {
 
     @Override
     public void tick(Now now, Outputs<Outcome> out) {
-        if (!isSilent()) {
+        if (isMisdirected || !isSilent()) {
             return;
         }
         if (forward.operation().isWrite()) {
@@ -107,7 +119,7 @@ final class ForwardMachine implements RequestMachine {
 
     @Override
     public void end(Now now, Outputs<Outcome> out) {
-        ticket.fail(forward.operation().isWrite() ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
+        ticket.fail(forward.operation().isWrite() && !isMisdirected ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
     }
 
     /// Whether no other node executed the operation, and this one should. Then this machine is done without having

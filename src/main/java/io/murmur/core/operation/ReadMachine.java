@@ -76,7 +76,7 @@ final class ReadMachine implements RequestMachine {
         this.level = request.level();
         boolean waits =
                 request.repair() == ReadRepair.BLOCKING && target.fallbacks().isEmpty();
-        this.needed = waits ? level.holders(target.replicas().size()) : 0;
+        this.needed = waits ? level.holders(target.voters().size()) : 0;
         this.limits = settings.limits();
         this.safeguards = settings.safeguards();
         this.merge = new ObjectMerge(safeguards);
@@ -86,7 +86,8 @@ final class ReadMachine implements RequestMachine {
 
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
-        askUpTo(level.readQuorum(), now, out);
+        retryNanos = now.nanosAfterMillis(limits.hedgeMillis());
+        answers.askQuorum(ticket.waitsMillis(now), out);
     }
 
     private void askUpTo(int count, Now now, Outputs<Outcome> out) {
@@ -103,7 +104,7 @@ final class ReadMachine implements RequestMachine {
         if (!target.isOf(reply.correlation(), phase()) || !target.replicas().contains(from)) {
             return;
         }
-        boolean isFallback = target.fallbacks().contains(from);
+        boolean isFallback = target.mayHoldPurged(from);
         heldBytes += reply.objectBytes();
         switch (reply) {
             case ReplicaReply.Held _, ReplicaReply.HeldBehind _, ReplicaReply.HeldDigest _
@@ -128,7 +129,8 @@ final class ReadMachine implements RequestMachine {
                 trustsFallbacks &= isFallback || reason != Refusal.SEEN_BEFORE;
                 turnToOthers(from, now, out);
             }
-            case ReplicaReply.StaleEpoch _ -> turnToOthers(from, now, out);
+            // One of the two nodes is about to learn the next epoch.
+            case ReplicaReply.StaleEpoch _ -> retryNanos = now.nanos();
             case ReplicaReply.PurgeVoted _, ReplicaReply.OfWrite _, ReplicaReply.OfScan _ -> {}
         }
     }
@@ -164,11 +166,11 @@ final class ReadMachine implements RequestMachine {
         before = answers.objects();
         answers = new ReadRound(answers.number() + 2, target, request, limits.unaskedBytesMax(), merge);
         looksFurther = false;
-        askUpTo(level.readQuorum(), now, out);
+        begin(now, out);
     }
 
     private void compare(Now now, Outputs<Outcome> out) {
-        if (repairing != null || answers.count() < level.readQuorum()) {
+        if (repairing != null || answers.quorum() < level.readQuorum()) {
             return;
         }
         if (answers.areAllBehind() && answers.count() < target.replicas().size()) {
@@ -195,11 +197,12 @@ final class ReadMachine implements RequestMachine {
     /// Whether the merged object can be returned without a repair.
     private boolean isSettled() {
         return isHeldByMany()
-                || (answers.holders() >= needed && target.replicas().stream().noneMatch(this::isLacking));
+                || (answers.quorumOfHolders() >= needed
+                        && target.replicas().stream().noneMatch(this::isLacking));
     }
 
     private boolean isHeldByMany() {
-        return target.fallbacks().isEmpty() && answers.holders() >= Math.max(needed, level.readQuorum());
+        return target.fallbacks().isEmpty() && answers.quorumOfHolders() >= Math.max(needed, level.readQuorum());
     }
 
     private boolean isLacking(NodeId replica) {

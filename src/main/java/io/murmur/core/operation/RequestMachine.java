@@ -46,6 +46,14 @@ sealed interface RequestMachine
         return false;
     }
 
+    /// Whether it can stop here if its partition has another epoch, so that the operation goes on under that one.
+    default boolean mayGoOnAnew() {
+        return true;
+    }
+
+    /// Another request goes on under its ticket.
+    default void abandon() {}
+
     /// Answers with what is known by now: usually that the client may try again.
     default void end(Now now, Outputs<Outcome> out) {
         Ticket ticket = ticket();

@@ -39,6 +39,7 @@ final class ScanMachine implements RequestMachine {
     private final Set<Key> dead = new TreeSet<>();
     private @Nullable MergedPage merged;
     private List<Key> doubted = List.of();
+    private boolean isAbandoned;
     private int unread;
     private int next;
     private long retryNanos;
@@ -62,7 +63,10 @@ final class ScanMachine implements RequestMachine {
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
         wallMillis = now.wallMillis();
-        for (int asked = 0; asked < look.needed(); asked++) {
+        int beyondQuorum = target.voters().isJoint() ? 1 : 0;
+        for (int asked = 0;
+                asked < Math.min(look.needed() + beyondQuorum, look.preferred().size());
+                asked++) {
             askNext(now, out);
         }
     }
@@ -92,7 +96,7 @@ final class ScanMachine implements RequestMachine {
         switch (reply) {
             case ReplicaReply.RowsListed page -> {
                 pages.put(from, page);
-                if (pages.size() >= look.needed()) {
+                if (target.voters().count(pages::containsKey) >= look.needed()) {
                     merge(out);
                 }
             }
@@ -167,6 +171,16 @@ final class ScanMachine implements RequestMachine {
         if (merged == null && now.hasReached(retryNanos)) {
             askNext(now, out);
         }
+    }
+
+    @Override
+    public void abandon() {
+        isAbandoned = true;
+    }
+
+    @Override
+    public boolean isDone() {
+        return isAbandoned || ticket.isOver();
     }
 
     @Override

@@ -4,10 +4,13 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Outputs;
+import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Failure;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.operation.message.PeerMessage;
+import io.murmur.core.operation.quorum.Target;
 import io.murmur.core.trace.OperationTrace;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Where the outcome of a request goes, and until when. A request is done when its ticket is answered. Mutable, owned
@@ -25,6 +28,8 @@ final class Ticket {
     private final OperationTrace trace;
     private final @Nullable Part part;
     private boolean answered;
+    private @Nullable ClientOperation operation;
+    private @Nullable Target target;
 
     /// @param asker the node whose coordinator forwarded the operation; null for a client of this node
     /// @param number the client's ticket, or the asker's correlation
@@ -45,6 +50,24 @@ final class Ticket {
         this.deadlineNanos = scan.deadlineNanos;
         this.trace = scan.trace;
         this.part = part;
+    }
+
+    /// Notes what is asked for, so that it can be submitted again.
+    void isFor(ClientOperation asked) {
+        operation = asked;
+    }
+
+    ClientOperation operation() {
+        return Objects.requireNonNull(operation);
+    }
+
+    /// Notes whom its current request asks.
+    void goesTo(Target asked) {
+        target = asked;
+    }
+
+    Target target() {
+        return Objects.requireNonNull(target);
     }
 
     /// Whether another node has forwarded the operation.

@@ -54,20 +54,28 @@ import org.jspecify.annotations.Nullable;
 ///   agree. If they know more, the local replica merges that ([Correction]) and tries again.
 ///
 /// A write that is refused before it has an event fails as "surely not executed" (see [#refusedHere]). If it may have
-/// been executed when the deadline passes or W replicas are out of reach, it fails as "unknown".
+/// been executed when the deadline passes or W replicas are out of reach, it fails as "unknown". When the epoch of its
+/// partition changes, a write that has an event goes on with it ([#resume]); any other begins anew.
 final class WriteMachine implements RequestMachine {
 
-    private final Target target;
     private final Ticket ticket;
     private final ClientOperation.Put put;
-    private final Level level;
+
     private final ReplicationLimits limits;
     private final Safeguards safeguards;
     private final ObjectMerge merge;
-    /// Number of replicas that must have made the event durable.
-    private final int needed;
+
     private final WriteAnswer answer = new WriteAnswer();
+    private Target target;
+    private Level level;
     private WritePhase phase;
+
+    /// What the local replica is asked to create; null once it has answered.
+    private ReplicaRequest.@Nullable CreateEvent creating;
+
+    /// The same if it was refused because of its epoch.
+    private ReplicaRequest.@Nullable CreateEvent outdated;
+
     /// The last event that was created, or is to be.
     private Replication event;
     /// What replicas know of the key beyond the event, merged.
@@ -91,10 +99,9 @@ final class WriteMachine implements RequestMachine {
         this.ticket = ticket;
         this.put = put;
         this.merge = new ObjectMerge(safeguards);
-        this.needed =
-                safeguards.has(Safeguard.ANSWER_AFTER_W) ? level.writeQuorum() : Math.max(1, level.writeQuorum() - 1);
+
         this.first = ticket.isForwarded() && put.tries() == AttemptCount.FIRST ? Attempt.HANDED_OVER : Attempt.FIRST;
-        this.event = new Replication(Replication.FIRST, target, needed);
+        this.event = new Replication(Replication.FIRST, target, needed());
         this.phase = event;
     }
 
@@ -132,7 +139,7 @@ final class WriteMachine implements RequestMachine {
     }
 
     private void createFirst(Now now, Outputs<Outcome> out) {
-        create(new Replication(Replication.FIRST, target, needed), put.mutation(), put.past(), now, out);
+        create(new Replication(Replication.FIRST, target, needed()), put.mutation(), put.past(), now, out);
     }
 
     private void create(Replication next, Mutation mutation, @Nullable CausalPast past, Now now, Outputs<Outcome> out) {
@@ -141,8 +148,38 @@ final class WriteMachine implements RequestMachine {
         boolean isFirst = next.number() == Replication.FIRST;
         Attempt attempt = isFirst ? first : takesBack ? Attempt.TAKE_BACK : Attempt.SUPERSEDE;
         var routing = target.routing(next.number());
-        var request = new ReplicaRequest.CreateEvent(routing, put.key(), mutation, past, put.operation(), attempt);
-        out.send(target.self(), request, ticket.waitsMillis(now));
+        creating = new ReplicaRequest.CreateEvent(routing, put.key(), mutation, past, put.operation(), attempt);
+        out.send(target.self(), creating, ticket.waitsMillis(now));
+    }
+
+    /// Number of replicas that must have made an event durable.
+    private int needed() {
+        return safeguards.has(Safeguard.ANSWER_AFTER_W) ? level.writeQuorum() : Math.max(1, level.writeQuorum() - 1);
+    }
+
+    /// It waits for the local replica, which may have created an event under the old epoch.
+    @Override
+    public boolean mayGoOnAnew() {
+        return creating == null;
+    }
+
+    /// Whether the write has left something at a replica.
+    boolean hasEvent() {
+        return event.isCreated() || event.number() != Replication.FIRST;
+    }
+
+    /// Goes on under another epoch; for a write that [#hasEvent].
+    void resume(Target next, Level nextLevel, Now now, Outputs<Outcome> out) {
+        target = next;
+        level = nextLevel;
+        event = event.under(next, needed());
+        ReplicaRequest.CreateEvent refused = outdated;
+        outdated = null;
+        if (refused != null) {
+            create(event, refused.mutation(), refused.past(), now, out);
+        } else {
+            enter(phase instanceof Learning ? new Learning(next, put.key(), beyond) : event, now, out);
+        }
     }
 
     @Override
@@ -150,8 +187,16 @@ final class WriteMachine implements RequestMachine {
         if (!target.isOf(reply.correlation(), phase.number())) {
             return;
         }
+        ReplicaRequest.CreateEvent asked = creating;
+        creating = null;
+        if (reply instanceof ReplicaReply.StaleEpoch) {
+            // One of the two nodes is about to learn the next epoch.
+            outdated = asked == null ? outdated : asked;
+            resendNanos = now.nanos();
+            return;
+        }
         Refusal refusal = reply instanceof ReplicaReply.Refused(_, var reason) ? reason : null;
-        boolean isRefused = refusal != null || reply instanceof ReplicaReply.StaleEpoch;
+        boolean isRefused = refusal != null;
         switch (phase) {
             case CatchUp catchUp -> {
                 switch (catchUp.hear(from, reply, ticket.waitsMillis(now), out)) {
@@ -187,7 +232,7 @@ final class WriteMachine implements RequestMachine {
         switch (lookup.memory()) {
             case SEEN -> {
                 answer.existed(lookup.object().isAliveAt(now.wallMillis()));
-                event = new Replication(Replication.REMEMBERED, target, needed);
+                event = new Replication(Replication.REMEMBERED, target, needed());
                 event.markRepeated();
                 ReplicaRequest.Merge whole = whole(lookup.object(), List.of());
                 replicate(whole, VersionVector.EMPTY, now, out);
@@ -302,7 +347,7 @@ final class WriteMachine implements RequestMachine {
     private void createAgain(Now now, Outputs<Outcome> out) {
         List<Dot> applied = event.applied();
         Mutation again = applied.isEmpty() ? put.mutation() : put.mutation().anew(applied.getFirst());
-        create(new Replication(Replication.SECOND, target, needed), again, null, now, out);
+        create(new Replication(Replication.SECOND, target, needed()), again, null, now, out);
     }
 
     /// Supersedes what other replicas hold. If the reply depends on the order of writes, the local replica
@@ -314,11 +359,11 @@ final class WriteMachine implements RequestMachine {
         StoredObject object = event.object();
         CausalPast past = object.past().merge(beyond.past());
         if (safeguards.has(Safeguard.SUPERSEDE_UNDER_NEW_DOT)) {
-            create(new Replication(Replication.SECOND, target, needed), put.mutation(), past, now, out);
+            create(new Replication(Replication.SECOND, target, needed()), put.mutation(), past, now, out);
         } else {
             // Only in tests, which switch this safeguard off.
             List<Dot> applied = event.applied();
-            event = new Replication(Replication.SECOND, target, needed);
+            event = new Replication(Replication.SECOND, target, needed());
             StoredObject widened = StoredObject.of(past.context(), object.siblings(), past.totals());
             ReplicaRequest.Merge whole = whole(widened, applied);
             replicate(whole, VersionVector.EMPTY, now, out);

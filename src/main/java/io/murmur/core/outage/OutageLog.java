@@ -30,7 +30,7 @@ public final class OutageLog {
 
     private static final int CONFLICT_BYTES_MAX = 16 << 10;
 
-    private final Map<NodeId, Set<Integer>> shared;
+    private Map<NodeId, Set<Integer>> shared;
     private final TreeMap<NodeId, Running> running = new TreeMap<>();
     private final ArrayDeque<Outage> ended;
 
@@ -97,6 +97,24 @@ public final class OutageLog {
         this.ended = new ArrayDeque<>(before.newestFirst());
         for (NodeId peer : this.shared.keySet()) {
             running.put(peer, new Running(peer, true, nowMillis, 0, unsettled(peer)));
+        }
+    }
+
+    /// The partition map has changed. An outage of a node that is no member any more ends without agreement.
+    ///
+    /// @param current the partitions that this node shares with each other member
+    /// @param joined the members that are new; their absence until now is no outage
+    public void follow(Map<NodeId, Set<Integer>> current, Set<NodeId> joined, long nowMillis) {
+        shared = Collections.unmodifiableMap(new TreeMap<>(current));
+        joined.forEach(peer -> running.put(peer, new Running(peer, true, nowMillis, 0, unsettled(peer))));
+        for (Running cut : List.copyOf(running.values())) {
+            cut.unsettled.retainAll(unsettled(cut.peer));
+            if (!current.containsKey(cut.peer)) {
+                cut.untilMillis = cut.untilMillis == Outage.NOT_YET ? nowMillis : cut.untilMillis;
+                end(cut);
+            } else if (cut.untilMillis != Outage.NOT_YET) {
+                settle(cut, nowMillis);
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Outputs;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.merkle.MerkleTree;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.replica.message.ReplicaReply;
 import io.murmur.core.ring.ClusterMachine;
 import io.murmur.core.ring.ClusterState;
@@ -20,9 +21,11 @@ import io.murmur.core.version.ActorId;
 import io.murmur.core.version.IntervalSet;
 import io.murmur.core.version.PartitionClock;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +39,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     /// Runs of lost events that are asked about at once.
     private static final int LOST_MAX = 64;
 
-    private final boolean isSloppy;
+    private final NamespaceSource namespaces;
     private final PurgeSettings settings;
     private final Correlations correlations;
     private final TreeMap<Integer, Tombstones> partitions = new TreeMap<>();
@@ -55,10 +58,11 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     /// Purging that has not begun.
     ///
     /// @param cluster as it is known at the start; each input brings a newer one
-    /// @param isSloppy whether nodes that own nothing of a partition may keep something for its replicas
-    public PurgeMachine(ClusterState cluster, boolean isSloppy, PurgeSettings settings, Correlations correlations) {
+    /// @param namespaces if one is sloppy, any node may keep something for the replicas of a partition
+    public PurgeMachine(
+            ClusterState cluster, NamespaceSource namespaces, PurgeSettings settings, Correlations correlations) {
         this.cluster = cluster;
-        this.isSloppy = isSloppy;
+        this.namespaces = namespaces;
         this.settings = settings;
         this.correlations = correlations;
         this.listing = new RequestSender(LIST_MILLIS_MAX, 1, correlations);
@@ -147,9 +151,9 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         return inTurn;
     }
 
-    /// Not without all replicas. Who is away now lacks something when it is back.
+    /// Not without all replicas, nor while one of them moves. Who is away now lacks something when it is back.
     private boolean canBePurged(int partition, Tombstones dead, Now now) {
-        boolean all = true;
+        boolean all = cluster.replicasOf(partition).move() == null;
         for (NodeId replica : cluster.replicasOf(partition).nodes()) {
             if (!cluster.isReachable(replica)) {
                 dead.isBehind(replica, now);
@@ -169,14 +173,22 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         clock.byActor().keySet().forEach(actor -> missed(shown.partition(), actor, clock.missingOf(actor), now, out));
     }
 
-    /// Whether the writer has ended for sure its own node says when it is asked.
+    /// Whether the writer has ended for sure its own node says when it is asked, unless that node is lost.
     private void missed(int partition, ActorId actor, IntervalSet counters, Now now, Outputs<PurgeNotice> out) {
-        List<NodeId> voters = new ArrayList<>(cluster.replicasOf(partition).nodes());
-        voters.addAll(isSloppy ? cluster.fallbacksOf(partition) : List.of());
+        SequencedSet<NodeId> concerned =
+                new LinkedHashSet<>(cluster.replicasOf(partition).nodes());
+        if (namespaces.current().anySloppy()) {
+            concerned.addAll(cluster.members());
+        }
+        if (!cluster.isLost(actor.node())) {
+            concerned.add(actor.node());
+        }
+        List<NodeId> voters = List.copyOf(concerned);
         boolean isAsked = lost.stream()
                 .anyMatch(events ->
                         events.partition() == partition && events.actor().equals(actor));
-        boolean canBeAsked = voters.contains(actor.node()) && cluster.reachableOf(voters) == voters.size();
+        boolean canBeAsked =
+                cluster.replicasOf(partition).move() == null && cluster.reachableOf(voters) == voters.size();
         if (isAsked || !canBeAsked || !hasEnded(actor) || !partitions.containsKey(partition)) {
             return;
         }
@@ -189,7 +201,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
 
     private boolean hasEnded(ActorId actor) {
         long incarnation = cluster.incarnationOf(actor.node());
-        return (incarnation != ClusterState.UNKNOWN && incarnation != actor.incarnation())
+        return cluster.isLost(actor.node())
+                || (incarnation != ClusterState.UNKNOWN && incarnation != actor.incarnation())
                 || !settings.safeguards().has(Safeguard.VOID_WHAT_HAS_ENDED);
     }
 

@@ -2,7 +2,7 @@ package io.murmur.core.replica;
 
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Safeguard;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.replica.message.ReplicaReply;
 import io.murmur.core.replica.message.ReplicaRequest;
 import io.murmur.core.value.CausalPast;
@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class CreateEventStep {
 
     private final BatchDraft draft;
-    private final Namespaces namespaces;
+    private final NamespaceSource namespaces;
     private final Terms.Rules rules;
     private final DotAssignment naming;
 
-    CreateEventStep(BatchDraft draft, Namespaces namespaces, Terms.Rules rules) {
+    CreateEventStep(BatchDraft draft, NamespaceSource namespaces, Terms.Rules rules) {
         this.draft = draft;
         this.namespaces = namespaces;
         this.rules = rules;

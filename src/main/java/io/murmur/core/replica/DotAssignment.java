@@ -2,7 +2,7 @@ package io.murmur.core.replica;
 
 import io.murmur.core.machine.Now;
 import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.replica.event.Provenance;
 import io.murmur.core.replica.event.ReplicaNotice;
 import io.murmur.core.replica.event.RowChange;
@@ -23,9 +23,9 @@ final class DotAssignment {
     private static final int SIBLINGS_WARN = 10;
 
     private final BatchDraft draft;
-    private final Namespaces namespaces;
+    private final NamespaceSource namespaces;
 
-    DotAssignment(BatchDraft draft, Namespaces namespaces) {
+    DotAssignment(BatchDraft draft, NamespaceSource namespaces) {
         this.draft = draft;
         this.namespaces = namespaces;
     }

@@ -48,5 +48,11 @@ public sealed interface LaneCommand {
     ///
     /// @param clean whether the node was stopped cleanly, so that no dot can be missing in the journal
     /// @param lost whether the data directory has lost data, and with it the memory of earlier operations
-    record Start(boolean clean, boolean lost) implements LaneCommand {}
+    /// @param foreign the partitions of which this node is no replica, by the map in its data directory
+    record Start(boolean clean, boolean lost, List<Integer> foreign) implements LaneCommand {
+
+        public Start(boolean clean, boolean lost) {
+            this(clean, lost, List.of());
+        }
+    }
 }

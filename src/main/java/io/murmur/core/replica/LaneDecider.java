@@ -2,10 +2,11 @@ package io.murmur.core.replica;
 
 import io.murmur.core.machine.Decider;
 import io.murmur.core.machine.Decision;
+import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.replica.event.Recorded;
 import io.murmur.core.replica.event.ReplicaEvent;
 import io.murmur.core.replica.event.ReplicaNotice;
@@ -28,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 /// the same batch will have done ([BatchDraft]), and all of it becomes durable together.
 public final class LaneDecider implements Decider<LaneState, LaneCommand, Recorded, ReplicaReply> {
 
-    private final Namespaces namespaces;
+    private final NamespaceSource namespaces;
     private final ReplicaLimits limits;
     private final Safeguards safeguards;
     private final Terms.Rules rules;
 
-    public LaneDecider(Namespaces namespaces, ReplicaLimits limits, Safeguards safeguards) {
+    public LaneDecider(NamespaceSource namespaces, ReplicaLimits limits, Safeguards safeguards) {
         this.namespaces = namespaces;
         this.limits = limits;
         this.safeguards = safeguards;
@@ -52,16 +53,31 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         return draft.finish();
     }
 
-    /// Whether this node's replica may be looked at for that: a replica's, or in a sloppy namespace anybody's.
-    public boolean mayShow(ReplicaRequest.Look request, ClusterState cluster) {
-        return cluster.isReplica(request.routing().partition())
+    /// Why this node does not answer a question; null if it does. A replica or a joining node does, in a sloppy
+    /// namespace also one that stands in.
+    public @Nullable ReplicaReply objectionTo(ReplicaRequest.Look request, ClusterState cluster) {
+        Routing routing = request.routing();
+        int partition = routing.partition();
+        if (isOfOtherEpoch(routing, cluster)) {
+            return new ReplicaReply.StaleEpoch(routing.correlation(), partition, cluster.epochOf(partition));
+        }
+        boolean mayShow = cluster.isReplica(partition)
+                || cluster.isJoining(partition)
                 || switch (request) {
-                    case ReplicaRequest.Read(_, var key, _) ->
-                        namespaces.of(key).sloppy();
-                    case ReplicaRequest.ReadAfter(_, var key, _, _) ->
-                        namespaces.of(key).sloppy();
+                    case ReplicaRequest.Read(_, var key, _) -> standsIn(key, partition, cluster);
+                    case ReplicaRequest.ReadAfter(_, var key, _, _) -> standsIn(key, partition, cluster);
                     case ReplicaRequest.ListRows _, ReplicaRequest.Count _ -> false;
                 };
+        return mayShow ? null : new ReplicaReply.Refused(routing.correlation(), Refusal.NOT_AN_OWNER);
+    }
+
+    private boolean isOfOtherEpoch(Routing routing, ClusterState cluster) {
+        long epoch = cluster.epochOf(routing.partition());
+        return epoch != 0 && routing.epoch() != epoch && safeguards.has(Safeguard.REFUSE_OTHER_EPOCH);
+    }
+
+    private boolean standsIn(Key key, int partition, ClusterState cluster) {
+        return namespaces.of(key).sloppy() && cluster.mayStandIn(partition);
     }
 
     @Override
@@ -74,6 +90,11 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     private void start(BatchDraft draft, LaneState state, LaneCommand.Start start, Now now) {
         long forgottenUpTo = start.lost() ? OperationId.firstSequenceAt(now.ownMillis()) : 0;
         for (ReplicaState replica : state.replicas()) {
+            if (!replica.hasBegun()
+                    && !replica.clock().isEmpty()
+                    && start.foreign().contains(replica.partition())) {
+                draft.record(new Recorded(new ReplicaEvent.ClockCleared(replica.partition()), null, true));
+            }
             if (!replica.hasBegun() && safeguards.has(Safeguard.FORGET_OWN_PAST)) {
                 var begun = new ReplicaEvent.IncarnationBegun(
                         replica.partition(), replica.self().incarnation(), forgottenUpTo);
@@ -104,18 +125,16 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         PurgeStep purge = new PurgeStep(draft, namespaces, handle.cluster(), limits, safeguards);
         for (Loaded loaded : handle.batch()) {
             Routing routing = loaded.request().routing();
-            long epoch = handle.cluster().epochOf(routing.partition());
+            ClusterState cluster = handle.cluster();
             ReplicaDraft replica = draft.replica(routing.partition());
             Refusal refused = refusalOf(handle, loaded.request());
-            boolean isReplica = handle.cluster().isReplica(routing.partition());
-            if (replica == null
-                    || (isReplica
-                            ? loaded.request() instanceof ReplicaRequest.Release
-                            : !mayStandInFor(loaded.request()))) {
-                draft.refuse(loaded, Refusal.NOT_AN_OWNER);
-            } else if (routing.epoch() != epoch) {
+            boolean isReplica = cluster.isReplica(routing.partition()) || cluster.isJoining(routing.partition());
+            if (isOfOtherEpoch(routing, cluster)) {
+                long epoch = cluster.epochOf(routing.partition());
                 draft.replyNow(
                         loaded.from(), new ReplicaReply.StaleEpoch(routing.correlation(), routing.partition(), epoch));
+            } else if (replica == null || !isItsBusiness(loaded.request(), cluster)) {
+                draft.refuse(loaded, Refusal.NOT_AN_OWNER);
             } else if (refused != null) {
                 draft.refuse(loaded, refused);
             } else {
@@ -126,6 +145,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     case ReplicaRequest.MergeChange request -> merge.change(replica, loaded, request, isReplica, now);
                     case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
                     case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
+                    case ReplicaRequest.Joined _ -> joined(draft, loaded, now);
                     case ReplicaRequest.PurgeVote request -> purge.vote(replica, loaded, request, now);
                     case ReplicaRequest.VoidVote request -> purge.voteVoid(replica, loaded, request, isReplica);
                     case ReplicaRequest.Purge request ->
@@ -137,23 +157,23 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         }
     }
 
-    /// Who stands in for a replica takes part in what clients do, and in bringing that home; nothing else of a
-    /// partition is its business.
-    private boolean mayStandInFor(ReplicaRequest.Change request) {
+    /// A joining node stores what it is sent, and creates nothing. Who stands in for a replica takes part in what
+    /// clients do. Whoever is neither brings home what it holds; nothing else of a partition is its business.
+    private boolean isItsBusiness(ReplicaRequest.Change request, ClusterState cluster) {
+        int partition = request.routing().partition();
+        if (cluster.isReplica(partition)) {
+            return !(request instanceof ReplicaRequest.Release);
+        }
+        boolean isJoining = cluster.isJoining(partition);
         return switch (request) {
-            case ReplicaRequest.CreateEvent(_, var key, _, _, _, _) ->
-                namespaces.of(key).sloppy();
-            case ReplicaRequest.Recall(_, var key, _) ->
-                namespaces.of(key).sloppy();
-            case ReplicaRequest.Merge(_, var key, _, _, _) ->
-                namespaces.of(key).sloppy();
-            case ReplicaRequest.MergeChange(_, var key, _, _, _) ->
-                namespaces.of(key).sloppy();
-            case ReplicaRequest.RemovePurged _, ReplicaRequest.Release _, ReplicaRequest.VoidVote _ -> true;
-            case ReplicaRequest.Restore _,
-                    ReplicaRequest.FillVoid _,
-                    ReplicaRequest.PurgeVote _,
-                    ReplicaRequest.Purge _ -> false;
+            case ReplicaRequest.CreateEvent create -> standsIn(create.key(), partition, cluster);
+            case ReplicaRequest.Recall recall -> isJoining || standsIn(recall.key(), partition, cluster);
+            case ReplicaRequest.Merge merge -> isJoining || standsIn(merge.key(), partition, cluster);
+            case ReplicaRequest.MergeChange change -> isJoining || standsIn(change.key(), partition, cluster);
+            case ReplicaRequest.RemovePurged _ -> true;
+            case ReplicaRequest.Release _, ReplicaRequest.VoidVote _ -> !isJoining;
+            case ReplicaRequest.FillVoid _, ReplicaRequest.Joined _ -> isJoining;
+            case ReplicaRequest.Restore _, ReplicaRequest.PurgeVote _, ReplicaRequest.Purge _ -> false;
         };
     }
 
@@ -163,13 +183,24 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         return switch (request) {
             case ReplicaRequest.CreateEvent _ -> handle.closedForCreating();
             case ReplicaRequest.Merge _, ReplicaRequest.MergeChange _, ReplicaRequest.Release _ -> null;
-            case ReplicaRequest.FillVoid _, ReplicaRequest.RemovePurged _, ReplicaRequest.Restore _ ->
-                handle.isClosedBy(Refusal.DISK_FULL) ? Refusal.DISK_FULL : null;
+            case ReplicaRequest.FillVoid _,
+                    ReplicaRequest.RemovePurged _,
+                    ReplicaRequest.Restore _,
+                    ReplicaRequest.Joined _ -> handle.isClosedBy(Refusal.DISK_FULL) ? Refusal.DISK_FULL : null;
             case ReplicaRequest.Recall _,
                     ReplicaRequest.PurgeVote _,
                     ReplicaRequest.VoidVote _,
                     ReplicaRequest.Purge _ -> handle.isClosedBy(Refusal.BOOTSTRAPPING) ? Refusal.BOOTSTRAPPING : null;
         };
+    }
+
+    private void joined(BatchDraft draft, Loaded loaded, Now now) {
+        int partition = loaded.request().routing().partition();
+        ReplicaEvent event = safeguards.has(Safeguard.FORGET_BEFORE_JOINING)
+                ? new ReplicaEvent.EventsLost(partition, OperationId.firstSequenceAt(now.ownMillis() + 1))
+                : new ReplicaEvent.Voted(partition);
+        draft.record(new Recorded(event, null, true));
+        draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
     private void recall(BatchDraft draft, ReplicaDraft replica, Loaded loaded, ReplicaRequest.Recall request) {

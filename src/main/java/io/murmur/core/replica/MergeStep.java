@@ -4,7 +4,7 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.replica.event.CountChange;
 import io.murmur.core.replica.event.DigestChange;
 import io.murmur.core.replica.event.Provenance;
@@ -35,13 +35,18 @@ final class MergeStep {
     private static final int FEW = 8;
 
     private final BatchDraft draft;
-    private final Namespaces namespaces;
+    private final NamespaceSource namespaces;
     private final ReplicaLimits limits;
     private final Safeguards safeguards;
     private final boolean diskFull;
     private final ObjectMerge merge;
 
-    MergeStep(BatchDraft draft, Namespaces namespaces, ReplicaLimits limits, Safeguards safeguards, boolean diskFull) {
+    MergeStep(
+            BatchDraft draft,
+            NamespaceSource namespaces,
+            ReplicaLimits limits,
+            Safeguards safeguards,
+            boolean diskFull) {
         this.diskFull = diskFull;
         this.draft = draft;
         this.namespaces = namespaces;

@@ -20,7 +20,13 @@ public final class OperationWindow {
     private static final Boolean SEEN = Boolean.TRUE;
     private static final int ORIGINS_MAX = 256;
 
-    private final OperationId[] ring;
+    private static final OperationId[] UNUSED = {};
+
+    private final int capacity;
+
+    /// Allocated with the first id: a node has a window for each partition, also for those of other nodes.
+    private OperationId[] ring = UNUSED;
+
     private final LookupTable<OperationId, Boolean> seen = new LookupTable<>();
     private int next;
     private int size;
@@ -32,7 +38,7 @@ public final class OperationWindow {
     /// @param capacity number of ids to remember, at least 1
     public OperationWindow(int capacity) {
         Invariant.check(capacity > 0, "a window remembers at least one operation");
-        this.ring = new OperationId[capacity];
+        this.capacity = capacity;
     }
 
     public boolean contains(OperationId operation) {
@@ -64,6 +70,9 @@ public final class OperationWindow {
     public void add(OperationId operation) {
         if (seen.put(operation, SEEN) != null) {
             return;
+        }
+        if (ring.length == 0) {
+            ring = new OperationId[capacity];
         }
         if (size == ring.length) {
             OperationId evicted = ring[next];

@@ -4,7 +4,7 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.replica.event.Recorded;
 import io.murmur.core.replica.event.ReplicaEvent;
 import io.murmur.core.replica.event.ReplicaNotice;
@@ -33,14 +33,14 @@ final class PurgeStep {
     private static final long SEQUENCE_MASK = OperationId.firstSequenceAt(1) - 1;
 
     private final BatchDraft draft;
-    private final Namespaces namespaces;
+    private final NamespaceSource namespaces;
     private final ClusterState cluster;
     private final ReplicaLimits limits;
     private final Safeguards safeguards;
 
     PurgeStep(
             BatchDraft draft,
-            Namespaces namespaces,
+            NamespaceSource namespaces,
             ClusterState cluster,
             ReplicaLimits limits,
             Safeguards safeguards) {

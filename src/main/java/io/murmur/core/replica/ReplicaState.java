@@ -64,6 +64,7 @@ public final class ReplicaState {
             }
             case ReplicaEvent.TreeCorrected(_, var segment, var correction) -> tree.correct(segment, correction);
             case ReplicaEvent.Voted _ -> {}
+            case ReplicaEvent.ClockCleared _ -> clock.clear();
             case ReplicaEvent.EventsLost(_, var forgottenUpTo) -> operations.forgetAll(forgottenUpTo);
             case ReplicaEvent.Purged(_, var keyHash, var digest, var time, var count) -> {
                 count(count);

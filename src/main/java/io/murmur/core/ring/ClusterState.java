@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 /// each node. Immutable.
 ///
 /// A machine receives the current state with each input, and does not keep it for the next. A request in progress
-/// continues with the replicas and the epoch with which it began; replicas at another epoch refuse it.
+/// counts answers of one epoch only; replicas at another epoch refuse it.
 ///
 /// Reachability is a hint. No safety argument may depend on it.
 public final class ClusterState {
@@ -42,15 +43,17 @@ public final class ClusterState {
     /// @param partitions the partitions of which this node is a replica, ascending
     /// @param shared the other replicas of these partitions, each with the partitions it shares with this node
     /// @param peers the keys of `shared`
+    /// @param lost nodes whose data is gone for good
     private record Place(
             NodeId self,
             PartitionMap partitionMap,
             List<NodeId> nodes,
             List<Integer> partitions,
             SortedMap<NodeId, List<Integer>> shared,
-            List<NodeId> peers) {
+            List<NodeId> peers,
+            Set<NodeId> lost) {
 
-        static Place of(NodeId self, PartitionMap partitionMap) {
+        static Place of(NodeId self, PartitionMap partitionMap, Set<NodeId> lost) {
             List<Integer> partitions = partitionMap.partitionsOf(self);
             SortedMap<NodeId, List<Integer>> shared = new TreeMap<>();
             for (Integer partition : partitions) {
@@ -61,7 +64,7 @@ public final class ClusterState {
             }
             shared.remove(self);
             return new Place(
-                    self, partitionMap, partitionMap.nodes(), partitions, shared, List.copyOf(shared.keySet()));
+                    self, partitionMap, partitionMap.nodes(), partitions, shared, List.copyOf(shared.keySet()), lost);
         }
     }
 
@@ -77,10 +80,22 @@ public final class ClusterState {
 
     /// The state before `self` has heard from any node.
     public static ClusterState of(NodeId self, PartitionMap partitionMap) {
+        return of(self, partitionMap, Collections.emptySet(), Collections.emptyMap());
+    }
+
+    /// A copy with the map of a later epoch.
+    ///
+    /// @param lost nodes whose data is gone for good
+    public ClusterState under(PartitionMap later, Set<NodeId> lost) {
+        return of(self(), later, lost, members);
+    }
+
+    private static ClusterState of(
+            NodeId self, PartitionMap partitionMap, Set<NodeId> lost, Map<NodeId, Member> members) {
         List<List<NodeId>> contacts = partitionMap.replicaSets().stream()
                 .map(PartitionMap.ReplicaSet::nodes)
                 .toList();
-        return new ClusterState(Place.of(self, partitionMap), contacts, Collections.emptyMap());
+        return new ClusterState(Place.of(self, partitionMap, lost), contacts, members);
     }
 
     /// A copy with new knowledge of the nodes.
@@ -141,6 +156,29 @@ public final class ClusterState {
         return partitionMap().isReplica(self(), partition);
     }
 
+    /// Whether this node is about to become a replica of the partition.
+    public boolean isJoining(int partition) {
+        return epochOf(partition) != 0 && self().equals(replicasOf(partition).joining());
+    }
+
+    /// Whether this node may take the place of a replica of the partition. One that takes part in a move may not, nor
+    /// one that is about to leave the cluster.
+    public boolean mayStandIn(int partition) {
+        return epochOf(partition) != 0
+                && !replicasOf(partition).names(self())
+                && !partitions().isEmpty();
+    }
+
+    /// Whether the data of a node is gone for good, and it never returns.
+    public boolean isLost(NodeId node) {
+        return place.lost().contains(node);
+    }
+
+    /// The members of the cluster, as far as this node has been told of them.
+    public Set<NodeId> members() {
+        return Collections.unmodifiableSet(members.keySet());
+    }
+
     /// [#contactsOf] for each partition.
     public List<List<NodeId>> contacts() {
         return contacts;
@@ -168,7 +206,7 @@ public final class ClusterState {
         List<NodeId> replicas = replicasOf(partition).nodes();
         List<NodeId> fallbacks = new ArrayList<>(place.nodes());
         Collections.rotate(fallbacks, -1 - fallbacks.indexOf(replicas.getFirst()));
-        fallbacks.removeAll(replicas);
+        fallbacks.removeIf(replicasOf(partition)::names);
         return fallbacks;
     }
 

@@ -42,8 +42,14 @@ public final class ContactOrder {
         }
     }
 
-    /// The ordered replicas of each partition.
+    /// The ordered replicas of each partition. After the first epoch it is the order of the map itself, so that a move
+    /// changes nothing for other partitions.
     public static List<List<NodeId>> of(PartitionMap partitionMap) {
+        if (partitionMap.epoch() > 1) {
+            return partitionMap.replicaSets().stream()
+                    .map(PartitionMap.ReplicaSet::nodes)
+                    .toList();
+        }
         ContactOrder order = new ContactOrder(partitionMap);
         return IntStream.range(0, order.replicas.length)
                 .mapToObj(order::contactsOf)

@@ -1,16 +1,11 @@
 package io.murmur.core.ring;
 
-import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
-import io.murmur.bytes.MalformedBytes;
-import io.murmur.bytes.SlotHash;
 import io.murmur.core.machine.Invariant;
-import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// The partition map: an ordered list of N replicas for each partition. Immutable; its constructor checks its
 /// invariants.
@@ -20,20 +15,65 @@ import java.util.zip.CRC32C;
 /// @param replicaSets the replicas of each partition, preferred first
 public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> replicaSets) {
 
-    private static final int FORMAT = 1;
-    private static final int REPLICAS_MAX = 64;
-    private static final int NODES_MAX = 4096;
-
     /// The replicas of one partition.
     ///
-    /// @param epoch the table's epoch at which this list last changed
-    public record ReplicaSet(long epoch, List<NodeId> nodes) {
+    /// @param epoch the table's epoch at which its replicas, the stage of its move or its quorums last changed
+    /// @param nodes the replicas that have all data, preferred first. A joining node is not among them
+    /// @param move null if no replica is on its way
+    public record ReplicaSet(
+            long epoch, List<NodeId> nodes, @Nullable Move move) {
+
         public ReplicaSet {
             nodes = List.copyOf(nodes);
             Invariant.check(epoch > 0, "epochs start at 1");
             Invariant.check(
                     !nodes.isEmpty() && new TreeSet<>(nodes).size() == nodes.size(),
                     "a partition has at least one replica, all different");
+            NodeId joining = move == null ? null : move.joining();
+            Invariant.check(joining == null || !nodes.contains(joining), "a joining node is no replica yet");
+        }
+
+        public ReplicaSet(long epoch, List<NodeId> nodes) {
+            this(epoch, nodes, null);
+        }
+
+        public boolean isIn(Move.Stage stage) {
+            return move != null && move.stage() == stage;
+        }
+
+        public @Nullable NodeId joining() {
+            return move == null ? null : move.joining();
+        }
+
+        public @Nullable NodeId leaving() {
+            return move == null ? null : move.leaving();
+        }
+
+        /// Whether a node is a replica, or takes part in the move.
+        public boolean names(NodeId node) {
+            return nodes.contains(node) || node.equals(joining()) || node.equals(leaving());
+        }
+
+        /// The node that has to catch up before the move goes to its next stage: the joining one, or else the first
+        /// one that stays. Null if nobody has to.
+        public @Nullable NodeId catchingUp() {
+            if (move == null || move.stage() == Move.Stage.LEAVING) {
+                return null;
+            }
+            return move.joining() != null
+                    ? move.joining()
+                    : nodes.get(nodes.getFirst().equals(leaving()) ? 1 : 0);
+        }
+
+        /// The replicas after the move.
+        public List<NodeId> after() {
+            List<NodeId> after = new ArrayList<>(nodes);
+            after.remove(leaving());
+            NodeId joining = joining();
+            if (joining != null) {
+                after.add(joining);
+            }
+            return after;
         }
     }
 
@@ -42,8 +82,6 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
         Invariant.check(replicaSets.size() == partitions.count(), "the table has one entry per partition");
         for (ReplicaSet entry : replicaSets) {
             Invariant.check(entry.epoch() <= epoch, "no partition is newer than its table");
-            Invariant.check(
-                    entry.nodes().size() == replicaSets.getFirst().nodes().size(), "N is one number");
         }
     }
 
@@ -92,74 +130,29 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
         return List.copyOf(nodes);
     }
 
-    /// N, the number of replicas of each partition.
+    /// N, the number of replicas of each partition; while that changes, the greatest one.
     public int replicationFactor() {
-        return replicaSets.getFirst().nodes().size();
+        int most = 0;
+        for (ReplicaSet entry : replicaSets) {
+            most = Math.max(most, entry.nodes().size());
+        }
+        return most;
+    }
+
+    /// Whether a node is a replica of some partition, or takes part in a move.
+    public boolean names(NodeId node) {
+        return replicaSets.stream().anyMatch(entry -> entry.names(node));
     }
 
     /// The binary form (`src/docs/formats.md`, "Partition map").
     public byte[] encode() {
-        List<NodeId> nodes = nodes();
-        BytesWriter out = new BytesWriter(64 + replicaSets.size() * (replicationFactor() + 2));
-        out.u8(FORMAT).varint(epoch).varint(partitions.count()).varint(replicationFactor());
-        out.varint(nodes.size());
-        nodes.forEach(node -> out.i64(node.bits()));
-        for (ReplicaSet entry : replicaSets) {
-            out.varint(entry.epoch());
-            entry.nodes().forEach(node -> out.varint(nodes.indexOf(node)));
-        }
-        CRC32C checksum = new CRC32C();
-        checksum.update(out.buffer(), 0, out.size());
-        return out.i32((int) checksum.getValue()).toByteArray();
+        return MapFormat.encode(this);
     }
 
     /// Reads the binary form.
     ///
-    /// @throws MalformedBytes when the bytes are not a partition map, or damaged
+    /// @throws io.murmur.bytes.MalformedBytes when the bytes are not a partition map, or damaged
     public static PartitionMap decode(byte[] encoded) {
-        if (encoded.length < Integer.BYTES) {
-            throw new MalformedBytes("a partition map is longer than " + encoded.length + " bytes");
-        }
-        int bodyLength = encoded.length - Integer.BYTES;
-        CRC32C checksum = new CRC32C();
-        checksum.update(encoded, 0, bodyLength);
-        if (new BytesReader(encoded, bodyLength, Integer.BYTES).i32() != (int) checksum.getValue()) {
-            throw new MalformedBytes("the checksum of a partition map does not fit its bytes");
-        }
-        BytesReader in = new BytesReader(encoded, 0, bodyLength);
-        int format = in.u8();
-        if (format != FORMAT) {
-            throw new MalformedBytes("partition maps of format " + format + " are not known to this version");
-        }
-        try {
-            return readBody(in);
-        } catch (InvariantViolation | IllegalArgumentException impossible) {
-            throw new MalformedBytes("the bytes are no partition map: " + impossible.getMessage());
-        }
-    }
-
-    private static PartitionMap readBody(BytesReader in) {
-        long epoch = in.varint();
-        int count = in.count(SlotHash.SLOTS);
-        int replicationFactor = in.count(REPLICAS_MAX);
-        int nodeCount = in.count(NODES_MAX);
-        List<NodeId> nodes = new ArrayList<>(nodeCount);
-        for (int i = 0; i < nodeCount; i++) {
-            nodes.add(new NodeId(in.i64()));
-        }
-        if (nodes.isEmpty() || replicationFactor == 0) {
-            throw new MalformedBytes("a partition map names no replicas");
-        }
-        List<ReplicaSet> replicaSets = new ArrayList<>(count);
-        for (int partition = 0; partition < count; partition++) {
-            long partitionEpoch = in.varint();
-            List<NodeId> entry = new ArrayList<>(replicationFactor);
-            for (int i = 0; i < replicationFactor; i++) {
-                entry.add(nodes.get(in.count(nodes.size() - 1)));
-            }
-            replicaSets.add(new ReplicaSet(partitionEpoch, entry));
-        }
-        in.expectEnd();
-        return new PartitionMap(epoch, new Partitions(count), replicaSets);
+        return MapFormat.decode(encoded);
     }
 }

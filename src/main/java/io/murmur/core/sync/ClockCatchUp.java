@@ -46,6 +46,8 @@ public final class ClockCatchUp implements ExchangePhase {
 
     private final Kit kit;
     private final List<Integer> partitions;
+    private final @Nullable PartitionClock copied;
+    private final PartitionClock fetched = new PartitionClock();
     private final TreeMap<Integer, Catching> left = new TreeMap<>();
     /// Dots to adopt once all pages so far are stored.
     private final ArrayDeque<FetchedObjects.Adoption> adoptions = new ArrayDeque<>();
@@ -68,14 +70,17 @@ public final class ClockCatchUp implements ExchangePhase {
         /// Dots that the merged objects add to the clock anyway.
         private final PartitionClock merged = new PartitionClock();
 
-        Catching(ReplicaClock own) {
+        private final @Nullable PartitionClock copied;
+
+        Catching(ReplicaClock own, @Nullable PartitionClock copied) {
+            this.copied = copied;
             this.own = own;
             refresh(own);
         }
 
         void refresh(ReplicaClock fresh) {
             own = fresh;
-            known = fresh.clock().copy();
+            known = (copied == null ? fresh.clock() : copied).copy();
             known.addAll(looked);
         }
 
@@ -86,6 +91,13 @@ public final class ClockCatchUp implements ExchangePhase {
 
     /// @param kit names the peer
     public ClockCatchUp(Kit kit, List<Integer> partitions) {
+        this(kit, partitions, null);
+    }
+
+    /// @param copied for one partition: the events that need not be fetched, in place of the own clock. Those that
+    ///     are fetched are added when all of them are stored
+    ClockCatchUp(Kit kit, List<Integer> partitions, @Nullable PartitionClock copied) {
+        this.copied = copied;
         this.kit = kit;
         this.partitions = List.copyOf(partitions);
     }
@@ -133,6 +145,9 @@ public final class ClockCatchUp implements ExchangePhase {
             case ENDING -> {
                 if (hasStoredAll(now, out) && kit.stores().isDone()) {
                     phase = Phase.DONE;
+                    if (copied != null && !caughtUp().isEmpty()) {
+                        copied.addAll(fetched);
+                    }
                 }
             }
             case ASKING_SELF, FETCHING, DONE -> {}
@@ -149,7 +164,7 @@ public final class ClockCatchUp implements ExchangePhase {
         standings.put(clock.partition(), FetchedObjects.Standing.of(clock));
         Catching catching = left.get(clock.partition());
         if (catching == null) {
-            left.put(clock.partition(), new Catching(clock));
+            left.put(clock.partition(), new Catching(clock, copied));
         } else {
             catching.refresh(clock);
         }
@@ -213,6 +228,9 @@ public final class ClockCatchUp implements ExchangePhase {
         }
         catching.known.addAll(looked.dots());
         catching.looked.addAll(looked.dots());
+        if (copied != null) {
+            fetched.addAll(looked.dots());
+        }
         boolean adopts = looked.complete() || !kit.settings().safeguards().has(Safeguard.ADOPT_WHEN_COMPLETE);
         if (adopts) {
             planToAdopt(catching);

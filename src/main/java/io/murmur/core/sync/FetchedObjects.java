@@ -78,6 +78,11 @@ final class FetchedObjects {
         out.send(self, new ReplicaRequest.FillVoid(routing, dots.actor(), dots.from(), dots.to()));
     }
 
+    /// Tells the replica that it has joined the others.
+    void joined(int partition, long epoch, Now now, Outputs<?> out) {
+        out.send(self, new ReplicaRequest.Joined(routing(partition, epoch, now)));
+    }
+
     private Routing routing(int partition, long epoch, Now now) {
         long correlation = requests.correlation();
         waiting.put(correlation, partition);

@@ -5,6 +5,7 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.ring.ClusterState;
+import io.murmur.core.ring.Move;
 import io.murmur.core.ring.PartitionMap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// How far a data directory that lost data has come in getting it back.
@@ -31,13 +34,14 @@ public final class Rebuild {
 
     /// With which other nodes each partition has caught up.
     private final Map<Integer, Set<NodeId>> caughtUp = new TreeMap<>();
-    private final int writeQuorumMin;
+    private final IntSupplier writeQuorumMin;
     /// The nodes whose data directories were there, when all others were declared lost; null if none was.
     private final @Nullable Set<NodeId> left;
     private final Predicate<NodeId> isWhole;
     private final Safeguards safeguards;
 
-    private Rebuild(int writeQuorumMin, @Nullable Set<NodeId> left, Predicate<NodeId> isWhole, Safeguards safeguards) {
+    private Rebuild(
+            IntSupplier writeQuorumMin, @Nullable Set<NodeId> left, Predicate<NodeId> isWhole, Safeguards safeguards) {
         this.writeQuorumMin = writeQuorumMin;
         this.left = left;
         this.isWhole = isWhole;
@@ -47,7 +51,7 @@ public final class Rebuild {
     /// Nothing has been got back yet.
     ///
     /// @param writeQuorumMin the least W that a write may have been acknowledged at
-    public static Rebuild of(int writeQuorumMin, Safeguards safeguards) {
+    public static Rebuild of(IntSupplier writeQuorumMin, Safeguards safeguards) {
         return new Rebuild(writeQuorumMin, null, _ -> true, safeguards);
     }
 
@@ -56,7 +60,7 @@ public final class Rebuild {
     /// @param left the nodes whose data directories were there
     /// @param isWhole whether a node lacks nothing any more
     public static Rebuild among(Set<NodeId> left, Predicate<NodeId> isWhole, Safeguards safeguards) {
-        return new Rebuild(1, left, isWhole, safeguards);
+        return new Rebuild(() -> 1, left, isWhole, safeguards);
     }
 
     /// How many others hold, between them, all that was acknowledged.
@@ -95,14 +99,14 @@ public final class Rebuild {
     /// How many others have to say of what this node holds that they have seen it go, before it is dropped.
     public int sourcesNeeded(ClusterState cluster) {
         return left == null && safeguards.has(Safeguard.BOOTSTRAP_FROM_ENOUGH)
-                ? sourcesNeeded(cluster.partitionMap(), writeQuorumMin)
+                ? sourcesNeeded(cluster.partitionMap(), writeQuorumMin.getAsInt())
                 : 1;
     }
 
     /// A partition that nobody else has waits for nobody.
     private boolean isLacking(int partition, ClusterState cluster) {
         List<NodeId> sources = new ArrayList<>(cluster.replicasOf(partition).nodes());
-        sources.remove(cluster.self());
+        sources.removeIf(node -> node.equals(cluster.self()) || cluster.isLost(node));
         if (left != null) {
             sources.retainAll(left);
         }
@@ -112,7 +116,13 @@ public final class Rebuild {
         return sources.size() < needed;
     }
 
+    /// Partitions count, too, in which this node is about to become a replica: it may have said that it has their
+    /// data before it lost them.
     public boolean isDone(ClusterState cluster) {
-        return cluster.partitions().stream().noneMatch(partition -> isLacking(partition, cluster));
+        return IntStream.range(0, cluster.partitionMap().partitions().count())
+                .filter(partition -> cluster.isReplica(partition)
+                        || (cluster.isJoining(partition)
+                                && cluster.replicasOf(partition).isIn(Move.Stage.JOINT)))
+                .noneMatch(partition -> isLacking(partition, cluster));
     }
 }

@@ -118,6 +118,10 @@ public final class PartitionClock {
         applied.keySet().removeIf(other -> other.node().equals(actor.node()) && !other.equals(actor));
     }
 
+    public void clear() {
+        applied.clear();
+    }
+
     private void put(ActorId actor, IntervalSet counters) {
         if (!counters.isEmpty()) {
             applied.put(actor, counters);

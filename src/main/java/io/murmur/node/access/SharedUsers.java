@@ -32,6 +32,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.slf4j.Logger;
@@ -83,7 +84,7 @@ public final class SharedUsers implements Store {
     /// @param confirmed whether another member has confirmed that no other process runs as this node
     public void start(
             ActorRef<NodeGuardian.Command> guardian,
-            List<NodeId> others,
+            Supplier<List<NodeId>> others,
             Duration every,
             Outbox outbox,
             CommonFeatures common,

@@ -11,6 +11,8 @@ final class Secrets {
     private static final String HIDDEN = "\"(hidden)\"";
     private static final String KEY_PASSWORD = "murmur.tls.key-password";
 
+    private static final String JOIN_TOKEN = "murmur.cluster.join-token";
+
     private Secrets() {}
 
     /// Whether a value has a password.
@@ -21,7 +23,7 @@ final class Secrets {
     /// The value of a key as HOCON. Of a user it shows only rules, without passwords and hashes.
     static String shown(String path, ConfigValue value) {
         String text = value.render(ConfigRenderOptions.concise());
-        if (path.equals(KEY_PASSWORD)) {
+        if (path.equals(KEY_PASSWORD) || (path.equals(JOIN_TOKEN) && !text.equals("\"\""))) {
             return HIDDEN;
         }
         if (!path.startsWith(USERS) || path.endsWith("-max")) {

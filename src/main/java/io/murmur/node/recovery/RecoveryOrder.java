@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,25 +27,25 @@ public final class RecoveryOrder implements RecoveryService {
 
     private static final int FORMAT = 1;
 
-    private final FormedCluster formed;
+    private final Supplier<FormedCluster> cluster;
     private final RecoveryState recovery;
     private final Supplier<@Nullable MembershipView> members;
     private final LongSupplier newest;
-    private final int sourcesNeeded;
+    private final IntSupplier sourcesNeeded;
     private final SecureRandom random = new SecureRandom();
 
-    /// Creates the service for a member of the cluster `formed`.
+    /// Creates the service for a member of a cluster.
     ///
     /// @param newest the hybrid time of the newest write on this node
     /// @param sourcesNeeded how many complete replicas of each partition are enough to fill the others without a
     ///     command
     public RecoveryOrder(
-            FormedCluster formed,
+            Supplier<FormedCluster> cluster,
             RecoveryState recovery,
             Supplier<@Nullable MembershipView> members,
             LongSupplier newest,
-            int sourcesNeeded) {
-        this.formed = formed;
+            IntSupplier sourcesNeeded) {
+        this.cluster = cluster;
         this.recovery = recovery;
         this.members = members;
         this.newest = newest;
@@ -53,6 +54,7 @@ public final class RecoveryOrder implements RecoveryService {
 
     @Override
     public RecoveryDocument remains() {
+        FormedCluster formed = cluster.get();
         Recovery known = Objects.requireNonNull(recovery.known());
         return new RecoveryDocument(
                 FORMAT,
@@ -66,9 +68,10 @@ public final class RecoveryOrder implements RecoveryService {
 
     @Override
     public synchronized @Nullable String declare(List<String> left, boolean isMeant) {
+        FormedCluster formed = cluster.get();
         MembershipView view = members.get();
         Recovery known = recovery.known();
-        if (view == null || known == null) {
+        if (view == null || known == null || formed.nodes().stream().anyMatch(node -> view.member(node) == null)) {
             return "this node is not in touch with the others yet; try again in a moment";
         }
         Peer self = recovery.self();
@@ -114,17 +117,21 @@ public final class RecoveryOrder implements RecoveryService {
                 return member.name() + " is there: name it, too, or stop it if its data directory is to be given up";
             }
         }
-        if (named.size() == formed.members().size() && fillsByItself(view)) {
+        if (named.size() == view.members().size() && fillsByItself(view)) {
             return "nothing needs to be given up: enough nodes hold all data, and fill the others by themselves";
         }
         return null;
     }
 
     private boolean fillsByItself(MembershipView view) {
-        return formed.partitionMap().replicaSets().stream().allMatch(replicas -> {
+        return cluster.get().partitionMap().replicaSets().stream().allMatch(replicas -> {
             List<NodeId> whole = new ArrayList<>(replicas.nodes());
-            whole.removeIf(node -> !Objects.requireNonNull(view.member(node)).answers());
-            return whole.size() >= Math.min(sourcesNeeded, replicas.nodes().size());
+            whole.retainAll(view.members().stream()
+                    .filter(MemberView::answers)
+                    .map(MemberView::node)
+                    .toList());
+            return whole.size()
+                    >= Math.min(sourcesNeeded.getAsInt(), replicas.nodes().size());
         });
     }
 }

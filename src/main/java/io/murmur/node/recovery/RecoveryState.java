@@ -4,11 +4,13 @@ import io.murmur.core.bootstrap.message.Introduction;
 import io.murmur.core.bootstrap.recovery.Recovery;
 import io.murmur.core.bootstrap.recovery.RecoveryLedger;
 import io.murmur.core.bootstrap.recovery.RecoveryLedger.Finding;
+import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.operation.message.Envelope.Peer;
 import io.murmur.core.ring.ClusterId;
 import io.murmur.storage.DataDirectory;
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +29,7 @@ public final class RecoveryState {
     private final NodeReplacement replacement;
     private Consumer<Recovery> filling = _ -> {};
     private @Nullable RecoveryLedger ledger;
+    private BooleanSupplier holdsNothing = () -> false;
     private volatile long filledAs;
 
     /// Creates the state of a node that is not yet a member of its cluster, see [#belongTo].
@@ -43,8 +46,11 @@ public final class RecoveryState {
     /// Starts to track recoveries of the cluster that this node now belongs to.
     ///
     /// @param whenFilling called when this data directory begins to be filled because of a recovery
+    /// @param isEmpty whether this node has no replicas; then it has joined later, or has nothing to give up
     /// @throws IOException when the stored recovery cannot be read
-    public synchronized void belongTo(ClusterId cluster, Consumer<Recovery> whenFilling) throws IOException {
+    public synchronized void belongTo(ClusterId cluster, Consumer<Recovery> whenFilling, BooleanSupplier isEmpty)
+            throws IOException {
+        holdsNothing = isEmpty;
         RecoveryFile kept = RecoveryFile.read(dataDirectory, cluster);
         filledAs = kept.filledAs();
         filling = whenFilling;
@@ -78,7 +84,8 @@ public final class RecoveryState {
             replacement.consider(told);
             return;
         }
-        switch (ledger.hear(from.node(), from.incarnation(), told, dataDirectory.isRebuilding())) {
+        switch (ledger.hear(
+                from.node(), from.incarnation(), told, dataDirectory.isRebuilding() || holdsNothing.getAsBoolean())) {
             case Finding.Nothing _ -> {}
             case Finding.News(var recovery) -> keep(recovery);
             case Finding.Lost _ ->
@@ -89,8 +96,8 @@ public final class RecoveryState {
 
     /// Whether this node may communicate with another process. It must not if that process runs on a data directory
     /// that was declared lost.
-    public synchronized boolean admits(Introduction other) {
-        return ledger == null || ledger.admits(other.node(), other.incarnation());
+    public synchronized boolean admits(NodeId node, long incarnation) {
+        return ledger == null || ledger.admits(node, incarnation);
     }
 
     /// Whether another process has reported a recovery, so that it knows this command.

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the nodes of the cluster and which of them this node is: `murmur.cluster`, `murmur.node`, `murmur.ports`.
@@ -19,6 +20,8 @@ final class ClusterReader {
     private static final int PARTITIONS_MAX = 16_384;
     private static final int PORT_MAX = 65_535;
     private static final String SINGLE = "single";
+    private static final String JOIN_TOKEN = "join-token";
+    private static final String TOKEN_FORM = "a word of at most 255 ASCII characters, as murmur plan token prints it";
     /// The default for configurations without this key, such as those of earlier versions.
     private static final SinglePort SINGLE_USUALLY = new SinglePort(7378, false);
 
@@ -27,6 +30,10 @@ final class ClusterReader {
     private final Readings ports;
     private final Path base;
     private final List<NodeAddress> addresses;
+    private final String joinToken;
+
+    /// The address of this node if it joins a running cluster, and so is not among the configured ones.
+    private @Nullable NodeAddress joining;
 
     /// Reads the configured nodes.
     ///
@@ -38,6 +45,10 @@ final class ClusterReader {
         node = all.at("node");
         ports = all.at("ports");
         addresses = readAddresses();
+        joinToken = cluster.textOrEmpty(JOIN_TOKEN, TOKEN_FORM);
+        if (!joinToken.matches("[!-~]{0,255}")) {
+            cluster.problems().add(cluster.pathOf(JOIN_TOKEN) + " must be " + TOKEN_FORM);
+        }
     }
 
     private List<NodeAddress> readAddresses() {
@@ -88,14 +99,20 @@ final class ClusterReader {
         int before = cluster.problems().count();
         int partitions = cluster.whole("partitions", 1, PARTITIONS_MAX);
         List<String> leftOut = cluster.texts("dangerously-form-without", "a list of names of murmur.cluster.nodes");
+        boolean joinsAtOnce = cluster.choice("join-at-once", NamespaceReader.SWITCHES);
         if (addresses.isEmpty() || cluster.problems().count() > before) {
             return null;
         }
         try {
             List<String> names = addresses.stream().map(NodeAddress::name).toList();
+            // A node that joins forms no cluster, whatever number of replicas its file has.
+            int possible = joining == null ? replicas : Math.min(replicas, names.size());
             ClusterTerms terms =
-                    new ClusterTerms(names, leftOut, replicas, partitions, settings + SettingsText.WITH_DATABASES);
-            return new ClusterSettings(terms, addresses);
+                    new ClusterTerms(names, leftOut, possible, partitions, settings + SettingsText.WITH_DATABASES);
+            List<NodeAddress> all = Stream.concat(addresses.stream(), Stream.ofNullable(joining))
+                    .sorted(Comparator.comparing(NodeAddress::name))
+                    .toList();
+            return new ClusterSettings(terms, all, joinToken, joinsAtOnce);
         } catch (IllegalArgumentException e) {
             cluster.problems().add(String.valueOf(e.getMessage()));
             return null;
@@ -114,7 +131,7 @@ final class ClusterReader {
         checkDistinct(redis, single, http, internal, links);
         DataLocation data = DataLocation.read(node, base);
         boolean isBindChosen = node.isSet("bind");
-        NodeAddress own = ownAddress();
+        NodeAddress own = ownAddress(internal);
         if (own == null) {
             return new NodePlace(
                     new NodeAddress("", "", internal), bind, isBindChosen, redis, single, http, links, data);
@@ -143,7 +160,7 @@ final class ClusterReader {
         }
     }
 
-    private @Nullable NodeAddress ownAddress() {
+    private @Nullable NodeAddress ownAddress(int port) {
         String names =
                 String.join(", ", addresses.stream().map(NodeAddress::name).toList());
         String allowed = names.isEmpty() ? "one of murmur.cluster.nodes" : "one of murmur.cluster.nodes: " + names;
@@ -153,9 +170,26 @@ final class ClusterReader {
                 return address;
             }
         }
-        if (!name.isEmpty() && !addresses.isEmpty()) {
-            node.refuse("name", allowed);
+        if (!name.isEmpty() && !joinToken.isEmpty()) {
+            joining = joiningAddress(name, port);
+        } else if (!name.isEmpty() && !addresses.isEmpty()) {
+            node.refuse("name", allowed + "; or set murmur.cluster.join-token to join their cluster");
         }
-        return null;
+        return joining;
+    }
+
+    private @Nullable NodeAddress joiningAddress(String name, int port) {
+        String host = node.text("host", "the name or address under which the members reach this node, since it joins");
+        NodeAddress own = NodeAddress.parse(name + "=" + host + ":" + port);
+        String flaw = own == null ? null : HostName.flaw(host, false);
+        if (own == null && !host.isEmpty()) {
+            node.problems()
+                    .add("murmur.node.name, murmur.node.host and murmur.ports.internal must fit " + NodeAddress.FORM);
+        } else if (flaw != null) {
+            node.problems().add("murmur.node.host is " + host + ", which " + flaw);
+        } else if (own != null && addresses.stream().anyMatch(own::isAt)) {
+            complain("has another node at " + own.target() + "; each needs an address of its own");
+        }
+        return own;
     }
 }

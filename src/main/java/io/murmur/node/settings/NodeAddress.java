@@ -11,14 +11,15 @@ import org.jspecify.annotations.Nullable;
 public record NodeAddress(String name, String host, int port) {
 
     /// The form of an entry in `murmur.cluster.nodes`.
-    static final String FORM = "\"name=host:port\": a name of letters, digits, dots, dashes and underscores, a host"
-            + " name or IPv4 address, a port from 1 to 65535";
+    public static final String FORM =
+            "\"name=host:port\": a name of letters, digits, dots, dashes and underscores, a host"
+                    + " name or IPv4 address, a port from 1 to 65535";
 
     private static final Pattern PATTERN = Pattern.compile("([A-Za-z0-9._-]{1,255})=([^:=/\\s]{1,255}):([0-9]{1,5})");
     private static final int PORT_MAX = 65_535;
 
     /// Reads an entry; null if `text` does not have this form.
-    static @Nullable NodeAddress parse(String text) {
+    public static @Nullable NodeAddress parse(String text) {
         Matcher matcher = PATTERN.matcher(text.trim());
         if (!matcher.matches()) {
             return null;

@@ -12,6 +12,7 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.ring.ClusterId;
 import io.murmur.storage.StateFile;
 import io.murmur.wire.FrameHeader;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +51,7 @@ public final class FeatureTracker implements CommonFeatures {
                         .map(FormedCluster.Member::node)
                         .filter(node -> !node.equals(self))
                         .toList(),
-                kept.common(),
+                Math.max(kept.common(), formed.epoch() > 1 ? Feature.EPOCHS.level() : 0),
                 kept.databases());
         keepRise();
     }
@@ -58,6 +59,12 @@ public final class FeatureTracker implements CommonFeatures {
     @Override
     public boolean has(Feature feature) {
         return feature == Feature.DATABASES ? hasDatabases() : feature.isIn(kept.common());
+    }
+
+    /// The other members are these now.
+    public synchronized void follow(List<NodeId> others) {
+        agreement.follow(others);
+        keepRise();
     }
 
     /// The level that this node reports with each heartbeat.

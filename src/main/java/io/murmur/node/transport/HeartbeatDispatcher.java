@@ -8,6 +8,7 @@ import io.murmur.core.bootstrap.heartbeat.LinkAt;
 import io.murmur.core.bootstrap.heartbeat.LinkOffered;
 import io.murmur.core.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.core.bootstrap.message.BootstrapMessage;
+import io.murmur.core.bootstrap.message.EpochFrame;
 import io.murmur.core.bootstrap.recovery.Recovery;
 import io.murmur.core.features.LevelTold;
 import io.murmur.core.machine.Message;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +49,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     private final ActorRef<BootstrapActor.Command> bootstrap;
     private final PeerAddresses peers;
     private final RecoveryState recoveries;
+    private final BiConsumer<FrameHeader, EpochFrame> epochs;
     private final Map<NodeId, Long> toldNanos = new ConcurrentHashMap<>();
     private final Map<String, Long> loggedNanos = new TreeMap<>();
     private volatile @Nullable ActorRef<MembershipActor.Command> membership;
@@ -57,8 +60,13 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     /// Creates the dispatcher of a node that is not yet a member of its cluster, see [#open].
     ///
     /// @param recoveries knows which data directories were declared lost
+    /// @param epochs takes messages about epochs
     public HeartbeatDispatcher(
-            ActorRef<BootstrapActor.Command> bootstrap, PeerAddresses peers, RecoveryState recoveries) {
+            ActorRef<BootstrapActor.Command> bootstrap,
+            PeerAddresses peers,
+            RecoveryState recoveries,
+            BiConsumer<FrameHeader, EpochFrame> epochs) {
+        this.epochs = epochs;
         this.peers = peers;
         this.bootstrap = bootstrap;
         this.recoveries = recoveries;
@@ -89,7 +97,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             case BootstrapMessage.Answer answer -> bootstrap.tell(new BootstrapActor.Command.HearAnswer(answer));
             case Heartbeat heartbeat
             when members != null -> {
-                if (recoveries.admits(heartbeat.self())) {
+                if (recoveries.admits(heartbeat.self().node(), heartbeat.self().incarnation())) {
                     peers.isAtHost(
                             heartbeat.self().name(), heartbeat.endpoints().host());
                     noteFound();
@@ -107,6 +115,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             }
             case LevelTold level when tracker != null -> tracker.told(header, level);
             case ObservedAddress sighting when watch != null -> watch.hear(header.sender(), sighting);
+            case EpochFrame frame -> epochs.accept(header, frame);
             case Recovery told -> recoveries.hear(header.sender(), told);
             case LinkAt(var address, var port) -> links.reach(header.sender(), port, address);
             case LinkOffered(var port) -> links.reach(header.sender(), port, null);

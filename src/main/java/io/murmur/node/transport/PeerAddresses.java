@@ -28,7 +28,7 @@ public final class PeerAddresses {
     /// How often all forms of an address are tried for a node that has not answered yet: once in so many heartbeats.
     private static final int OTHERWISE_EACH = 4;
 
-    private final Map<String, NodeAddress> declared = new TreeMap<>();
+    private volatile Map<String, NodeAddress> declared = Collections.emptyMap();
     private final Network network;
     private final Executor lookups;
     private final AtomicBoolean lookingUp = new AtomicBoolean();
@@ -44,9 +44,16 @@ public final class PeerAddresses {
     ///
     /// @param lookups runs lookups, which may block on the name service
     public PeerAddresses(List<NodeAddress> nodes, Network network, Executor lookups) {
-        nodes.forEach(node -> declared.put(node.name(), node));
         this.network = network;
         this.lookups = lookups;
+        follow(nodes);
+    }
+
+    /// The nodes are these now.
+    void follow(List<NodeAddress> nodes) {
+        Map<String, NodeAddress> byName = new TreeMap<>();
+        nodes.forEach(node -> byName.put(node.name(), node));
+        declared = byName;
     }
 
     /// The address that remoting must use for the node configured at `target`.

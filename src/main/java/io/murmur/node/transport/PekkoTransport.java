@@ -12,6 +12,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
 
@@ -38,6 +39,11 @@ public final class PekkoTransport {
         List<Address> addresses = new ArrayList<>(targets.size());
         targets.forEach(target -> addresses.add(addressOf(target)));
         cluster.manager().tell(new JoinSeedNodes(addresses));
+    }
+
+    /// Takes a node out of the Pekko cluster that is no member of Murmur's any more.
+    public void remove(String target) {
+        cluster.manager().tell(new Down(addressOf(target)));
     }
 
     /// Creates the Pekko cluster.

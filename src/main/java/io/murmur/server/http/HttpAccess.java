@@ -15,6 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
@@ -102,6 +103,10 @@ final class HttpAccess {
         Refusal refusal = switch (request.getUri().path()) {
             case HttpRoutes.METRICS -> users.refusal(user, "INFO");
             case HttpRoutes.STATUS, HttpRoutes.CUTS -> users.refusal(user, "CLUSTER", "INFO");
+            case PlanPage.PATH ->
+                request.method().equals(HttpMethods.GET)
+                        ? users.refusal(user, "CLUSTER", "INFO")
+                        : users.refusal(user, "SHUTDOWN");
             case HttpRoutes.EXPLAIN ->
                 users.refusal(user, "KV.GET", KeyQuery.of(request.getUri().query()));
             case HttpRoutes.VERIFY, RecoverPage.PATH, DatabasesPage.PATH -> users.refusal(user, "SHUTDOWN");

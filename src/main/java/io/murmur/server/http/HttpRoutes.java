@@ -37,7 +37,18 @@ final class HttpRoutes {
     static final String EXPLAIN = "/explain";
     static final String CUTS = "/cuts";
     private static final String ALL = String.join(
-            ", ", List.of(LIVE, READY, STATUS, VERIFY, EXPLAIN, CUTS, DatabasesPage.PATH, RecoverPage.PATH, METRICS));
+            ", ",
+            List.of(
+                    LIVE,
+                    READY,
+                    STATUS,
+                    VERIFY,
+                    EXPLAIN,
+                    CUTS,
+                    DatabasesPage.PATH,
+                    RecoverPage.PATH,
+                    PlanPage.PATH,
+                    METRICS));
 
     private static final String PARTITIONS = "partitions";
     private static final ContentType PROMETHEUS = ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
@@ -47,9 +58,11 @@ final class HttpRoutes {
     private final NodeView view;
     private final Supplier<String> metrics;
     private final RecoverPage recover;
+    private final PlanPage plan;
 
-    HttpRoutes(NodeView view, Supplier<String> metrics, RecoverPage recover) {
+    HttpRoutes(NodeView view, Supplier<String> metrics, RecoverPage recover, PlanPage plan) {
         this.recover = recover;
+        this.plan = plan;
         this.view = view;
         this.metrics = metrics;
     }
@@ -67,6 +80,8 @@ final class HttpRoutes {
         try {
             if (request.getUri().path().equals(RecoverPage.PATH)) {
                 return CompletableFuture.completedFuture(recover.answer(request));
+            } else if (request.getUri().path().equals(PlanPage.PATH)) {
+                return plan.answer(request);
             } else if (request.getUri().path().equals(DatabasesPage.PATH)) {
                 return CompletableFuture.completedFuture(new DatabasesPage(view).answer(request));
             }

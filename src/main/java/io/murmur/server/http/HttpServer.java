@@ -72,7 +72,11 @@ public final class HttpServer {
     /// @param metrics the metrics in the text format of Prometheus, version 0.0.4
     /// @param recovery null while the node belongs to no cluster
     public record Sources(
-            NodeView view, Supplier<String> metrics, Supplier<@Nullable RecoveryService> recovery, Users users) {}
+            NodeView view,
+            Supplier<String> metrics,
+            Supplier<@Nullable RecoveryService> recovery,
+            Supplier<@Nullable PlanService> plans,
+            Users users) {}
 
     /// The value of the header [#PROCESS].
     ///
@@ -88,7 +92,8 @@ public final class HttpServer {
     public static HttpServer start(
             ClassicActorSystemProvider system, HttpServerSettings settings, @Nullable ServerTls tls, Sources sources)
             throws IOException {
-        HttpRoutes pages = new HttpRoutes(sources.view(), sources.metrics(), new RecoverPage(sources.recovery()));
+        HttpRoutes pages = new HttpRoutes(
+                sources.view(), sources.metrics(), new RecoverPage(sources.recovery()), new PlanPage(sources.plans()));
         HttpAccess access = new HttpAccess(sources.users(), sources.view());
         Flow<HttpRequest, HttpResponse, NotUsed> answers = Flow.<HttpRequest>create()
                 .mapAsync(1, request -> {

@@ -2,7 +2,7 @@ package io.murmur.server.redis;
 
 import io.murmur.access.Users;
 import io.murmur.actor.coordinator.ClientOperations;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.link.LinkThread;
 import io.murmur.pubsub.Broker;
 import io.murmur.server.redis.causal.WrittenEvents;
@@ -38,6 +38,7 @@ import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,11 +70,11 @@ public final class RedisServer {
     /// @param users who may log in, and what they may do
     /// @param broker passes messages to subscribers
     /// @param tls null if connections are not encrypted
-    /// @param raft null if there are no `raft` namespaces
+    /// @param raft null if there can be no `raft` namespaces
     public record Services(
             ClientOperations operations,
             ClusterView cluster,
-            Namespaces namespaces,
+            NamespaceSource namespaces,
             Users users,
             Broker broker,
             @Nullable ServerTls tls,
@@ -83,7 +84,8 @@ public final class RedisServer {
     ///
     /// @param thread of the shard. Where one thread is enough for all connections it is this one, so that
     ///     no command goes from thread to thread
-    public record RaftServices(PartitionPlan plan, ClientCommands commands, CommandMeter meter, LinkThread thread) {}
+    public record RaftServices(
+            Supplier<PartitionPlan> plan, ClientCommands commands, CommandMeter meter, LinkThread thread) {}
 
     private RedisServer(RedisServerSettings settings, Services services, RandomGenerator random) throws IOException {
         this.settings = settings;
@@ -114,8 +116,8 @@ public final class RedisServer {
         ClientEncryption encryption =
                 tls == null ? null : new ClientEncryption(tls, services.users().audit());
         RaftServices raft = services.raft();
-        this.ownsLoops = raft == null || settings.threads() > 1;
-        this.loops = raft == null || settings.threads() > 1
+        this.ownsLoops = raft == null || raft.plan().get().isEmpty() || settings.threads() > 1;
+        this.loops = raft == null || ownsLoops
                 ? loopsOf("redis-door")
                 : raft.thread().loops();
         this.gate = new ConnectionGate(settings.connectionsMax(), supplies, encryption, loops.next());

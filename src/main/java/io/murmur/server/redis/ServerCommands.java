@@ -58,7 +58,11 @@ final class ServerCommands {
         CommandRegistry registry = new CommandRegistry(table, accessLog);
         new DataCommands(keys, cluster, connections.written()).writeInto(registry);
         RedisServer.RaftServices led = services.raft();
-        new KeyspaceCommands(keys, cluster, led == null ? List.of() : led.plan().homesOfTogether()).writeInto(registry);
+        new KeyspaceCommands(
+                        keys,
+                        cluster,
+                        () -> led == null ? List.of() : led.plan().get().homesOfTogether())
+                .writeInto(registry);
         new CopyCommands(keys, cluster, settings.valueBytesMax()).writeInto(registry);
         new CollectionCommands(keys).writeInto(registry);
         new SortedSetCommands(keys).writeInto(registry);

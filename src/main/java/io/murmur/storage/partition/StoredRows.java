@@ -53,6 +53,7 @@ import org.rocksdb.WriteOptions;
 /// | partition, 0 | state of the partition |
 /// | partition, 1, hash and bytes of a key | the row |
 /// | partition, 2, end, bytes of a key | nothing: the key may expire then |
+/// | partition, 3 | the first record of the log that concerns it, if it was ever reset |
 ///
 /// Rows are written without a log of their own, since the log of the node has them until [#flush]. The order is
 /// that of [Key]. A row that is replaced leaves its end behind; who finds one compares it with the row.
@@ -61,6 +62,7 @@ public final class StoredRows implements AutoCloseable {
     private static final int STATE = 0;
     private static final int ROW = 1;
     private static final int END = 2;
+    private static final int FIRST_RECORD = 3;
     private static final int PREFIX_BYTES = 5;
     private static final int FILTER_BITS = 10;
     private static final int OPEN_FILES_MAX = 256;
@@ -86,7 +88,7 @@ public final class StoredRows implements AutoCloseable {
     private final FlushOptions flushing;
     private final long bufferBytes;
     /// What was written since the last flush.
-    private long unflushedBytes;
+    private volatile long unflushedBytes;
     private final AtomicLong writes = new AtomicLong();
     private final ReadOptions reading;
     private final ReadOptions cached;
@@ -156,12 +158,56 @@ public final class StoredRows implements AutoCloseable {
         }
         put(KNOWN, value.reset().i64(record), operations);
         try (WriteBatch batch = new WriteBatch(operations.toBatch())) {
-            unflushedBytes += batch.getDataSize();
+            long before = unflushedBytes;
+            unflushedBytes = before + batch.getDataSize();
             rocks.write(unlogged, batch);
             writes.incrementAndGet();
         } catch (RocksDBException failed) {
             throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
         }
+    }
+
+    /// Drops all that some partitions have, durably.
+    ///
+    /// @param blank the state with which each begins anew; null for one of which this node has no replica any more
+    /// @param firstRecord of the log that may concern them from now on
+    public void reset(SortedMap<Integer, @Nullable SettledState> blank, long firstRecord) throws IOException {
+        use.lock();
+        try (WriteBatch batch = new WriteBatch()) {
+            for (var one : blank.entrySet()) {
+                int partition = one.getKey();
+                byte[] first = prefix(partition, FIRST_RECORD).toByteArray();
+                if (!isClosed && state(partition) != null) {
+                    batch.deleteRange(prefix(partition, STATE).toByteArray(), first);
+                }
+                batch.put(first, new BytesWriter(8).i64(firstRecord).toByteArray());
+                SettledState state = one.getValue();
+                if (state != null) {
+                    BytesWriter value = new BytesWriter(64);
+                    state.writeTo(value);
+                    batch.put(prefix(partition, STATE).toByteArray(), value.toByteArray());
+                }
+            }
+            if (!isClosed) {
+                rocks.write(synced, batch);
+                writes.incrementAndGet();
+            }
+        } catch (RocksDBException failed) {
+            throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
+        } finally {
+            use.unlock();
+        }
+    }
+
+    /// The first record of the log that concerns a partition: earlier ones are of a replica that was dropped.
+    public long firstRecord(int partition) {
+        byte[] bytes = get(prefix(partition, FIRST_RECORD).toByteArray());
+        return bytes == null ? 0 : new BytesReader(bytes).i64();
+    }
+
+    /// About how much the rows take, those that wait for a flush included.
+    public long bytes() {
+        return fileBytes() + unflushedBytes;
     }
 
     /// How often rows were written since the start.

@@ -267,6 +267,21 @@ public final class Database implements BatchWriter, AutoCloseable {
         }
     }
 
+    /// An estimate of the size of a family: its files and memtables. Zero if the database is closed.
+    public long bytes(Family family) {
+        try {
+            Lock held = enter();
+            try {
+                return rocks.getLongProperty(handle(family), "rocksdb.live-sst-files-size")
+                        + rocks.getLongProperty(handle(family), "rocksdb.cur-size-all-mem-tables");
+            } finally {
+                held.unlock();
+            }
+        } catch (StorageFailure | RocksDBException unknown) {
+            return 0;
+        }
+    }
+
     /// Keeps the database open until the lock is released.
     private Lock enter() throws StorageFailure {
         Lock held = use.readLock();

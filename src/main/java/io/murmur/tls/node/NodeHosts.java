@@ -19,11 +19,20 @@ public final class NodeHosts {
     private static final Integer IP_ADDRESS = 7;
     private static final String WILDCARD = "*.";
 
-    private final List<String> hosts;
+    private volatile List<String> hosts;
 
     /// @param hosts as `murmur.cluster.nodes` has them
     public NodeHosts(Collection<String> hosts) {
-        this.hosts = hosts.stream().map(NodeHosts::canonical).distinct().toList();
+        this.hosts = canonical(hosts);
+    }
+
+    /// The nodes have these hosts now. Connections that are open stay so.
+    void replace(Collection<String> current) {
+        hosts = canonical(current);
+    }
+
+    private static List<String> canonical(Collection<String> hosts) {
+        return hosts.stream().map(NodeHosts::canonical).distinct().toList();
     }
 
     /// Why a certificate is not accepted, as the end of a sentence about it; null if it is.
@@ -46,7 +55,8 @@ public final class NodeHosts {
         return hosts.stream().anyMatch(each -> isNamed(each, names))
                 ? null
                 : "is for " + String.join(", ", names) + ", and murmur.cluster.nodes has no such host: issue one with"
-                        + " the node's host as subjectAltName, or correct murmur.cluster.nodes";
+                        + " the node's host as subjectAltName, or correct murmur.cluster.nodes. A new node is announced"
+                        + " by murmur plan join NAME=HOST:PORT";
     }
 
     private static boolean isNamed(String host, List<String> names) {

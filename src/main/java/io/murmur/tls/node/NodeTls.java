@@ -42,6 +42,11 @@ public final class NodeTls {
                 : new NodeTls(mode == TlsMode.REQUIRED, new NodeHosts(hosts), certificates);
     }
 
+    /// Accepts the certificates of these hosts from now on.
+    public void trust(List<String> current) {
+        hosts.replace(current);
+    }
+
     /// Whether connections without TLS are refused.
     public boolean isRequired() {
         return isRequired;

@@ -12,6 +12,7 @@ import io.murmur.core.bootstrap.heartbeat.LinkOffered;
 import io.murmur.core.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.core.bootstrap.message.BootstrapMessage.Answer;
 import io.murmur.core.bootstrap.message.BootstrapMessage.Question;
+import io.murmur.core.bootstrap.message.EpochFrame;
 import io.murmur.core.bootstrap.recovery.Recovery;
 import io.murmur.core.features.LevelTold;
 import io.murmur.core.gossip.message.GossipMessage;
@@ -152,7 +153,8 @@ public enum MessageKind {
     LEVEL_TOLD(68, ANYONE, LevelTold.class, LevelTold::writeTo, LevelTold::readFrom),
     RECOVERY(70, ANYONE, Recovery.class, Recovery::writeTo, Recovery::readFrom),
     SIGHTING(71, ANYONE, ObservedAddress.class, ObservedAddress::writeTo, ObservedAddress::readFrom),
-    LINK_AT(72, ANYONE, LinkAt.class, LinkAt::writeTo, LinkAt::readFrom);
+    LINK_AT(72, ANYONE, LinkAt.class, LinkAt::writeTo, LinkAt::readFrom),
+    EPOCH(73, ANYONE, EpochFrame.class, EpochFrame::writeTo, EpochFrame::readFrom);
 
     private static final int TAG_MAX = 255;
     private static final Map<Class<?>, MessageKind> BY_TYPE = byType();
@@ -216,7 +218,8 @@ public enum MessageKind {
                     LEVEL_TOLD,
                     RECOVERY,
                     SIGHTING,
-                    LINK_AT -> false;
+                    LINK_AT,
+                    EPOCH -> false;
             default -> true;
         };
     }

@@ -10,6 +10,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
+import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
@@ -41,7 +42,7 @@ final class BlockingTest implements PartitionStep, CallerStep {
     private final PartitionReplica replica = new PartitionReplica(
             new RaftReplica(
                     SELF,
-                    List.of(SELF),
+                    Replicas.first(List.of(SELF)),
                     state.log(Safeguards.ALL),
                     new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, Safeguards.ALL),
                     new SplittableRandom(1)),

@@ -10,6 +10,7 @@ import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
+import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
@@ -53,7 +54,8 @@ final class TestPartition implements PartitionStep {
         this.node = node;
         SettledState state = SettledState.nothing(true);
         var settings = new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, safeguards);
-        this.raft = new RaftReplica(node, members, state.log(safeguards), settings, new SplittableRandom(node.bits()));
+        this.raft = new RaftReplica(
+                node, Replicas.first(members), state.log(safeguards), settings, new SplittableRandom(node.bits()));
         this.replica = new PartitionReplica(
                 raft,
                 new Engine(1 << 20),

@@ -46,13 +46,12 @@ class IdentityTest {
     }
 
     @Test
-    void refusesOtherSettings() {
+    void hearsAMemberInALaterEpoch() {
         Member a = Member.started("a", 3);
         a.hear(new Heartbeat(
                 Member.CLUSTER, Member.peer("b", 20), 2, Member.serversOf("b"), Member.DATA_DIRECTORY, HEARS));
 
-        assertHeartbeatIgnored(a);
-        assertEquals(List.of(HeartbeatVerdict.Reason.OTHER_SETTINGS), refusals(a));
+        assertEquals(List.of(), refusals(a));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.murmur.core.operation;
 
+import io.murmur.core.dialogue.Voters;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
@@ -56,7 +57,7 @@ final class OperationHarness {
 
     /// @param fallbacks which of the three only stand in for replicas
     OperationHarness(List<NodeId> fallbacks) {
-        target = new Target(A, 5, 7, List.of(A, B, C), fallbacks, CORRELATION);
+        target = new Target(A, 5, 7, Voters.of(List.of(A, B, C)), fallbacks, CORRELATION);
     }
 
     /// A read at these replicas, none of which has a reason to go first, while one of them cannot be reached.
@@ -120,7 +121,7 @@ final class OperationHarness {
     }
 
     List<Output<Outcome>> forwarded(NodeId from, Outcome outcome) {
-        ((ForwardMachine) machine()).forwarded(from, outcome, now(), out);
+        ((ForwardMachine) machine()).forwarded(from, outcome, false, now(), out);
         return out.drain();
     }
 

@@ -36,7 +36,7 @@ class RequestTableTest {
 
     private static void end(RequestMachine machine) {
         ((ForwardMachine) machine)
-                .forwarded(OperationHarness.B, new Outcome.Counted(0), new Now(0, 0), new RecordedOutputs<>());
+                .forwarded(OperationHarness.B, new Outcome.Counted(0), false, new Now(0, 0), new RecordedOutputs<>());
     }
 
     @Test

@@ -12,6 +12,8 @@ import io.murmur.core.machine.RecordedOutputs;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.merkle.MerkleTree;
+import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.TestNamespace;
 import io.murmur.core.replica.event.ReplicaNotice;
 import io.murmur.core.replica.message.ReplicaReply;
 import io.murmur.core.replica.message.ReplicaRequest;
@@ -66,7 +68,7 @@ class PurgeMachineTest {
                 usual.scanAgainMillis(),
                 usual.everyMillis(),
                 safeguards);
-        return new PurgeMachine(cluster(), false, settings, new DialogueTable(7).keep());
+        return new PurgeMachine(cluster(), namespaces(false), settings, new DialogueTable(7).keep());
     }
 
     private ClusterState cluster() {
@@ -451,7 +453,7 @@ class PurgeMachineTest {
     @Test
     void whoMayStandInIsAskedToo() {
         partitionMap = TestCluster.map(1, List.of(A, B, C), List.of(B, C, D));
-        machine = new PurgeMachine(cluster(), true, PurgeSettings.DEFAULT, new DialogueTable(7).keep());
+        machine = new PurgeMachine(cluster(), namespaces(true), PurgeSettings.DEFAULT, new DialogueTable(7).keep());
         misses(new ActorId(D, 1));
         assertEquals(8, sent(ReplicaRequest.VoidVote.class).size());
         List.of(A, B, C).forEach(this::votesForVoids);
@@ -497,5 +499,9 @@ class PurgeMachineTest {
         assertEquals(
                 3 * PurgeSettings.DEFAULT.waveKeysMax(),
                 sent(ReplicaRequest.PurgeVote.class).size());
+    }
+
+    private static Namespaces namespaces(boolean isSloppy) {
+        return new Namespaces(TestNamespace.active("default", 2, 2, isSloppy), List.of());
     }
 }

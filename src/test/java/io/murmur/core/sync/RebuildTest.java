@@ -30,7 +30,7 @@ class RebuildTest {
 
     @Test
     void twoOthersOfThreeMustAgreeWhenWritesNeedTwo() {
-        Rebuild bootstrap = Rebuild.of(2, Safeguards.ALL);
+        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
         bootstrap.note(agreed(B, 0, 1));
         bootstrap.note(agreed(B, 0, 1));
         assertFalse(bootstrap.isDone(CLUSTER));
@@ -43,7 +43,7 @@ class RebuildTest {
     /// What only this node has keeps them from being equal, and the others may not fetch it yet.
     @Test
     void catchingUpAndCleanupIsEnough() {
-        Rebuild bootstrap = Rebuild.of(2, Safeguards.ALL);
+        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
         bootstrap.note(new ExchangeNotice.PurgedRemoved(B, List.of(0, 1)));
         bootstrap.note(new ExchangeNotice.Ended(C, 2));
         bootstrap.note(new ExchangeNotice.PurgedRemoved(C, List.of(0)));
@@ -54,8 +54,8 @@ class RebuildTest {
     /// It may hold what the others have purged.
     @Test
     void catchingUpAloneIsNotEnough() {
-        Rebuild bootstrap = Rebuild.of(2, Safeguards.ALL);
-        Rebuild careless = Rebuild.of(2, Safeguards.without(Safeguard.WEED_AFTER_LOSS));
+        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
+        Rebuild careless = Rebuild.of(() -> 2, Safeguards.without(Safeguard.WEED_AFTER_LOSS));
         for (Rebuild each : List.of(bootstrap, careless)) {
             each.note(new ExchangeNotice.CaughtUp(B, List.of(0, 1)));
             each.note(new ExchangeNotice.CaughtUp(C, List.of(0, 1)));
@@ -66,14 +66,14 @@ class RebuildTest {
 
     @Test
     void oneOtherIsEnoughWhenWritesNeedAll() {
-        Rebuild bootstrap = Rebuild.of(3, Safeguards.ALL);
+        Rebuild bootstrap = Rebuild.of(() -> 3, Safeguards.ALL);
         bootstrap.note(agreed(C, 0, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
     @Test
     void noMoreThanTheOthersThereAre() {
-        Rebuild bootstrap = Rebuild.of(1, Safeguards.ALL);
+        Rebuild bootstrap = Rebuild.of(() -> 1, Safeguards.ALL);
         bootstrap.note(agreed(C, 0, 1));
         assertFalse(bootstrap.isDone(CLUSTER));
         bootstrap.note(agreed(B, 0, 1));
@@ -83,12 +83,12 @@ class RebuildTest {
     @Test
     void aNodeThatIsAloneHasNobodyToAsk() {
         PartitionMap alone = Planner.first(List.of(SELF), new Partitions(2), 1);
-        assertTrue(Rebuild.of(1, Safeguards.ALL).isDone(ClusterState.of(SELF, alone)));
+        assertTrue(Rebuild.of(() -> 1, Safeguards.ALL).isDone(ClusterState.of(SELF, alone)));
     }
 
     @Test
     void theSwitchMakesOneEnough() {
-        Rebuild bootstrap = Rebuild.of(2, Safeguards.without(Safeguard.BOOTSTRAP_FROM_ENOUGH));
+        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.without(Safeguard.BOOTSTRAP_FROM_ENOUGH));
         bootstrap.note(agreed(B, 0, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }

@@ -47,7 +47,7 @@ class ReincarnationTest {
         b.voidOwn(0, LEFT + 1, KEYS);
         ModelNode reborn = b.reborn(A, paced(safeguards));
         var cluster = ClusterState.of(B, Planner.first(List.of(A, B), partitions, 2));
-        Rebuild bootstrap = Rebuild.of(2, safeguards);
+        Rebuild bootstrap = Rebuild.of(() -> 2, safeguards);
         reborn.needs(bootstrap.sourcesNeeded(cluster));
         boolean whole = new TwoNodeExchange(a, reborn)
                 .runUntil(
@@ -76,7 +76,7 @@ class ReincarnationTest {
         ModelNode b = new ModelNode(B, A, partitions, paced(safeguards)).reborn(A, paced(safeguards));
         a.write(new ActorId(A, 1), 1, Key.of("another key"), Value.of("v"));
         var cluster = ClusterState.of(B, Planner.first(List.of(A, B, new NodeId(0xC)), partitions, 3));
-        Rebuild bootstrap = Rebuild.of(2, safeguards);
+        Rebuild bootstrap = Rebuild.of(() -> 2, safeguards);
         b.needs(bootstrap.sourcesNeeded(cluster));
         return new TwoNodeExchange(a, b)
                 .runUntil(

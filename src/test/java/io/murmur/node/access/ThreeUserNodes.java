@@ -87,7 +87,8 @@ final class ThreeUserNodes {
                         .withFallback(ConfigFactory.load()));
         running.put(node, new Running(users, peers, system));
         connect();
-        users.start(system, others(node), EVERY, new Outbox(ways, FrameLimits.DEFAULT), features, isConfirmed::get);
+        users.start(
+                system, () -> others(node), EVERY, new Outbox(ways, FrameLimits.DEFAULT), features, isConfirmed::get);
         users.compareWith(others(node).stream()
                 .filter(other -> running.containsKey((int) other.bits() - 1))
                 .toList());

@@ -36,6 +36,7 @@ class AgreedSettingsTest {
     private static AgreedSettings agreed(String changed) throws BadSettings {
         return AgreedSettings.of(
                 Configurations.read(changed).cluster().terms(),
+                "a",
                 formed(Configurations.read(AGREED).cluster().terms()));
     }
 
@@ -89,7 +90,7 @@ class AgreedSettingsTest {
                 3,
                 256,
                 terms.settings().replace("durability=fsync", "durability=fsync,moons=2"));
-        var refused = assertThrows(BadSettings.class, () -> AgreedSettings.of(terms, formed(later)));
+        var refused = assertThrows(BadSettings.class, () -> AgreedSettings.of(terms, "a", formed(later)));
         assertTrue(refused.getMessage().contains("murmur.namespaces.default.moons, which this version does not know"));
     }
 }

@@ -63,7 +63,7 @@ final class FrameGreeterTest {
                 new FrameStatistics(),
                 new PeerAddresses(List.of(), Network.OF_SYSTEM, Runnable::run));
         BlockingQueue<Frame> taken = new LinkedBlockingQueue<>();
-        FrameLinks.Rules rules = new FrameLinks.Rules(8, LARGE.length(), null);
+        FrameLinks.Rules rules = new FrameLinks.Rules(() -> 8, LARGE.length(), null);
         try (FrameLinks here = FrameLinks.listen(HOST, 0, rules, () -> _ -> {});
                 FrameLinks there = FrameLinks.listen(HOST, 0, rules, () -> taken::add)) {
             greeter.use(here, HOST, there.port());
@@ -95,7 +95,7 @@ final class FrameGreeterTest {
                 statistics,
                 new PeerAddresses(List.of(), Network.OF_SYSTEM, Runnable::run));
         try (FrameLinks links =
-                        FrameLinks.listen(HOST, 0, new FrameLinks.Rules(8, LARGE.length(), null), () -> _ -> {});
+                        FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, LARGE.length(), null), () -> _ -> {});
                 ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             greeter.use(links, null, 0);
             String node = HOST + ":" + deaf.getLocalPort();

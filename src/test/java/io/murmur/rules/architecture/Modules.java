@@ -132,7 +132,7 @@ final class Modules {
         module("wire", ANY_CORE);
         module("link", "wire", "tls");
         module("actor", ANY_CORE, "wire");
-        module("actor.membership", ANY_CORE, "wire", "storage", ANY_ACTOR);
+        module("actor.membership", ANY_CORE, "consensus", "wire", "storage", ANY_ACTOR);
         module("actor.transport", ANY_CORE, "wire", ANY_ACTOR);
         module("actor.access", ANY_CORE, "wire", ANY_ACTOR);
         module("actor.gossip", ANY_CORE, "wire", ANY_ACTOR);
@@ -147,7 +147,8 @@ final class Modules {
         // Apart from the engine, which uses the JDK only.
         module("script", "bytes", "core.machine", "core.access", "resp", "engine");
         module("pubsub", ANY_CORE, "resp");
-        module("consensus", "bytes", "core.machine", "core.dialogue", "resp", "engine");
+        module("consensus", "bytes", "core.machine", "core.dialogue", "core.ring", "core.bootstrap", "resp", "engine");
+        module("core.plan", "core.machine", "core.dialogue", "core.ring", "core.bootstrap");
         module(
                 "shard",
                 "bytes",

@@ -46,8 +46,8 @@ public final class ServerFixture implements AutoCloseable {
     }
 
     public HttpServer open(NodeView view, HttpServerSettings settings, @Nullable ServerTls tls) throws IOException {
-        HttpServer server =
-                HttpServer.start(system, settings, tls, new HttpServer.Sources(view, () -> PAGE, () -> null, users));
+        HttpServer server = HttpServer.start(
+                system, settings, tls, new HttpServer.Sources(view, () -> PAGE, () -> null, () -> null, users));
         servers.add(server);
         return server;
     }

@@ -109,7 +109,7 @@ final class UserSimulation {
                     .filter(other -> other != place)
                     .mapToObj(NodeId::new)
                     .toList();
-            this.exchange = new UserExchange(others, world.stream(), safeguards);
+            this.exchange = new UserExchange(() -> others, world.stream(), safeguards);
         }
 
         private void step(UserInput input) {

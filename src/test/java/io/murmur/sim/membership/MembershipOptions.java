@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 ///
 /// @param lossPercent of heartbeats lost while the network is bad; likewise the other percentages
 /// @param dead how many nodes stay down when the faults end
-/// @param otherSettings whether one node runs with other settings until the faults end
+/// @param otherEpoch whether one node knows a later epoch than the others until the faults end
 /// @param copiedDataDirectory whether a second process runs with a copy of one node's data directory until the
 ///     faults end
 record MembershipOptions(
@@ -20,7 +20,7 @@ record MembershipOptions(
         int pauses,
         int clockJumps,
         int dead,
-        boolean otherSettings,
+        boolean otherEpoch,
         boolean copiedDataDirectory) {
 
     /// Several nodes without any faults.

@@ -12,6 +12,7 @@ import io.murmur.core.machine.Safeguards;
 import io.murmur.core.membership.MemberView;
 import io.murmur.core.membership.MembershipView;
 import io.murmur.core.ring.ClusterId;
+import io.murmur.core.ring.PartitionMap;
 import io.murmur.sim.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,10 +156,16 @@ public final class MembershipSimulation {
     }
 
     private Result run() {
-        SimMember mistaken = oneOf(members);
-        if (options.otherSettings()) {
-            mistaken.configure(
-                    new FormedCluster(table.cluster(), table.terms(), table.members(), table.partitionMap(), 2));
+        SimMember ahead = oneOf(members);
+        if (options.otherEpoch()) {
+            ahead.configure(new FormedCluster(
+                    table.cluster(),
+                    table.terms(),
+                    table.members(),
+                    new PartitionMap(
+                            2,
+                            table.partitionMap().partitions(),
+                            table.partitionMap().replicaSets())));
         }
         members.forEach(member -> {
             drawClock(member);
@@ -171,9 +178,9 @@ public final class MembershipSimulation {
         }
         world.runUntil(FAULTS_NANOS);
         network.endFaults();
-        if (options.otherSettings()) {
-            mistaken.crash();
-            mistaken.configure(table);
+        if (options.otherEpoch()) {
+            ahead.crash();
+            ahead.configure(table);
         }
         while (dead.size() < options.dead()) {
             dead.add(random.nextInt(members.size()));
@@ -268,23 +275,17 @@ public final class MembershipSimulation {
         if (view.version() != (before == null ? 1 : before.version() + 1)) {
             violations.add("a view of version " + view.version() + " followed " + before);
         }
-        boolean viewerIsRight = viewer.table().settingsVersion() == 1;
+
         for (MemberView member : view.members()) {
             Introduction peer = member.peer();
             if (peer != null && !peer.node().equals(member.node())) {
                 violations.add(member + " has a foreign peer");
-            } else if (peer != null && viewerIsRight && isWrong(peer)) {
-                violations.add(member + " runs with other settings and was let in");
             }
             boolean isOwn = member.node().equals(viewer.node());
             if (isOwn && member.answers() && members.size() > 1 && !viewer.wasHeard()) {
                 violations.add(member + " answers though no other member has ever heard it");
             }
         }
-    }
-
-    private boolean isWrong(Introduction peer) {
-        return members.get(placeOf(peer.node())).isWrong(peer.boot());
     }
 
     private void compareWithTruth() {

@@ -23,7 +23,6 @@ import io.murmur.sim.World;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// One node: its clock, its process while it runs, and the Pekko cluster that the process has joined. The model
@@ -40,7 +39,7 @@ final class SimMember {
     private final MembershipSimulation simulation;
     private final World world;
     private final SplittableRandom random;
-    private final TreeSet<Long> wrongBoots = new TreeSet<>();
+
     private FormedCluster table;
     private long clockMillis;
     private @Nullable Running process;
@@ -77,10 +76,6 @@ final class SimMember {
 
     NodeId node() {
         return member.node();
-    }
-
-    FormedCluster table() {
-        return table;
     }
 
     /// Changes the configuration from the next start on.
@@ -143,16 +138,9 @@ final class SimMember {
         return running;
     }
 
-    /// Whether this boot ran with other settings than the cluster's.
-    boolean isWrong(long boot) {
-        return wrongBoots.contains(boot);
-    }
-
     void start() {
         Introduction self = new Introduction(member.name(), member.node(), 1, random.nextLong() | 1);
-        if (table.settingsVersion() != 1) {
-            wrongBoots.add(self.boot());
-        }
+
         Running started = new Running(self, table, simulation.safeguards());
         process = started;
         tell(started, new MembershipInput.Started(DATA_DIRECTORY));

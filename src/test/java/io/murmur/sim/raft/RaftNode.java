@@ -17,6 +17,7 @@ import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
+import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Message;
@@ -88,7 +89,11 @@ final class RaftNode implements PartitionStep, CallerStep {
         clockOffMillis = clock;
         RaftSettings settings = new RaftSettings(60, 150, 200, 64, 400, simulation.safeguards());
         RaftReplica raft = new RaftReplica(
-                members.get(place), members, disk.replay(simulation.safeguards()), settings, random.split());
+                members.get(place),
+                Replicas.first(members),
+                disk.replay(simulation.safeguards()),
+                settings,
+                random.split());
         MemoryRows table = new MemoryRows(disk.rows(), _ -> random.nextInt(ON_DISK_EVERY) == 0);
         rows = table;
         replica = new PartitionReplica(

@@ -10,6 +10,7 @@ import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Compares the users of this node with those of others. Not thread-safe.
@@ -23,7 +24,7 @@ import java.util.random.RandomGenerator;
 /// users either: each input brings them.
 public final class UserExchange implements Machine<UserInput, Void> {
 
-    private final List<NodeId> others;
+    private final Supplier<List<NodeId>> members;
     private final RandomGenerator random;
     private final Safeguards safeguards;
     /// The members that have not answered since [UserInput.Opening].
@@ -31,10 +32,10 @@ public final class UserExchange implements Machine<UserInput, Void> {
 
     private long correlation;
 
-    /// @param others all other members of the cluster
+    /// @param members all other members of the cluster, as they are at the moment
     /// @param safeguards all of them, except in tests
-    public UserExchange(List<NodeId> others, RandomGenerator random, Safeguards safeguards) {
-        this.others = List.copyOf(others);
+    public UserExchange(Supplier<List<NodeId>> members, RandomGenerator random, Safeguards safeguards) {
+        this.members = members;
         this.random = random;
         this.safeguards = safeguards;
         this.correlation = random.nextLong();
@@ -48,6 +49,8 @@ public final class UserExchange implements Machine<UserInput, Void> {
 
     @Override
     public void on(UserInput input, Now now, Outputs<Void> out) {
+        List<NodeId> others = members.get();
+        awaited.retainAll(others);
         switch (input) {
             case UserInput.Ticked(var users) -> {
                 if (!awaited.isEmpty()) {
@@ -56,9 +59,9 @@ public final class UserExchange implements Machine<UserInput, Void> {
                     compare(List.of(others.get(random.nextInt(others.size()))), users, out);
                 }
             }
-            case UserInput.Opening(var users, var members) -> {
-                awaited.addAll(members);
-                compare(members, users, out);
+            case UserInput.Opening(var users, var reachable) -> {
+                awaited.addAll(reachable);
+                compare(reachable, users, out);
                 noteCompared(out);
             }
             case UserInput.Changed(var users) -> {
@@ -71,10 +74,10 @@ public final class UserExchange implements Machine<UserInput, Void> {
         }
     }
 
-    private void compare(Iterable<NodeId> members, UserTable users, Outputs<Void> out) {
+    private void compare(Iterable<NodeId> asked, UserTable users, Outputs<Void> out) {
         correlation++;
         long hash = hashOf(users);
-        members.forEach(member -> out.send(member, new UserMessage.Compare(correlation, hash)));
+        asked.forEach(member -> out.send(member, new UserMessage.Compare(correlation, hash)));
     }
 
     private static UserMessage answer(UserMessage.Compare compare, UserTable users) {

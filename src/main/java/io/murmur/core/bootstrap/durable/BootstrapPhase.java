@@ -42,7 +42,8 @@ public sealed interface BootstrapPhase {
                 cluster.writeTo(out.u8(Tags.BARRED));
                 out.i64(missing.bits());
             }
-            case Member(var formed) -> formed.writeTo(out.u8(Tags.MEMBER));
+            case Member(var formed) ->
+                ClusterFormat.write(formed, out.u8(formed.epoch() == 1 ? Tags.MEMBER : Tags.MEMBER_LATER));
         }
     }
 
@@ -56,7 +57,7 @@ public sealed interface BootstrapPhase {
             case Tags.PROPOSED -> new Proposed(Proposal.readFrom(in), ClusterTerms.readFrom(in));
             case Tags.VOTED -> new Voted(Proposal.readFrom(in), ClusterTerms.readFrom(in));
             case Tags.BARRED -> new Barred(ClusterId.readFrom(in), new NodeId(in.i64()));
-            case Tags.MEMBER -> new Member(FormedCluster.readFrom(in));
+            case Tags.MEMBER, Tags.MEMBER_LATER -> new Member(ClusterFormat.read(in));
             default -> throw new MalformedBytes("standings of kind " + tag + " are not known to this version");
         };
     }
@@ -68,6 +69,9 @@ public sealed interface BootstrapPhase {
         static final int VOTED = 2;
         static final int BARRED = 3;
         static final int MEMBER = 4;
+
+        /// After the first epoch. Versions that do not know epochs refuse it by name.
+        static final int MEMBER_LATER = 5;
 
         private Tags() {}
     }

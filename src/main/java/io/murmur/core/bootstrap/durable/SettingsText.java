@@ -1,8 +1,10 @@
 package io.murmur.core.bootstrap.durable;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Parses the settings of namespaces as a cluster stores them ([ClusterTerms#settings]): `name{key=value,...}`,
 /// separated by spaces.
@@ -41,6 +43,15 @@ public final class SettingsText {
 
     static boolean hasDatabases(String text) {
         return text.endsWith(WITH_DATABASES);
+    }
+
+    /// The namespaces in the order of the text. One that was added later stands behind the others: the partitions
+    /// of `raft` namespaces are numbered by it.
+    public static List<String> namesIn(String text) {
+        return Stream.of(text.split(" ", -1))
+                .map(one -> one.substring(0, Math.max(0, one.indexOf('{'))))
+                .filter(name -> !name.isEmpty() && !name.equals(":"))
+                .toList();
     }
 
     /// Values by namespace and key; empty if `text` has another format.

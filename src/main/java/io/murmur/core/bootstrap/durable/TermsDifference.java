@@ -33,7 +33,18 @@ public record TermsDifference(String key, String here, String there) {
         return found;
     }
 
-    /// Differences in settings that cannot change after the cluster is formed.
+    /// Differences between a configuration and the rules that are in force.
+    public static List<TermsDifference> inSettings(ClusterTerms here, FormedCluster formed) {
+        List<TermsDifference> found = new ArrayList<>();
+        compare("murmur.cluster.replicas", here.replicas(), formed.rules().replicas(), found);
+        compare("murmur.cluster.partitions", here.partitions(), formed.terms().partitions(), found);
+        if (!here.settings().equals(formed.rules().settings())) {
+            compareNamespaces(here.settings(), formed.rules().settings(), found);
+        }
+        return found;
+    }
+
+    /// Differences in the settings that a file cannot change after the cluster is formed.
     public static List<TermsDifference> inSettings(ClusterTerms here, ClusterTerms there) {
         List<TermsDifference> found = new ArrayList<>();
         compare("murmur.cluster.replicas", here.replicas(), there.replicas(), found);

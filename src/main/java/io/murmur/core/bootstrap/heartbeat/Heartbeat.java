@@ -9,14 +9,14 @@ import io.murmur.core.ring.ClusterId;
 /// The regular message by which a member tells another one who it is, and that it is alive.
 ///
 /// @param self name, data directory, incarnation and boot number of the sender
-/// @param settingsVersion version of the namespaces' settings that it uses
+/// @param epoch the last one of its cluster that it knows
 /// @param endpoints its addresses for clients
 /// @param dataDirectory progress of its data directory
 /// @param contact state of the connection to the receiver
 public record Heartbeat(
         ClusterId cluster,
         Introduction self,
-        long settingsVersion,
+        long epoch,
         ClientEndpoints endpoints,
         OwnProgress dataDirectory,
         Contact contact)
@@ -25,7 +25,7 @@ public record Heartbeat(
     public void writeTo(BytesWriter out) {
         cluster.writeTo(out);
         self.writeTo(out);
-        out.i64(settingsVersion);
+        out.i64(epoch);
         endpoints.writeTo(out);
         dataDirectory.writeTo(out);
         contact.writeTo(out);

@@ -6,7 +6,7 @@ import io.murmur.core.machine.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the identity of the sender of a heartbeat. It must belong to the same cluster, with a member's name and data
-/// directory and the same settings, and no other process may use that data directory. Immutable.
+/// directory, and no other process may use that data directory. Immutable.
 public final class HeartbeatCheck {
 
     private final Introduction self;
@@ -42,8 +42,8 @@ public final class HeartbeatCheck {
                     expected == null ? HeartbeatVerdict.Reason.NOT_A_MEMBER : HeartbeatVerdict.Reason.UNKNOWN_VOLUME,
                     peer,
                     expected == null
-                            ? "is not in cluster " + formed.cluster() + ", which takes no further nodes;"
-                                    + " correct murmur.cluster.nodes there"
+                            ? "is not in cluster " + formed.cluster() + ", or has left it;"
+                                    + " murmur plan lists the members"
                             : "is in cluster " + formed.cluster() + " with the id " + expected
                                     + "; bring back that data directory, or a backup of it, or name the nodes that are"
                                     + " left in murmur recover");
@@ -63,12 +63,6 @@ public final class HeartbeatCheck {
                     peer,
                     "lacks writes up to " + remembered.synced() + " that its data directory had: it was put back to an"
                             + " older state; bring back the newer one, or start it with --accept-loss");
-        } else if (heartbeat.settingsVersion() != formed.settingsVersion()) {
-            return refused(
-                    HeartbeatVerdict.Reason.OTHER_SETTINGS,
-                    peer,
-                    "runs with version " + heartbeat.settingsVersion() + " of the namespaces' settings, this node with "
-                            + formed.settingsVersion() + "; they must be the same");
         }
         return new HeartbeatVerdict.Accepted(
                 known != null && known.last().boot() != peer.boot(),

@@ -28,8 +28,6 @@ public sealed interface HeartbeatVerdict {
         /// Another process uses a copy of the same data directory.
         COPIED_VOLUME,
         /// Its data directory is an old copy.
-        PUT_BACK_VOLUME,
-        /// The settings of its namespaces differ.
-        OTHER_SETTINGS
+        PUT_BACK_VOLUME
     }
 }

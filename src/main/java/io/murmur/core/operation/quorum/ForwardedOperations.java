@@ -4,7 +4,6 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.ForwardLog;
 import io.murmur.core.operation.message.PeerMessage;
@@ -26,12 +25,12 @@ public final class ForwardedOperations {
         this.stream = stream;
     }
 
-    /// The nodes that should execute an operation although this node could. If the reply depends on earlier writes, all
-    /// nodes send the writes of a key to the same replica. Otherwise empty.
+    /// The nodes that should execute an operation although this node could. If the reply depends on earlier
+    /// writes, all nodes send the writes of a key to the same replica. A replica that is about to leave passes on
+    /// all writes, since it could not finish them afterwards. Otherwise empty.
     public List<NodeId> before(Target target, ClientOperation.OfKey operation, Targets targets) {
-        return operation.isAnsweredInTurn() && safeguards.has(Safeguard.ANSWER_IN_TURN)
-                ? targets.reachableBefore(target)
-                : List.of();
+        boolean isInTurn = operation.isAnsweredInTurn() && safeguards.has(Safeguard.ANSWER_IN_TURN);
+        return isInTurn || (operation.isWrite() && target.isLeaving()) ? targets.reachableBefore(target) : List.of();
     }
 
     /// The message that forwards the next operation.
@@ -49,9 +48,10 @@ public final class ForwardedOperations {
     /// The operation to execute for a forwarded message. A forwarded write may arrive after the client has retried it
     /// elsewhere. So if retries are possible, it is treated like a retry: replicas are asked for earlier attempts
     /// first. This is not needed if this node learns of every retry.
-    public ClientOperation operationOf(PeerMessage.Forward forward, Namespaces namespaces) {
+    public ClientOperation operationOf(PeerMessage.Forward forward, Targets targets) {
         return forward.operation() instanceof ClientOperation.OfKey ofKey
-                        && !hearsOfTries(ofKey, namespaces.of(ofKey.key()))
+                        && (!hearsOfTries(ofKey, targets.namespaces().of(ofKey.key()))
+                                || targets.of(ofKey, 0).isLeaving())
                 ? ofKey.delayed()
                 : forward.operation();
     }

@@ -55,6 +55,17 @@ public final class ReadRound {
         return asked;
     }
 
+    /// Asks replicas until they are the quorum of the read.
+    public void askQuorum(int waitsMillis, Outputs<?> out) {
+        int quorum = request.level().readQuorum();
+        askUpTo(quorum, waitsMillis, out);
+        while (target.voters().isJoint()
+                && asked < request.preferred().size()
+                && target.voters().count(request.preferred().subList(0, asked)::contains) < quorum) {
+            askUpTo(asked + 1, waitsMillis, out);
+        }
+    }
+
     /// Asks further replicas until `count` were asked.
     public void askUpTo(int count, int waitsMillis, Outputs<?> out) {
         for (; asked < count && asked < request.preferred().size(); asked++) {
@@ -114,11 +125,23 @@ public final class ReadRound {
         return objects.size() + digests.size();
     }
 
+    /// The greatest quorum that those are who answered.
+    public int quorum() {
+        return target.voters().isJoint() ? target.voters().count(this::hasAnswered) : count();
+    }
+
+    private boolean hasAnswered(NodeId replica) {
+        return isObjectOf(replica) || digests.containsKey(replica);
+    }
+
+    /// The greatest quorum that those are who hold the merged object.
+    public int quorumOfHolders() {
+        return target.voters().count(this::isHeldBy);
+    }
+
     /// Whether as many replicas as the read needs have answered or are reachable.
     public boolean canReachQuorum(Predicate<NodeId> isReachable) {
-        long may = target.replicas().stream()
-                .filter(replica -> isObjectOf(replica) || digests.containsKey(replica) || isReachable.test(replica))
-                .count();
+        int may = target.voters().count(replica -> hasAnswered(replica) || isReachable.test(replica));
         return may >= request.level().readQuorum();
     }
 

@@ -34,8 +34,8 @@ public final class RepairRound {
         this.merge = merge;
         this.answers = answers;
         this.needed = needed;
-        this.holders = new Tally(target.replicas());
-        this.gone = new Tally(target.replicas());
+        this.holders = new Tally(target.voters());
+        this.gone = new Tally(target.voters());
         for (NodeId replica : target.replicas()) {
             if (answers.isHeldBy(replica) || target.fallbacks().contains(replica)) {
                 holders.add(replica);
@@ -48,7 +48,7 @@ public final class RepairRound {
     /// Sends the merged object to replicas that answered with another one. If these are too few, also to those that
     /// have not answered.
     public void send(Outputs<?> out) {
-        boolean needsOthers = needsAll || answers.count() < needed;
+        boolean needsOthers = needsAll || answers.quorum() < needed;
         for (NodeId replica : target.replicas()) {
             if (!holders.has(replica) && (needsOthers || answers.isObjectOf(replica))) {
                 out.send(replica, merge);
@@ -85,7 +85,7 @@ public final class RepairRound {
     /// @return whether too few replicas are left that could hold it: then it was deleted and purged meanwhile
     public boolean isGone(NodeId refusing) {
         gone.add(refusing);
-        return target.replicas().size() - gone.count() < needed;
+        return gone.quorumOfOthers() < needed;
     }
 
     /// Whether the round cannot succeed if this replica refuses, however many others accept.
@@ -99,7 +99,7 @@ public final class RepairRound {
 
     /// Whether enough replicas hold the merged object.
     public boolean isHeld() {
-        return lacking.isEmpty() && holders.count() >= needed;
+        return lacking.isEmpty() && holders.quorum() >= needed;
     }
 
     /// Whether enough replicas hold the merged object or are reachable.

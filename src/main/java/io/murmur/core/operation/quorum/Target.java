@@ -1,5 +1,6 @@
 package io.murmur.core.operation.quorum;
 
+import io.murmur.core.dialogue.Voters;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.replica.message.Routing;
 import java.util.List;
@@ -7,14 +8,28 @@ import java.util.List;
 /// The nodes to which a request is sent.
 ///
 /// @param self this node
-/// @param replicas the partition's replicas, preferred first; in a sloppy namespace, fallback nodes may replace some
+/// @param voters the partition's replicas, preferred first; in a sloppy namespace, fallback nodes may replace some
 /// @param fallbacks those fallback nodes
 /// @param correlation identifies the request; its lowest [#PHASE_BITS] bits are zero and count the request's phases
-public record Target(
-        NodeId self, int partition, long epoch, List<NodeId> replicas, List<NodeId> fallbacks, long correlation) {
+public record Target(NodeId self, int partition, long epoch, Voters voters, List<NodeId> fallbacks, long correlation) {
 
     /// A request has at most 16 phases.
     public static final int PHASE_BITS = 4;
+
+    /// All nodes that are asked.
+    public List<NodeId> replicas() {
+        return voters.nodes();
+    }
+
+    /// Whether a node may hold what the replicas have purged: a fallback node, or one that is about to join them.
+    public boolean mayHoldPurged(NodeId node) {
+        return fallbacks.contains(node) || node.equals(voters.joining());
+    }
+
+    /// Whether this node is about to give up its replica.
+    public boolean isLeaving() {
+        return self.equals(voters.leaving());
+    }
 
     /// The routing data for messages of one phase.
     public Routing routing(int phase) {

@@ -1,75 +1,99 @@
 package io.murmur.core.operation.quorum;
 
+import io.murmur.core.dialogue.Voters;
 import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.ring.ClusterState;
+import io.murmur.core.ring.Move;
 import io.murmur.core.ring.PartitionMap;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Selects the replicas for an operation and the quorum it needs, given the current state of the cluster.
-public record Targets(ClusterState cluster, Namespaces namespaces) {
+public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguards safeguards) {
 
-    /// The replicas of a partition.
+    /// The replicas of a partition that have all its data.
+    public Target ofWhole(int partition, long correlation) {
+        return targetOf(partition, Voters.of(cluster.replicasOf(partition).nodes()), List.of(), correlation);
+    }
+
+    /// The nodes of a partition whose answers make a quorum: in the joint stage of a move, those of both lists.
     public Target of(int partition, long correlation) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
-        return new Target(cluster.self(), partition, replicas.epoch(), replicas.nodes(), List.of(), correlation);
+        if (!replicas.isIn(Move.Stage.JOINT) || !safeguards.has(Safeguard.ASK_BOTH_LISTS)) {
+            return ofWhole(partition, correlation);
+        }
+        List<NodeId> both = new ArrayList<>(replicas.nodes());
+        NodeId joining = replicas.joining();
+        if (joining != null) {
+            both.add(joining);
+        }
+        return targetOf(partition, new Voters(both, joining, replicas.leaving()), List.of(), correlation);
     }
 
     /// The replicas of a key. In a sloppy namespace, other nodes take the place of unreachable ones.
     public Target of(ClientOperation.OfKey operation, long correlation) {
         int partition = cluster.partitionOf(operation.key());
+        Target strict = of(partition, correlation);
         if (!namespaces.of(operation.key()).sloppy()) {
-            return of(partition, correlation);
+            return strict;
         }
-        PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
-        int needed = operation.isWrite()
-                ? writeQuorum(operation, replicas.nodes())
-                : readQuorum(operation, replicas.nodes());
+        int needed = operation.isWrite() ? writeQuorum(operation, strict) : readQuorum(operation, strict);
+        if (canReach(needed, strict)) {
+            return strict;
+        }
         List<NodeId> asked = cluster.sloppyReplicasOf(partition, needed);
         List<NodeId> fallbacks = new ArrayList<>(asked);
-        fallbacks.removeAll(replicas.nodes());
-        return new Target(cluster.self(), partition, replicas.epoch(), asked, fallbacks, correlation);
+        fallbacks.removeAll(cluster.replicasOf(partition).nodes());
+        return fallbacks.isEmpty() ? strict : targetOf(partition, Voters.of(asked), fallbacks, correlation);
+    }
+
+    private Target targetOf(int partition, Voters voters, List<NodeId> fallbacks, long correlation) {
+        return new Target(cluster.self(), partition, cluster.epochOf(partition), voters, fallbacks, correlation);
+    }
+
+    /// Whether the partition of a target has another epoch by now.
+    public boolean isOutdated(Target target) {
+        return cluster.epochOf(target.partition()) != target.epoch();
+    }
+
+    /// Whether nodes may disagree about the replicas of a target, because one of them moves or has just moved.
+    public boolean isMoving(Target target) {
+        return isOutdated(target) || cluster.replicasOf(target.partition()).move() != null;
     }
 
     /// The write quorum W of an operation.
-    ///
-    /// @param asked the nodes to which it is sent
-    public int writeQuorum(ClientOperation.OfKey operation, List<NodeId> asked) {
-        Namespace namespace = namespaces.of(operation.key());
-        return level(operation.writeQuorum(), namespace.writeQuorum(), asked);
+    public int writeQuorum(ClientOperation.OfKey operation, Target target) {
+        return level(operation.writeQuorum(), namespaces.of(operation.key()).writeQuorum(), target);
     }
 
     /// The read quorum R of an operation; for a write that of its namespace.
-    ///
-    /// @param asked the nodes to which it is sent
-    public int readQuorum(ClientOperation.OfKey operation, List<NodeId> asked) {
-        Namespace namespace = namespaces.of(operation.key());
-        return level(operation.readQuorum(), namespace.readQuorum(), asked);
+    public int readQuorum(ClientOperation.OfKey operation, Target target) {
+        return level(operation.readQuorum(), namespaces.of(operation.key()).readQuorum(), target);
     }
 
     /// The greatest read quorum of any namespace.
-    ///
-    /// @param asked the nodes to which the operation is sent
-    public int readQuorumMax(List<NodeId> asked) {
-        return level(0, namespaces.readQuorumMax(), asked);
+    public int readQuorumMax(Target target) {
+        return level(0, namespaces.current().readQuorumMax(), target);
     }
 
-    private static int level(int wanted, int usual, List<NodeId> asked) {
-        return Math.min(wanted > 0 ? wanted : usual, asked.size());
+    private static int level(int wanted, int usual, Target target) {
+        return Math.min(wanted > 0 ? wanted : usual, target.voters().size());
     }
 
-    /// Whether `needed` of the target's nodes are reachable.
+    /// Whether the reachable nodes of the target are a quorum of `needed`.
     public boolean canReach(int needed, Target target) {
-        return cluster.reachableOf(target.replicas()) >= needed;
+        return target.voters().count(cluster::isReachable) >= needed;
     }
 
     /// Whether this node may coordinate the operation. It forwards the operation if it is no replica, or its replica
     /// does not answer: it has lost data, or the start of the node is not confirmed yet.
     public boolean isDoneHere(Target target) {
-        return target.replicas().contains(cluster.self()) && cluster.isReachable(cluster.self());
+        NodeId self = cluster.self();
+        return target.replicas().contains(self) && !self.equals(target.voters().joining()) && cluster.isReachable(self);
     }
 
     /// The target's nodes in order of preference: this node, reachable ones, the rest.

@@ -3,6 +3,7 @@ package io.murmur.core.operation.write;
 import io.murmur.core.dialogue.Patience;
 import io.murmur.core.dialogue.Poll;
 import io.murmur.core.dialogue.Tally;
+import io.murmur.core.dialogue.Voters;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Outputs;
@@ -21,7 +22,7 @@ import io.murmur.core.value.StoredObject;
 public final class OperationLookup implements WritePhase {
 
     private final ReplicaRequest question;
-    private final int replicas;
+    private final Voters voters;
     private final int needed;
     private final ObjectMerge merge;
     private final Poll poll;
@@ -35,11 +36,11 @@ public final class OperationLookup implements WritePhase {
     /// since a reader that saw it may have asked fewer replicas (found by simulation).
     public OperationLookup(Target target, ClientOperation.Put put, Level level, Safeguards safeguards) {
         this.question = new ReplicaRequest.Recall(target.routing(number()), put.key(), put.operation());
-        this.replicas = target.replicas().size();
-        this.needed = level.witnesses(replicas);
+        this.voters = target.voters();
+        this.needed = level.witnesses(voters.size());
         this.merge = new ObjectMerge(safeguards);
-        this.poll = new Poll(target.replicas(), needed, Patience.ENDLESS);
-        this.unsure = new Tally(target.replicas());
+        this.poll = new Poll(voters, needed, Patience.ENDLESS);
+        this.unsure = new Tally(voters);
         this.countsWhoRemembers = safeguards.has(Safeguard.COUNT_WHO_REMEMBERS);
     }
 
@@ -75,11 +76,11 @@ public final class OperationLookup implements WritePhase {
     }
 
     private boolean isNew() {
-        return poll.agreed() - unsure.count() >= needed;
+        return voters.count(replica -> poll.hasAgreed(replica) && !unsure.has(replica)) >= needed;
     }
 
     private boolean mayBeForgotten() {
-        return replicas - unsure.count() < needed;
+        return unsure.quorumOfOthers() < needed;
     }
 
     /// Whether the operation was executed, was not, or may have been.

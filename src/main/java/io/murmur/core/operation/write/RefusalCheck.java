@@ -36,7 +36,7 @@ public final class RefusalCheck implements WritePhase {
         this.question = new ReplicaRequest.Read(target.routing(NUMBER), key, Integer.MAX_VALUE);
         this.refusal = refusal;
         this.merge = merge;
-        this.poll = new Poll(target.replicas(), needed, Patience.ENDLESS);
+        this.poll = new Poll(target.voters(), needed, Patience.ENDLESS);
     }
 
     @Override

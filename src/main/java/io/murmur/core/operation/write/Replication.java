@@ -39,13 +39,16 @@ public final class Replication implements WritePhase {
     private ReplicaRequest.@Nullable KeyChange message;
     private boolean repeated;
 
+    /// Whether the local replica has to acknowledge the event like any other.
+    private boolean isResumed;
+
     /// An event that the local replica has not created yet.
     ///
     /// @param needed number of replicas that must make it durable
     public Replication(int number, Target target, int needed) {
         this.number = number;
         this.target = target;
-        this.acks = new Poll(target.replicas(), needed, Patience.ENDLESS);
+        this.acks = new Poll(target.voters(), needed, Patience.ENDLESS);
     }
 
     /// The local replica has created the event. The other replicas fetch it, unless [#push] follows.
@@ -69,6 +72,20 @@ public final class Replication implements WritePhase {
         }
     }
 
+    /// The same event under another epoch. Nothing that was acknowledged counts any more: a replica may have given up
+    /// its rows meanwhile.
+    public Replication under(Target next, int needed) {
+        Replication resumed = new Replication(number, next, needed);
+        resumed.repeated = repeated;
+        if (whole != null) {
+            resumed.whole =
+                    new ReplicaRequest.Merge(next.routing(number), whole.key(), whole.object(), whole.applied());
+            resumed.message = resumed.whole;
+            resumed.isResumed = true;
+        }
+        return resumed;
+    }
+
     /// The event was created by an earlier attempt of the same operation.
     public void markRepeated() {
         repeated = true;
@@ -83,7 +100,7 @@ public final class Replication implements WritePhase {
     public void send(int waitsMillis, Now now, Outputs<?> out) {
         if (message != null) {
             for (NodeId replica : target.replicas()) {
-                if (!replica.equals(target.self()) && !acks.hasAgreed(replica)) {
+                if ((isResumed || !replica.equals(target.self())) && !acks.hasAgreed(replica)) {
                     out.send(replica, message);
                 }
             }

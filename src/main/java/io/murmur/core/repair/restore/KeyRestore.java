@@ -89,7 +89,7 @@ final class KeyRestore {
                 ? Quorums.meeting(
                         replicas.nodes().size(), settings.namespaces().of(key).writeQuorum())
                 : 1;
-        needed = Math.min(others.size(), enough);
+        needed = Math.min(others.size(), Math.max(1, enough));
         poll = new Poll(others, needed, Patience.steady(settings.answerMillis(), 1));
         epoch = replicas.epoch();
         phase = Phase.ASKING;

@@ -1,7 +1,7 @@
 package io.murmur.core.repair.restore;
 
 import io.murmur.core.machine.Safeguards;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 
 /// Settings for the repair of damaged rows.
 ///
@@ -13,7 +13,7 @@ import io.murmur.core.namespace.Namespaces;
 /// @param keysMax maximum number of damaged keys remembered; scrub will report others again
 /// @param safeguards all of them, except in tests
 public record RestoreSettings(
-        Namespaces namespaces,
+        NamespaceSource namespaces,
         long answerMillis,
         long againMillis,
         long settleMillis,
@@ -27,7 +27,7 @@ public record RestoreSettings(
     /// The settings of a node.
     ///
     /// @param namespaces define the write quorum of each key
-    public static RestoreSettings of(Namespaces namespaces) {
+    public static RestoreSettings of(NamespaceSource namespaces) {
         return new RestoreSettings(namespaces, 2_000, 5_000, SETTLE_MILLIS, 8, 1_024, Safeguards.ALL);
     }
 }

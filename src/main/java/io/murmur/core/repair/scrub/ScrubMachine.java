@@ -50,6 +50,10 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
 
     @Override
     public void on(ScrubInput input, ClusterState cluster, Now now, Outputs<ScrubNotice> out) {
+        if (segment > 0 && !cluster.partitions().equals(partitions)) {
+            // The page that is being read may be of another partition than the next one.
+            segment = 0;
+        }
         partitions = cluster.partitions();
         switch (input) {
             case ScrubInput.Ticked(var clients) -> {

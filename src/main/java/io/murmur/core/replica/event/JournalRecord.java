@@ -32,6 +32,7 @@ public final class JournalRecord {
     private static final int PURGED = 8;
     private static final int INCARNATION_BEGUN = 9;
     private static final int EVENTS_LOST = 10;
+    private static final int CLOCK_CLEARED = 11;
     private static final int EVENTS_MAX = 1 << 20;
     private static final int PARTITION_MAX = (1 << 14) - 1;
 
@@ -57,6 +58,7 @@ public final class JournalRecord {
                         ReplicaEvent.IncarnationBegun _,
                         ReplicaEvent.TreeCorrected _,
                         ReplicaEvent.Voted _,
+                        ReplicaEvent.ClockCleared _,
                         ReplicaEvent.EventsLost _,
                         ReplicaEvent.Purged _ -> {}
                 case ReplicaEvent.GapVoided gap -> addOnce(actors, gap.actor());
@@ -89,6 +91,8 @@ public final class JournalRecord {
                 out.u8(TREE_CORRECTED).varint(partition).varint(segment).i64(correction);
             case ReplicaEvent.EventsLost(var partition, var forgottenUpTo) ->
                 out.u8(EVENTS_LOST).varint(partition).i64(forgottenUpTo);
+            case ReplicaEvent.ClockCleared(var partition) ->
+                out.u8(CLOCK_CLEARED).varint(partition);
             case ReplicaEvent.Voted(var partition) -> out.u8(VOTED).varint(partition);
             case ReplicaEvent.Purged purged ->
                 purged.count()
@@ -160,6 +164,7 @@ public final class JournalRecord {
             case GAP_VOIDED -> readGap(in, partition, actors);
             case TREE_CORRECTED ->
                 new ReplicaEvent.TreeCorrected(partition, in.count(MerkleTree.SEGMENTS - 1), in.i64());
+            case CLOCK_CLEARED -> new ReplicaEvent.ClockCleared(partition);
             case VOTED -> new ReplicaEvent.Voted(partition);
             case EVENTS_LOST -> new ReplicaEvent.EventsLost(partition, in.i64());
             case PURGED -> new ReplicaEvent.Purged(partition, in.i64(), in.i64(), in.i64(), CountChange.readFrom(in));

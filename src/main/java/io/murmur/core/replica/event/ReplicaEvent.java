@@ -35,11 +35,15 @@ public sealed interface ReplicaEvent extends Message {
     /// must be synced, too.
     record Voted(int partition) implements ReplicaEvent {}
 
-    /// The row of a key was damaged, and some of its events existed nowhere else. It is unknown to which operations
-    /// they belonged, so the memory of operations is reset.
+    /// The memory of operations is reset, since it is incomplete: a damaged row had events that existed nowhere else,
+    /// or the replica has just joined the others.
     ///
     /// @param forgottenUpTo as in [IncarnationBegun]
     record EventsLost(int partition, long forgottenUpTo) implements ReplicaEvent {}
+
+    /// The clock is cleared. It covered events whose rows were handed over to the replicas, and this node may have
+    /// become a replica since its data directory was saved.
+    record ClockCleared(int partition) implements ReplicaEvent {}
 
     /// A deleted key was purged, since every replica had the delete.
     ///

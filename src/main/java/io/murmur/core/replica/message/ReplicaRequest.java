@@ -122,6 +122,10 @@ public sealed interface ReplicaRequest extends Message {
     /// Record that the counters `from` to `to` of `actor` will never be used for an event.
     record FillVoid(Routing routing, ActorId actor, long from, long to) implements Change {}
 
+    /// This replica has copied the data of the others, but not their memory of operations. Sent only by the own node.
+    /// The answer also says that all earlier changes are synced.
+    record Joined(Routing routing) implements Change {}
+
     /// Send the object of a key, or only its digest if it is larger than `fullBytesMax`.
     record Read(Routing routing, Key key, int fullBytesMax) implements Look {}
 

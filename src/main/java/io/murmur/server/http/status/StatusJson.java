@@ -70,6 +70,17 @@ public final class StatusJson {
         return read(json, RecoveryDocument.class);
     }
 
+    public static byte[] write(PlanDocument plan) {
+        return bytes(plan);
+    }
+
+    /// Reads a plan.
+    ///
+    /// @throws IOException when the bytes are not such a document
+    public static PlanDocument readPlan(byte[] json) throws IOException {
+        return read(json, PlanDocument.class);
+    }
+
     private static <T> T read(byte[] json, Class<T> type) throws IOException {
         T document = MAPPER.readValue(json, type);
         if (document == null) {

@@ -158,7 +158,7 @@ public final class CommandRegistry {
 
     private @Nullable Entry routed(Request request, Session session) {
         CommandRoute elsewhere = route;
-        CommandFacts facts = elsewhere == null ? null : factsOf(request);
+        CommandFacts facts = elsewhere == null || !elsewhere.isOpen() ? null : factsOf(request);
         if (elsewhere == null || facts == null || !facts.accepts(request.size())) {
             return null;
         }

@@ -9,6 +9,11 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface CommandRoute {
 
+    /// Whether it may take over any command at the moment.
+    default boolean isOpen() {
+        return true;
+    }
+
     /// How to handle a command there; null if its keys are not there.
     ///
     /// @param request has a valid number of arguments

@@ -2,7 +2,7 @@ package io.murmur.server.redis.data;
 
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Value;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.operation.message.AttemptCount;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Failure;
@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// @param ids creates operation ids for clients that send none
 /// @param arguments converts keys
 /// @param expiryOptions parses expiry times, and tells the time
-public record DataSupplies(Namespaces namespaces, OperationIds ids, Arguments arguments, ExpiryOptions expiryOptions) {
+public record DataSupplies(
+        NamespaceSource namespaces, OperationIds ids, Arguments arguments, ExpiryOptions expiryOptions) {
 
     /// A write without a causal context, which is sent once.
     public ClientOperation put(Key key, Mutation mutation) {

@@ -3,12 +3,12 @@ package io.murmur.server.redis.data;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.machine.Key;
 import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 
 /// Checks the consistency level that a request asks for. A level that would break a guarantee of the namespace needs
 /// the option `WEAK`.
-record RequestLevels(Namespaces namespaces, ShownClusterCache cluster) {
+record RequestLevels(NamespaceSource namespaces, ShownClusterCache cluster) {
 
     /// The number of replicas N, the highest level.
     int max() {

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.keyspace;
 
 import io.murmur.core.machine.Key;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.NamespaceSource;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.ring.Partitions;
@@ -85,9 +85,9 @@ final class KeyWalk {
 
     /// Whether an iteration from the current cursor lists `key` again. A cursor cannot represent every position, so
     /// it may stand before the last keys.
-    boolean isAhead(Key key, Namespaces namespaces) {
+    boolean isAhead(Key key, NamespaceSource namespaces) {
         ScanCursor now = cursor();
-        return PartitionPlan.homeOf(key, namespaces, partitions) == partitions.ofSlot(now.slot())
+        return PartitionPlan.homeOf(key, namespaces.current(), partitions) == partitions.ofSlot(now.slot())
                 && Long.compareUnsigned(key.hash(), now.hash()) >= 0;
     }
 

@@ -9,7 +9,7 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.data.DataSupplies;
 import io.murmur.server.redis.data.FailureReplies;
 import java.util.Collection;
-import java.util.List;
+import java.util.function.Supplier;
 
 /// Registers the commands that list, count or delete keys.
 public final class KeyspaceCommands {
@@ -17,11 +17,11 @@ public final class KeyspaceCommands {
     private final DataSupplies supplies;
     private final ShownClusterCache cluster;
     private final KeyCount keyCount;
-    private final List<Integer> mixed;
+    private final Supplier<Collection<Integer>> mixed;
 
     /// @param mixed partitions of the map that have keys of any slot
-    public KeyspaceCommands(DataSupplies supplies, ShownClusterCache cluster, Collection<Integer> mixed) {
-        this.mixed = List.copyOf(mixed);
+    public KeyspaceCommands(DataSupplies supplies, ShownClusterCache cluster, Supplier<Collection<Integer>> mixed) {
+        this.mixed = mixed;
         this.supplies = supplies;
         this.cluster = cluster;
         this.keyCount = new KeyCount(cluster);

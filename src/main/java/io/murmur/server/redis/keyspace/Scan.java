@@ -92,7 +92,7 @@ final class Scan implements KeyWalk.Visitor {
     }
 
     private boolean isServed(String name) {
-        boolean hasLeaders = supplies.namespaces().all().stream().anyMatch(Namespace::isLed);
+        boolean hasLeaders = supplies.namespaces().current().all().stream().anyMatch(Namespace::isLed);
         return Arrays.stream(KeyType.values()).map(ReadCommands::wordOf).anyMatch(name::equals)
                 || (hasLeaders
                         && Arrays.stream(CollectionType.values())

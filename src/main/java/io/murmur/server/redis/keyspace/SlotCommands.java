@@ -10,7 +10,9 @@ import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.FailureReplies;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// `CLUSTER COUNTKEYSINSLOT` and `GETKEYSINSLOT`. Keys are sorted by partition and hash, so these commands have to
 /// list the whole partition of the slot, and those of namespaces that keep their keys together. They are meant for
@@ -21,10 +23,10 @@ final class SlotCommands {
     private static final int KEYS_MAX = 10_000;
 
     private final ShownClusterCache cluster;
-    private final List<Integer> mixed;
+    private final Supplier<Collection<Integer>> mixed;
 
     /// @param mixed partitions that have keys of any slot
-    SlotCommands(ShownClusterCache cluster, List<Integer> mixed) {
+    SlotCommands(ShownClusterCache cluster, Supplier<Collection<Integer>> mixed) {
         this.cluster = cluster;
         this.mixed = mixed;
     }
@@ -59,7 +61,7 @@ final class SlotCommands {
             this.keeps = keeps;
             int own = cluster.current().snapshot().partitions().ofSlot(slot);
             partitions.add(own);
-            mixed.stream().filter(other -> other != own).forEach(partitions::add);
+            mixed.get().stream().filter(other -> other != own).forEach(partitions::add);
         }
 
         void look(long fromHash) {

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,8 @@ public final class RaftCommands implements CommandRoute {
             "NOTSUPPORTED",
             "KV.ONCE is for single commands on keys of namespaces with protocol = raft; not executed. Elsewhere KV.SET"
                     + " and KV.DEL take an ID.");
+    private static final Reply RESERVED = new Reply.Failure(
+            "TRYAGAIN", "a namespace for this key is being added; not executed, try again in a moment");
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
     private static final long WATCHED_BYTES_MAX = 2 << 20;
     private static final long WATCHED_KEY_BYTES = 24;
@@ -74,7 +77,7 @@ public final class RaftCommands implements CommandRoute {
     /// Stands for any answer.
     private static final Outcome ANSWERED = new Outcome.Counted(0);
 
-    private final PartitionPlan plan;
+    private final Supplier<PartitionPlan> plans;
     private final ClientCommands commands;
     private final CommandMeter meter;
     private final Engine engine;
@@ -85,14 +88,14 @@ public final class RaftCommands implements CommandRoute {
     /// @param databases how many of them clients of this port can select
     /// @param timeoutMillis after which clients are told that nobody has answered
     public RaftCommands(
-            PartitionPlan plan,
+            Supplier<PartitionPlan> plans,
             ClientCommands commands,
             CommandMeter meter,
             Arguments arguments,
             IntSupplier databases,
             int timeoutMillis) {
         this.databases = databases;
-        this.plan = plan;
+        this.plans = plans;
         this.commands = commands;
         this.meter = meter;
         this.engine = new Engine(0);
@@ -100,8 +103,30 @@ public final class RaftCommands implements CommandRoute {
         this.timeoutMillis = timeoutMillis;
     }
 
+    /// Whether the cluster has a `raft` namespace.
+    boolean isInUse() {
+        return !plans.get().isEmpty();
+    }
+
+    @Override
+    public boolean isOpen() {
+        PartitionPlan plan = plans.get();
+        return !plan.isEmpty() || plan.hasReserved();
+    }
+
     @Override
     public CommandRegistry.@Nullable Entry entryOf(CommandFacts facts, Request request, Session session) {
+        PartitionPlan plan = plans.get();
+        if (plan.hasReserved()
+                && placesOfKeys(facts, request).stream()
+                        .anyMatch(at -> plan.isReserved(arguments.key(request, at, 0)))) {
+            return refusal(facts, RESERVED);
+        }
+        return plan.isEmpty() ? null : entryOf(facts, request, session, plan);
+    }
+
+    private CommandRegistry.@Nullable Entry entryOf(
+            CommandFacts facts, Request request, Session session, PartitionPlan plan) {
         boolean isKnown = facts.state() == CommandState.RAFT || (facts.isServed() && engine.knows(request.at(0)));
         if (facts.name().equals(ONCE)) {
             // Its keys are those of another command, so a transaction could not tell where they are.
@@ -165,11 +190,12 @@ public final class RaftCommands implements CommandRoute {
         } else if (facts.isSubcommand()) {
             return new CommandRegistry.Entry(facts, facts.shownName(), this::sendToAll, true, false);
         }
-        return facts.keys().hasAny() ? plain(facts, plan.members().firstKey()) : null;
+        return facts.keys().hasAny() ? plain(facts, plans.get().members().firstKey()) : null;
     }
 
     /// `SCRIPT`: each partition has scripts of its own.
     private void sendToAll(Call call) {
+        PartitionPlan plan = plans.get();
         List<Reply> replies = new ArrayList<>();
         for (int partition : plan.members().keySet()) {
             // Like reads they may run beside each other, and be repeated.
@@ -340,7 +366,7 @@ public final class RaftCommands implements CommandRoute {
         // An empty transaction still tells whether watched keys have changed.
         send(
                 call,
-                partition == WatchedKeys.ANY ? plan.members().firstKey() : partition,
+                partition == WatchedKeys.ANY ? plans.get().members().firstKey() : partition,
                 false,
                 callOf(call, true, watched.keys(), requests.isEmpty() ? List.of(Request.of("PING")) : requests),
                 reply -> {

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Lets commands that go through all keys, such as `SCAN`, `DBSIZE` and `FLUSHALL`, find those of `raft` namespaces
@@ -45,14 +46,14 @@ public final class RaftOperations implements ClientOperations {
     private static final int SAMPLE_ROWS = 32;
 
     private final ClientOperations others;
-    private final PartitionPlan plan;
+    private final Supplier<PartitionPlan> plans;
     private final ClientCommands commands;
     private final AtomicLong connections = new AtomicLong();
 
     /// @param others carries out operations on keys of other namespaces
-    public RaftOperations(ClientOperations others, PartitionPlan plan, ClientCommands commands) {
+    public RaftOperations(ClientOperations others, Supplier<PartitionPlan> plans, ClientCommands commands) {
         this.others = others;
-        this.plan = plan;
+        this.plans = plans;
         this.commands = commands;
     }
 
@@ -63,6 +64,11 @@ public final class RaftOperations implements ClientOperations {
 
     @Override
     public void submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver) {
+        PartitionPlan plan = plans.get();
+        if (plan.isEmpty()) {
+            others.submit(operation, timeoutMillis, receiver);
+            return;
+        }
         int timeout = (int) timeoutMillis;
         switch (operation) {
             case ClientOperation.List list -> {
@@ -111,7 +117,7 @@ public final class RaftOperations implements ClientOperations {
     }
 
     private void count(int partition, boolean mayEstimate, long fromHash, KeyCounts before, int timeout, Sum sum) {
-        int rows = mayEstimate && !plan.isTogether(partition) ? SAMPLE_ROWS : KeyPages.ROWS_MAX;
+        int rows = mayEstimate && !plans.get().isTogether(partition) ? SAMPLE_ROWS : KeyPages.ROWS_MAX;
         Request request = Request.of(KeyPages.COUNT, Long.toString(fromHash), Integer.toString(rows));
         ask(partition, 0, request, timeout, (reply, failure) -> {
             if (reply instanceof Reply.Listing(var parts)) {
@@ -146,7 +152,7 @@ public final class RaftOperations implements ClientOperations {
     /// Reads or deletes a key. Nothing else is done to keys that were listed.
     private void carryOut(ClientOperation.OfKey operation, int timeout, OutcomeReceiver receiver) {
         Key key = operation.key();
-        int partition = plan.partitionOf(key);
+        int partition = plans.get().partitionOf(key);
         int database = key.database();
         if (operation instanceof ClientOperation.Get) {
             List<Request> both = List.of(

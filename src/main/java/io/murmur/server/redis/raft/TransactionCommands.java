@@ -56,12 +56,12 @@ public final class TransactionCommands {
             call.answer(Reply.error("EXEC without MULTI"));
             return;
         }
-        boolean isEmpty = raft != null && open.isEmpty();
+        boolean isEmpty = raft != null && raft.isInUse() && open.isEmpty();
         Reply refusal = isEmpty ? null : open.refusal();
         session.endTransaction(refusal != null);
         if (isEmpty && watched.keys().isEmpty()) {
             call.answer(Replies.EMPTY);
-        } else if (refusal == null && raft != null) {
+        } else if (refusal == null && raft != null && raft.isInUse()) {
             raft.execute(call, open, watched);
         } else if (refusal != null) {
             call.answer(session.database() == 0 ? refusal : eachRefused(open, refusal));

@@ -33,7 +33,8 @@ final class UserExchangeTest {
             said.add(event);
         }
     };
-    private final UserExchange exchange = new UserExchange(List.of(ANT, BEE), new SplittableRandom(1), Safeguards.ALL);
+    private final UserExchange exchange =
+            new UserExchange(() -> List.of(ANT, BEE), new SplittableRandom(1), Safeguards.ALL);
 
     private static UserTable user(String name) {
         return UserTable.EMPTY.with(name, new UserRecord("on", 1, BEE));

@@ -109,9 +109,9 @@ class HeartbeatCheckTest {
     }
 
     @Test
-    void refusesOtherSettings() {
-        assertRefused(
-                HeartbeatVerdict.Reason.OTHER_SETTINGS,
+    void acceptsAMemberInAnotherEpoch() {
+        assertInstanceOf(
+                HeartbeatVerdict.Accepted.class,
                 CHECK.judge(heartbeat(CLUSTER, bee(2, 20), 2), null, PeerProgress.NOTHING));
     }
 }

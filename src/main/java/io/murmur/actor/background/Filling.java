@@ -1,0 +1,71 @@
+package io.murmur.actor.background;
+
+import io.murmur.core.handoff.HandoffMachine;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.replica.message.ReplicaReply;
+import io.murmur.core.ring.Moves;
+import io.murmur.core.sync.ExchangeNotice;
+import io.murmur.core.sync.FillMachine;
+import io.murmur.core.sync.message.SyncReply;
+import java.util.Collections;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/// Copies the partitions that come to this node, and tells how far its moves are.
+public final class Filling {
+
+    /// How far the moves of this node are in namespaces without a leader.
+    ///
+    /// @param emptyEpoch the last epoch in which it kept nothing for others
+    public record Progress(Moves.Done done, long emptyEpoch) {
+
+        public static final Progress NONE =
+                new Progress(new Moves.Done(Collections.emptyMap(), Collections.emptyMap()), 0);
+    }
+
+    /// What it is told and tells.
+    ///
+    /// @param catchesUpAll whether this node has to catch up in all its partitions
+    /// @param listener called on the actor's thread with all notices; must not throw
+    /// @param progress called after each tick
+    public record Ties(BooleanSupplier catchesUpAll, Consumer<ExchangeNotice> listener, Consumer<Progress> progress) {}
+
+    private final FillMachine machine;
+    private final HandoffMachine handoff;
+    private final Ties ties;
+    private final Surroundings node;
+    private final Protocol<FillMachine.Input, ExchangeNotice> protocol;
+
+    /// @param handoff drops the partitions that leave this node
+    public Filling(FillMachine machine, HandoffMachine handoff, Ties ties, Surroundings node) {
+        this.machine = machine;
+        this.handoff = handoff;
+        this.ties = ties;
+        this.node = node;
+        this.protocol = new Protocol<>(machine, node, ExchangeNotice.class, ties.listener());
+    }
+
+    void answered(NodeId from, SyncReply reply) {
+        protocol.on(new FillMachine.Input.Answered(from, reply));
+    }
+
+    void stored(ReplicaReply reply) {
+        protocol.on(new FillMachine.Input.Stored(reply));
+    }
+
+    void tick() {
+        NodeId peer = machine.peer();
+        int clients = Math.max(
+                node.clients().applyAsInt(node.self()),
+                peer == null ? 0 : node.clients().applyAsInt(peer));
+        protocol.on(new FillMachine.Input.Ticked(clients, ties.catchesUpAll().getAsBoolean()));
+        var done = new Moves.Done(new TreeMap<>(machine.caughtUp()), new TreeMap<>(handoff.emptied()));
+        ties.progress().accept(new Progress(done, handoff.emptyEpoch()));
+    }
+
+    /// Whether it waits for a peer, or for its budget.
+    boolean isBusy() {
+        return machine.isBusy();
+    }
+}

@@ -1,0 +1,279 @@
+package io.murmur.actor.membership;
+
+import io.murmur.actor.NodeClock;
+import io.murmur.consensus.steward.EpochAgreement;
+import io.murmur.consensus.steward.EpochMessage;
+import io.murmur.consensus.steward.EpochStep;
+import io.murmur.consensus.steward.Promise;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.recovery.Recovery;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Now;
+import io.murmur.core.plan.Orders;
+import io.murmur.core.plan.PlanRefused;
+import io.murmur.core.plan.Steps;
+import io.murmur.core.plan.Viewpoint;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
+
+/// Takes part in deciding epochs, and proposes them: for operators, for nodes that want to join, and to carry out a
+/// plan. It writes to the disk, so its dispatcher must allow blocking. If that fails, the node must stop.
+public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Command> {
+
+    private static final Duration TICK = Duration.ofMillis(50);
+    private static final Duration QUIET_TICK = Duration.ofSeconds(1);
+    private static final long ORDER_MILLIS = 5_000;
+    private static final int ORDERS_MAX = 64;
+
+    public sealed interface Command {
+
+        /// A node has said something; one that asks to join is no member.
+        record Hear(NodeId from, EpochMessage message) implements Command {}
+
+        /// Propose the epoch that `change` makes of the last one, again if another proposal wins.
+        ///
+        /// @param decided completed with that epoch, or with [PlanRefused]
+        record Order(
+                BiFunction<FormedCluster, Viewpoint, FormedCluster> change, CompletableFuture<FormedCluster> decided)
+                implements Command {}
+    }
+
+    /// The node of the actor. Called on the actor's thread.
+    public interface Host {
+
+        Recovery recovery();
+
+        Viewpoint viewpoint();
+
+        Steps.Facts facts();
+
+        /// Whether another member has confirmed this process; before that it may be an old copy.
+        boolean isConfirmed();
+
+        /// Why this node cannot propose at the moment, as a part of a sentence; null if it can.
+        @Nullable
+        String obstacle();
+
+        boolean isJoinToken(String token);
+
+        /// Null if it is not known.
+        @Nullable
+        String addressOf(String name);
+
+        void send(String address, EpochMessage message);
+
+        EpochMessage.Known known();
+
+        void store(Promise promise);
+
+        /// Stores an epoch, and then puts it in force.
+        void adopt(FormedCluster formed);
+    }
+
+    private record TickDue() implements Command {}
+
+    private record Waiting(Command.Order order, long untilNanos) {}
+
+    private final ActorContext<Command> context;
+    private final TimerScheduler<Command> timers;
+    private final NodeId self;
+    private final EpochAgreement agreement;
+    private final Host host;
+    private final EpochStep step = new Step();
+    private final ArrayDeque<Waiting> orders = new ArrayDeque<>();
+
+    /// Whether what is being proposed is the first order.
+    private boolean proposesOrder;
+
+    private boolean dozes;
+
+    public static Behavior<Command> create(NodeId self, EpochAgreement agreement, Host host) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            timers.startSingleTimer(new TickDue(), TICK);
+            return new EpochActor(context, timers, self, agreement, host);
+        }));
+    }
+
+    private EpochActor(
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            NodeId self,
+            EpochAgreement agreement,
+            Host host) {
+        super(context);
+        this.context = context;
+        this.timers = timers;
+        this.self = self;
+        this.agreement = agreement;
+        this.host = host;
+    }
+
+    @Override
+    public Behavior<Command> onMessage(Command command) {
+        switch (command) {
+            case Command.Hear(var from, var message) -> hear(from, message);
+            case Command.Order order -> take(order);
+            case TickDue _ -> tick();
+        }
+        proposeOrder();
+        if (command instanceof TickDue || (dozes && isBusy())) {
+            dozes = !isBusy();
+            timers.startSingleTimer(new TickDue(), dozes ? QUIET_TICK : TICK);
+        }
+        return this;
+    }
+
+    private boolean isBusy() {
+        return agreement.isProposing() || Steps.isDue(agreement.formed());
+    }
+
+    private boolean isMember() {
+        return agreement.formed().nameOf(self) != null;
+    }
+
+    private void hear(NodeId from, EpochMessage message) {
+        switch (message) {
+            case EpochMessage.Ask ask -> {
+                if (host.isConfirmed()) {
+                    agreement.answer(from, ask, step);
+                }
+            }
+            case EpochMessage.Said said -> agreement.hear(from, said, step);
+            case EpochMessage.Decided(var formed) -> {
+                if (isMember()) {
+                    agreement.learn(formed, step);
+                }
+            }
+            case EpochMessage.Known(var epoch, var address, _) -> {
+                FormedCluster formed = agreement.formed();
+                if (epoch < formed.epoch()) {
+                    host.send(address, new EpochMessage.Decided(formed));
+                } else if (epoch > formed.epoch() && isMember()) {
+                    host.send(address, host.known());
+                }
+            }
+            case EpochMessage.Join join -> admit(from, join);
+            case EpochMessage.Rejected _ -> {}
+        }
+    }
+
+    private void admit(NodeId node, EpochMessage.Join join) {
+        if (node.equals(agreement.formed().idOf(join.name()))) {
+            host.send(join.address(), new EpochMessage.Decided(agreement.formed()));
+        } else if (orders.isEmpty() && isMember()) {
+            // It asks again and again, so nothing has to wait here.
+            var applicant = new Orders.Applicant(
+                    join.name(), node, join.address(), host.isJoinToken(join.token()), join.atOnce());
+            CompletableFuture<FormedCluster> decided = new CompletableFuture<>();
+            var _ = decided.whenComplete((_, refused) -> {
+                if (refused != null && !node.equals(agreement.formed().idOf(join.name()))) {
+                    host.send(join.address(), new EpochMessage.Rejected(String.valueOf(refused.getMessage())));
+                }
+            });
+            take(new Command.Order((last, viewpoint) -> Orders.admit(last, viewpoint, applicant), decided));
+        }
+    }
+
+    private void take(Command.Order order) {
+        String obstacle = orders.size() < ORDERS_MAX ? host.obstacle() : "too many changes wait at this node";
+        if (obstacle == null) {
+            orders.add(new Waiting(order, step.now().nanosAfterMillis(ORDER_MILLIS)));
+        } else {
+            order.decided().completeExceptionally(new PlanRefused(obstacle));
+        }
+    }
+
+    private void proposeOrder() {
+        while (!agreement.isProposing() && !orders.isEmpty()) {
+            try {
+                FormedCluster next = orders.getFirst().order().change().apply(agreement.formed(), host.viewpoint());
+                proposesOrder = true;
+                agreement.propose(next, step);
+            } catch (PlanRefused refused) {
+                proposesOrder = false;
+                orders.removeFirst().order().decided().completeExceptionally(refused);
+            }
+        }
+    }
+
+    private void tick() {
+        while (!orders.isEmpty() && step.now().hasReached(orders.getFirst().untilNanos())) {
+            giveUp(orders.removeFirst().order());
+        }
+        agreement.tick(step);
+        if (!agreement.isProposing() && orders.isEmpty() && isMember() && host.obstacle() == null) {
+            proposeStep();
+        }
+    }
+
+    private void giveUp(Command.Order order) {
+        FormedCluster formed = agreement.formed();
+        String stewards = formed.stewards().nodes().stream().map(formed::nameOf).collect(Collectors.joining(", "));
+        order.decided()
+                .completeExceptionally(new PlanRefused("no majority of the stewards (" + stewards + ") has answered."
+                        + " Start them, and see with murmur plan whether the change was made after all; if they are"
+                        + " lost for good, murmur recover names new ones"));
+        if (proposesOrder) {
+            proposesOrder = false;
+            agreement.withdraw();
+        }
+    }
+
+    private void proposeStep() {
+        FormedCluster last = agreement.formed();
+        FormedCluster next = agreement.needsEpoch(host.recovery())
+                ? Orders.renew(last, host.viewpoint())
+                : Steps.isDue(last) ? Steps.next(last, host.viewpoint(), self, host.facts()) : null;
+        if (next != null) {
+            proposesOrder = false;
+            agreement.propose(next, step);
+        }
+    }
+
+    private final class Step implements EpochStep {
+
+        @Override
+        public Now now() {
+            return NodeClock.SYSTEM.now();
+        }
+
+        @Override
+        public Recovery recovery() {
+            return host.recovery();
+        }
+
+        @Override
+        public void send(FormedCluster.Member to, EpochMessage message) {
+            String address = Objects.requireNonNullElse(host.addressOf(to.name()), to.address());
+            if (to.node().equals(self)) {
+                context.getSelf().tell(new Command.Hear(self, message));
+            } else if (!address.isEmpty()) {
+                host.send(address, message);
+            }
+        }
+
+        @Override
+        public void store(Promise promise) {
+            host.store(promise);
+        }
+
+        @Override
+        public void adopt(FormedCluster formed, boolean isOwn) {
+            host.adopt(formed);
+            if (isOwn && proposesOrder) {
+                orders.removeFirst().order().decided().complete(formed);
+            }
+            proposesOrder = false;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.murmur.cli.plan;
+
+import io.murmur.cli.command.TextTable;
+import io.murmur.cli.command.Texts;
+import io.murmur.server.http.status.PlanDocument;
+import java.util.List;
+
+/// A plan for people.
+
+final class PlanText {
+
+    private static final int BAR = 20;
+
+    private PlanText() {}
+
+    static String of(PlanDocument plan) {
+        if (!plan.member()) {
+            return "This node has left the cluster, and may be stopped. Ask another one for the rest of the plan.\n";
+        }
+        StringBuilder text = new StringBuilder(tableOf(plan)).append('\n');
+        PlanDocument.Progress running = plan.running();
+        PlanDocument.Draft draft = plan.draft();
+        if (running != null) {
+            text.append("Running: " + String.join(", ", running.changes()) + "\n" + lineOf(running) + "\n");
+        } else if (draft == null) {
+            text.append((plan.outcome() + " Nothing is planned.").strip()).append('\n');
+        }
+        if (draft != null) {
+            text.append(running == null ? "" : "\n").append(of(draft));
+        } else if (running == null
+                && plan.nodes().stream().anyMatch(node -> node.state().equals("waiting"))) {
+            text.append("Nodes that wait hold no data; murmur plan join gives them their share.\n");
+        }
+        return text.toString();
+    }
+
+    private static String tableOf(PlanDocument plan) {
+        TextTable table = new TextTable();
+        table.row(List.of("NODE", "ADDRESS", "ZONE", "WEIGHT", "STATE", "REPLICAS"));
+        for (PlanDocument.Node node : plan.nodes()) {
+            boolean isDown = !node.reachable() && !node.state().equals("lost");
+            table.row(List.of(
+                    node.name(),
+                    node.address(),
+                    node.zone().isEmpty() ? "-" : node.zone(),
+                    "" + node.weight(),
+                    node.state() + (node.steward() ? ", steward" : "") + (isDown ? ", down" : ""),
+                    node.replicas() + (node.replicasAfter() == node.replicas() ? "" : " -> " + node.replicasAfter())));
+        }
+        return "Epoch " + plan.epoch() + ", " + plan.replicas() + " replicas of each partition\n\n" + table.text();
+    }
+
+    private static String of(PlanDocument.Draft draft) {
+        StringBuilder text = new StringBuilder("Draft: " + String.join(", ", draft.changes()) + "\n");
+        if (draft.refusal() != null) {
+            return text + "It cannot be committed at the moment: " + draft.refusal() + ".\n";
+        }
+        if (draft.moves() == 0) {
+            text.append("No replica moves.\n");
+        } else {
+            String rate = Texts.bytes((long) draft.bytesPerSecond()) + "/s";
+            String time = Texts.span(Math.max(1, draft.seconds()));
+            text.append(draft.moves() + " replicas move, about " + Texts.bytes(draft.bytes()) + ": "
+                    + (draft.measured()
+                            ? "about " + time + " at the " + rate + " of the last moves"
+                            : "at least " + time + " at the limit of " + rate + "; nothing has been measured yet")
+                    + ".\n");
+        }
+        text.append("Copies of each key in reach: " + draft.copiesNow() + " now, at least "
+                + Math.min(draft.copiesNow(), draft.copiesAfter()) + " at each step, " + draft.copiesAfter()
+                + " in the end.\n");
+        draft.notes().forEach(note -> text.append("Note: " + note + ".\n"));
+        return text + "murmur plan commit carries it out; murmur plan abort forgets it.\n";
+    }
+
+    /// The progress of a plan in one line.
+    static String lineOf(PlanDocument.Progress progress) {
+        int done = progress.moves() - progress.movesLeft();
+        int filled = progress.moves() == 0 ? BAR : BAR * done / progress.moves();
+        StringBuilder line = new StringBuilder("[" + "#".repeat(filled) + "-".repeat(BAR - filled) + "] " + done
+                + " of " + progress.moves() + " moves");
+        Double secondsLeft = progress.secondsLeft();
+        if (progress.paused()) {
+            line.append(", paused");
+        } else if (!progress.waitsFor().isEmpty()) {
+            line.append(", waits for " + String.join("; ", progress.waitsFor()));
+        } else if (secondsLeft != null && progress.movesLeft() > 0) {
+            line.append(", " + Texts.bytes((long) progress.bytesPerSecond()) + "/s, about " + Texts.span(secondsLeft)
+                    + " left");
+        }
+        return line.toString();
+    }
+}

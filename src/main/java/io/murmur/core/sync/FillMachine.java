@@ -1,0 +1,254 @@
+package io.murmur.core.sync;
+
+import io.murmur.core.dialogue.DialogueTable;
+import io.murmur.core.dialogue.Quorums;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Now;
+import io.murmur.core.machine.Outputs;
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.namespace.NamespaceSource;
+import io.murmur.core.replica.message.ReplicaReply;
+import io.murmur.core.ring.ClusterMachine;
+import io.murmur.core.ring.ClusterState;
+import io.murmur.core.ring.Move;
+import io.murmur.core.ring.PartitionMap;
+import io.murmur.core.sync.message.SyncReply;
+import io.murmur.core.version.PartitionClock;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Brings the data of partitions to a node that has to catch up in them, one partition and one peer at a time. Nothing
+/// of it has to survive: after a restart the partitions that are on their way are copied again. Not thread-safe.
+///
+/// - In the first stage of a move one replica is enough, and everything is copied from it.
+/// - In the joint stage, and when quorums change, it takes N - min(W, R) + 1 replicas. They meet every earlier write,
+///   and since they answer under this epoch only, no operation of an earlier epoch succeeds afterwards.
+public final class FillMachine implements ClusterMachine<FillMachine.Input, ExchangeNotice> {
+
+    /// How long a peer is left alone after it did not answer, or knew another epoch.
+    private static final long AGAIN_MILLIS = 100;
+
+    /// Moves get at least the share of one among two clients: else a busy cluster could not grow.
+    private static final int CLIENTS_MAX = 1;
+
+    /// What the machine is told.
+    public sealed interface Input {
+
+        /// A node, this one included, answered a request.
+        record Answered(NodeId from, SyncReply reply) implements Input {}
+
+        /// A replica of this node has stored or refused a fetched object.
+        record Stored(ReplicaReply reply) implements Input {}
+
+        /// Time has passed.
+        ///
+        /// @param clients running client operations at this node or at its peer
+        /// @param catchesUpAll whether quorums change, so that this node has to catch up in all its partitions
+        record Ticked(int clients, boolean catchesUpAll) implements Input {}
+    }
+
+    /// How far a partition is.
+    private static final class Progress {
+        private final long since;
+        private final PartitionClock copied = new PartitionClock();
+        private final Set<NodeId> sources = new TreeSet<>();
+        private PurgeEvidence denials = new PurgeEvidence();
+        private long epoch;
+        private int failures;
+
+        private Progress(long since) {
+            this.since = since;
+        }
+    }
+
+    private final ExchangeSettings settings;
+    private final NamespaceSource namespaces;
+    private final DialogueTable dialogues;
+    private final Budget budget;
+    private final TreeMap<Integer, Progress> open = new TreeMap<>();
+    private final TreeMap<Integer, Long> caughtUp = new TreeMap<>();
+    private @Nullable PartitionMap followed;
+    private boolean catchesUpAll;
+    private @Nullable Fill running;
+    private int nextPartition;
+    private long restNanos;
+    private boolean rests;
+
+    public FillMachine(ExchangeSettings settings, NamespaceSource namespaces, DialogueTable dialogues) {
+        this.settings = settings.settlingFor(0);
+        this.namespaces = namespaces;
+        this.dialogues = dialogues;
+        this.budget = new Budget(settings.bytesPerSecond());
+    }
+
+    /// The partitions in which this node has caught up, each with the epoch in which it did. A live view.
+    public Map<Integer, Long> caughtUp() {
+        return Collections.unmodifiableMap(caughtUp);
+    }
+
+    /// From whom it fetches; null if from nobody.
+    public @Nullable NodeId peer() {
+        return running == null ? null : running.peer();
+    }
+
+    /// Whether there is something to catch up with.
+    public boolean isBusy() {
+        return open.size() > caughtUp.size();
+    }
+
+    @Override
+    public void on(Input input, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
+        if (input instanceof Input.Ticked(var clients, var all)) {
+            budget.tick(Math.min(clients, CLIENTS_MAX));
+            followed = all == catchesUpAll ? followed : null;
+            catchesUpAll = all;
+            rests &= !now.hasReached(restNanos);
+        }
+        follow(cluster);
+        Fill fill = running;
+        if (fill != null) {
+            switch (input) {
+                case Input.Answered(var from, var reply) -> fill.answered(from, reply, now, out);
+                case Input.Stored(var reply) -> fill.stored(reply, now, out);
+                case Input.Ticked _ -> fill.tick(now, out);
+            }
+            if (fill.isDone()) {
+                end(fill, now, out);
+            }
+        }
+        if (running == null && !rests && isBusy()) {
+            beginNext(cluster, now, out);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A map that does not change stays the same object.
+    private void follow(ClusterState cluster) {
+        if (cluster.partitionMap() == followed) {
+            return;
+        }
+        followed = cluster.partitionMap();
+        for (int partition = 0; partition < followed.partitions().count(); partition++) {
+            PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
+            if (cluster.self().equals(replicas.catchingUp()) || (catchesUpAll && cluster.isReplica(partition))) {
+                follow(partition, replicas);
+            } else {
+                open.remove(partition);
+                caughtUp.remove(partition);
+            }
+        }
+        if (running != null && !isCurrent(running.task())) {
+            running = null;
+        }
+    }
+
+    private void follow(int partition, PartitionMap.ReplicaSet replicas) {
+        Move move = replicas.move();
+        long since = move == null ? 0 : move.since();
+        Progress progress = open.get(partition);
+        if (progress == null || progress.since != since) {
+            progress = new Progress(since);
+            open.put(partition, progress);
+        }
+        if (progress.epoch != replicas.epoch()) {
+            progress.epoch = replicas.epoch();
+            progress.sources.clear();
+            progress.denials = new PurgeEvidence();
+            caughtUp.remove(partition);
+        }
+    }
+
+    private boolean isCurrent(Fill.Task task) {
+        Progress progress = open.get(task.partition());
+        return progress != null && progress.epoch == task.epoch();
+    }
+
+    private void end(Fill fill, Now now, Outputs<ExchangeNotice> out) {
+        running = null;
+        Fill.Task task = fill.task();
+        Progress progress = Objects.requireNonNull(open.get(task.partition()));
+        if (fill.hasFailed()) {
+            progress.failures++;
+            nextPartition = task.partition() + 1;
+            rests = true;
+            restNanos = now.nanosAfterMillis(AGAIN_MILLIS);
+            return;
+        }
+        progress.sources.add(fill.peer());
+        if (task.weeds()) {
+            out.publish(new ExchangeNotice.PurgedRemoved(fill.peer(), List.of(task.partition())));
+        }
+        if (task.isLast()) {
+            caughtUp.put(task.partition(), task.epoch());
+        }
+    }
+
+    /// Partitions in the joint stage go first, since their quorums are larger.
+    private void beginNext(ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
+        List<Integer> inTurn = new ArrayList<>(open.tailMap(nextPartition).keySet());
+        inTurn.addAll(open.headMap(nextPartition).keySet());
+        inTurn.removeIf(caughtUp::containsKey);
+        inTurn.sort(
+                Comparator.comparing(partition -> !cluster.replicasOf(partition).isIn(Move.Stage.JOINT)));
+        for (int partition : inTurn) {
+            if (running == null) {
+                begin(partition, Objects.requireNonNull(open.get(partition)), cluster, now, out);
+            }
+        }
+    }
+
+    private void begin(int partition, Progress progress, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
+        PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
+        boolean isJoining = cluster.isJoining(partition);
+        // The last one is the leaving node, or else the one that has least to do for clients.
+        List<NodeId> sources = new ArrayList<>(replicas.nodes().reversed());
+        sources.removeIf(node -> node.equals(cluster.self()) || cluster.isLost(node));
+        int needed = Math.min(sources.size(), sourcesNeeded(replicas, isJoining));
+        if (needed == 0) {
+            caughtUp.put(partition, progress.epoch);
+            return;
+        }
+        sources.removeIf(node -> progress.sources.contains(node) || !cluster.isReachable(node));
+        if (sources.isEmpty()) {
+            return;
+        }
+        boolean isFromScratch = isJoining && settings.safeguards().has(Safeguard.FILL_FROM_SCRATCH);
+        var task = new Fill.Task(
+                partition,
+                progress.epoch,
+                isFromScratch ? progress.copied : null,
+                isJoining && replicas.isIn(Move.Stage.JOINT),
+                progress.sources.size() + 1 >= needed);
+        var requests = new RequestSender(settings.askAgainMillis(), settings.asksMax(), dialogues.open());
+        var kit = new ExchangePhase.Kit(
+                cluster.self(),
+                sources.get(progress.failures % sources.size()),
+                settings,
+                requests,
+                new FetchedObjects(cluster.self(), requests),
+                budget,
+                new SyncTimes(settings.compareAllMillis()),
+                progress.denials,
+                needed);
+        running = new Fill(kit, task, cluster);
+        running.begin(now, out);
+    }
+
+    /// A replica is one of them itself.
+    private int sourcesNeeded(PartitionMap.ReplicaSet replicas, boolean isJoining) {
+        int size = replicas.nodes().size();
+        boolean needsMany =
+                !replicas.isIn(Move.Stage.COPYING) && settings.safeguards().has(Safeguard.FILL_FROM_ENOUGH);
+        int all = needsMany
+                ? Quorums.meeting(size, Math.min(size, namespaces.current().quorumMin()))
+                : 1;
+        return isJoining ? all : all - 1;
+    }
+}

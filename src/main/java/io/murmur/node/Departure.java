@@ -1,0 +1,73 @@
+package io.murmur.node;
+
+import io.murmur.core.bootstrap.BootstrapStatus;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.machine.NodeId;
+import io.murmur.node.watch.NodeLife;
+import io.murmur.server.http.NodeView;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// The end of a node's membership. Thread-safe.
+///
+/// A node that is to leave and holds nothing any more first sends its clients away, while the others still talk to it.
+/// Then it takes itself out of the cluster, and its process stays without serving: one that ended would be started
+/// again, and might join again.
+final class Departure {
+
+    private final NodeId self;
+    private final NodeLife life;
+    private final Runnable drain;
+    private final Runnable beginAnew;
+    private final AtomicBoolean hasBegun = new AtomicBoolean();
+    private volatile boolean isDrained;
+
+    /// @param drain closes the Redis server when its commands are answered; blocks
+    /// @param beginAnew restarts the node
+    Departure(NodeId self, NodeLife life, Runnable drain, Runnable beginAnew) {
+        this.self = self;
+        this.life = life;
+        this.drain = drain;
+        this.beginAnew = beginAnew;
+    }
+
+    /// Whether the node serves no clients any more, or is about to stop that.
+    boolean hasBegun() {
+        return hasBegun.get();
+    }
+
+    /// Whether the clients of this node are gone. If it has nothing left but to leave, they are sent away.
+    boolean isDrained(FormedCluster formed) {
+        if (isLeaving(formed) && !formed.partitionMap().names(self) && !hasBegun()) {
+            life.become(NodeView.State.REFUSED, "has handed over its data, and leaves the cluster");
+            begin();
+        }
+        return isDrained;
+    }
+
+    private boolean isLeaving(FormedCluster formed) {
+        FormedCluster.Member own = formed.member(self);
+        return own != null && own.state() == FormedCluster.State.LEAVING;
+    }
+
+    private void begin() {
+        if (hasBegun.compareAndSet(false, true)) {
+            Thread.startVirtualThread(() -> {
+                drain.run();
+                isDrained = true;
+            });
+        }
+    }
+
+    /// An epoch in which this node is still a member. If its plan was aborted at the last moment, it serves again.
+    void follow(FormedCluster formed) {
+        if (hasBegun() && !isLeaving(formed)) {
+            beginAnew.run();
+        }
+    }
+
+    /// An epoch in which this node is no member.
+    void ended(FormedCluster formed) {
+        life.become(NodeView.State.REFUSED, BootstrapStatus.outside(self, formed));
+        begin();
+    }
+}

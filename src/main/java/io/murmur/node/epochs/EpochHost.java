@@ -1,0 +1,279 @@
+package io.murmur.node.epochs;
+
+import io.murmur.actor.membership.BootstrapFile;
+import io.murmur.actor.membership.EpochActor;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.consensus.steward.EpochAgreement;
+import io.murmur.consensus.steward.EpochFormat;
+import io.murmur.consensus.steward.EpochMessage;
+import io.murmur.consensus.steward.Promise;
+import io.murmur.core.bootstrap.durable.BootstrapPhase;
+import io.murmur.core.bootstrap.durable.BootstrapRecord;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.message.Introduction;
+import io.murmur.core.bootstrap.recovery.Recovery;
+import io.murmur.core.features.CommonFeatures;
+import io.murmur.core.features.Feature;
+import io.murmur.core.machine.Message;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Safeguards;
+import io.murmur.core.plan.Steps;
+import io.murmur.core.plan.Viewpoint;
+import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.recovery.RecoveryState;
+import io.murmur.node.settings.NodeAddress;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.transport.AddressBook;
+import io.murmur.node.watch.NodeGuardian;
+import io.murmur.storage.DataDirectory;
+import io.murmur.storage.DurableFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Connects the [EpochActor] with the disk and the rest of its node. Thread-safe.
+public final class EpochHost implements EpochActor.Host {
+
+    /// The file with the promise of a steward.
+    private static final String PROMISE = "promise";
+
+    private static final Logger LOG = LoggerFactory.getLogger(EpochHost.class);
+    private static final long MEASURE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /// The node that serves in the epochs.
+    public interface Member {
+
+        /// Whether another member has confirmed this process.
+        boolean isConfirmed();
+
+        /// Whether a member is heard, and answers for its replicas.
+        boolean counts(NodeId node);
+
+        boolean isHeard(NodeId node);
+
+        Steps.Facts facts();
+
+        /// About how much data this node stores.
+        long storedBytes();
+
+        /// Puts an epoch in force that is on the disk.
+        void follow(FormedCluster formed) throws IOException, BadSettings;
+    }
+
+    private final NodeSettings settings;
+    private final DataDirectory data;
+    private final EpochMail mail;
+    private final AddressBook addresses;
+    private final RecoveryState recoveries;
+    private final CommonFeatures features;
+    private final Member member;
+    private final MoveRate rate = new MoveRate();
+    private volatile FormedCluster formed;
+    private volatile @Nullable ActorRef<EpochActor.Command> actor;
+    private long measuredBytes;
+    private long measuredNanos = System.nanoTime() - MEASURE_NANOS;
+
+    public EpochHost(
+            NodeSettings settings,
+            DataDirectory data,
+            FormedCluster formed,
+            EpochMail mail,
+            AddressBook addresses,
+            RecoveryState recoveries,
+            CommonFeatures features,
+            Member member) {
+        this.settings = settings;
+        this.data = data;
+        this.formed = formed;
+        this.mail = mail;
+        this.addresses = addresses;
+        this.recoveries = recoveries;
+        this.features = features;
+        this.member = member;
+    }
+
+    /// Reads the promise of this node, and writes the first one. Call it before a data directory that has lost data
+    /// may count as whole again.
+    public Promise readPromise() throws IOException {
+        DurableFile file = data.file(PROMISE);
+        long incarnation = data.isRebuilding() ? 0 : data.identity().incarnation();
+        try {
+            byte[] stored = file.read();
+            if (stored != null) {
+                return EpochFormat.decodePromise(stored);
+            }
+        } catch (DurableFile.CorruptFile | MalformedBytes corrupt) {
+            LOG.warn(
+                    "{} cannot be read, so the other stewards decide the next epoch alone: {}",
+                    file.path(),
+                    corrupt.getMessage());
+            incarnation = 0;
+        }
+        Promise none = Promise.none(incarnation);
+        file.write(EpochFormat.encode(none));
+        return none;
+    }
+
+    /// Begins to take part in deciding epochs.
+    public void start(ActorRef<NodeGuardian.Command> guardian, Introduction self, Promise promise) {
+        var agreement = new EpochAgreement(self, formed, promise, new SecureRandom(), Safeguards.ALL);
+        ActorRef<EpochActor.Command> started = NodeGuardian.start(
+                guardian, EpochActor.create(self.node(), agreement, this), "epochs", DispatcherSelector.blocking());
+        actor = started;
+        mail.open(started);
+    }
+
+    /// The last epoch that is on the disk.
+    public FormedCluster formed() {
+        return formed;
+    }
+
+    /// Has an epoch decided. Fails with [PlanRefused] if that is not possible.
+    CompletableFuture<FormedCluster> order(BiFunction<FormedCluster, Viewpoint, FormedCluster> change) {
+        CompletableFuture<FormedCluster> decided = new CompletableFuture<>();
+        Objects.requireNonNull(actor).tell(new EpochActor.Command.Order(change, decided));
+        return decided;
+    }
+
+    @Override
+    public Recovery recovery() {
+        return Objects.requireNonNullElseGet(recoveries.known(), () -> Recovery.none(formed.cluster()));
+    }
+
+    @Override
+    public Viewpoint viewpoint() {
+        Recovery recovery = recovery();
+        // A node that was admitted after a recovery counts as vacant until it is heard.
+        return new Viewpoint(
+                member::counts,
+                node -> recovery.isVacant(node) && !member.isHeard(node),
+                settings.cluster().targets(),
+                System.currentTimeMillis());
+    }
+
+    @Override
+    public Steps.Facts facts() {
+        return member.facts();
+    }
+
+    @Override
+    public boolean isConfirmed() {
+        return member.isConfirmed();
+    }
+
+    @Override
+    public @Nullable String obstacle() {
+        if (!isMember()) {
+            return settings.place().name() + " is no member of the cluster any more; ask another node";
+        } else if (!member.isConfirmed()) {
+            return settings.place().name() + " is in touch with no other member";
+        }
+        return features.has(Feature.EPOCHS)
+                ? null
+                : "not all members run a version whose cluster can change; upgrade all of them first";
+    }
+
+    boolean isMember() {
+        return formed.nameOf(data.identity().node()) != null;
+    }
+
+    /// What a node has to show to be admitted by this one.
+    String joinToken() {
+        String configured = settings.cluster().joinToken();
+        return configured.isEmpty() ? formed.cluster().toString() : configured;
+    }
+
+    @Override
+    public boolean isJoinToken(String token) {
+        return MessageDigest.isEqual(
+                token.getBytes(StandardCharsets.UTF_8), joinToken().getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public @Nullable String addressOf(String name) {
+        return addresses.current().addressOf(name).map(NodeAddress::target).orElse(null);
+    }
+
+    @Override
+    public void send(String address, EpochMessage message) {
+        mail.send(address, message);
+    }
+
+    @Override
+    public EpochMessage.Known known() {
+        return new EpochMessage.Known(formed.epoch(), settings.place().address().target(), ownBytes());
+    }
+
+    /// What goes with each heartbeat.
+    public Message withHeartbeat() {
+        return EpochMail.frameOf(known());
+    }
+
+    private synchronized long ownBytes() {
+        if (System.nanoTime() - measuredNanos >= MEASURE_NANOS) {
+            measuredNanos = System.nanoTime();
+            measuredBytes = member.storedBytes();
+        }
+        return measuredBytes;
+    }
+
+    /// About how much one replica of a partition takes, by what the members say of themselves.
+    long replicaBytes() {
+        long bytes = 0;
+        long replicas = 0;
+        for (NodeId node : formed.nodes()) {
+            long stored = node.equals(data.identity().node()) ? ownBytes() : mail.storedBytes(node);
+            int held =
+                    stored == 0 ? 0 : formed.partitionMap().partitionsOf(node).size();
+            bytes += held == 0 ? 0 : stored;
+            replicas += held;
+        }
+        return bytes / Math.max(1, replicas);
+    }
+
+    MoveRate rate() {
+        return rate;
+    }
+
+    boolean isHeard(NodeId node) {
+        return member.isHeard(node);
+    }
+
+    @Override
+    public void store(Promise promise) {
+        try {
+            data.file(PROMISE).write(EpochFormat.encode(promise));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    @Override
+    public void adopt(FormedCluster next) {
+        FormedCluster before = formed;
+        try {
+            new BootstrapFile(data.file(BootstrapFile.NAME))
+                    .write(new BootstrapRecord(
+                            settings.place().name(), data.identity().node(), new BootstrapPhase.Member(next)));
+            member.follow(next);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        } catch (BadSettings unknown) {
+            throw new IllegalStateException(String.join("; ", unknown.problems()), unknown);
+        }
+        formed = next;
+        rate.note(next, replicaBytes(), System.nanoTime());
+        EpochLog.tell(before, next);
+    }
+}

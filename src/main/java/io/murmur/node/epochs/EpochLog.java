@@ -1,0 +1,38 @@
+package io.murmur.node.epochs;
+
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.durable.Planning;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Logs what operators care about in an epoch: members and plans, not each step of a move.
+final class EpochLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EpochLog.class);
+
+    private EpochLog() {}
+
+    static void tell(FormedCluster before, FormedCluster next) {
+        for (FormedCluster.Member member : next.members()) {
+            if (before.nameOf(member.node()) == null) {
+                LOG.info("Epoch {}: {} at {} is a member", next.epoch(), member.name(), member.address());
+            }
+        }
+        for (FormedCluster.Member member : before.members()) {
+            if (next.nameOf(member.node()) == null) {
+                LOG.info(
+                        "Epoch {}: {} {}",
+                        next.epoch(),
+                        member.name(),
+                        next.lostNodes().contains(member.node()) ? "was declared lost" : "has left");
+            }
+        }
+        Planning.Plan was = before.planning().plan();
+        Planning.Plan plan = next.planning().plan();
+        if (plan != null && (was == null || !was.changes().equals(plan.changes()))) {
+            LOG.info("Epoch {}: a plan with {} moves is carried out: {}", next.epoch(), plan.moves(), plan.changes());
+        } else if (plan == null && was != null) {
+            LOG.info("Epoch {}: {}", next.epoch(), next.planning().outcome());
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.murmur.node.epochs;
+
+import io.murmur.actor.LocalIdentity;
+import io.murmur.actor.membership.AddressSender;
+import io.murmur.actor.membership.EpochActor;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.consensus.steward.EpochFormat;
+import io.murmur.consensus.steward.EpochMessage;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.message.EpochFrame;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Value;
+import io.murmur.node.recovery.RecoveryState;
+import io.murmur.node.settings.ClusterSettings;
+import io.murmur.node.settings.NodeAddress;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.wire.FrameHeader;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sends and receives messages about epochs. Until the node is a member it asks to be admitted; from then on they go to
+/// its [EpochActor]. Thread-safe.
+public final class EpochMail {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EpochMail.class);
+
+    private final NodeSettings settings;
+    private final LocalIdentity identity;
+    private final AddressSender sender;
+    private final RecoveryState recoveries;
+    private final Map<NodeId, Long> storedBytes = new ConcurrentHashMap<>();
+    private volatile Consumer<FormedCluster> admitted = _ -> {};
+    private volatile @Nullable ActorRef<EpochActor.Command> actor;
+    private volatile String rejection = "";
+
+    public EpochMail(NodeSettings settings, LocalIdentity identity, AddressSender sender, RecoveryState recoveries) {
+        this.settings = settings;
+        this.identity = identity;
+        this.sender = sender;
+        this.recoveries = recoveries;
+    }
+
+    /// Passes epochs that are told before this node is a member to `listener`.
+    public void whenAdmitted(Consumer<FormedCluster> listener) {
+        admitted = listener;
+    }
+
+    /// The node is a member now.
+    void open(ActorRef<EpochActor.Command> epochs) {
+        actor = epochs;
+    }
+
+    /// Asks the configured nodes to admit this one. Call it again and again until the node is a member.
+    public void askToJoin() {
+        NodeAddress own = settings.place().address();
+        ClusterSettings cluster = settings.cluster();
+        var join = new EpochMessage.Join(own.name(), own.target(), cluster.joinToken(), cluster.joinsAtOnce());
+        cluster.addresses().stream().filter(other -> !other.equals(own)).forEach(other -> send(other.target(), join));
+    }
+
+    /// Why a member has last refused to admit this node; empty if none has.
+    public String rejection() {
+        return rejection;
+    }
+
+    void send(String address, EpochMessage message) {
+        sender.greet(address, frameOf(message));
+    }
+
+    static EpochFrame frameOf(EpochMessage message) {
+        return new EpochFrame(Value.ofOwned(EpochFormat.encode(message)));
+    }
+
+    /// About how much data a member stores, in its own words; 0 if it has not said.
+    long storedBytes(NodeId node) {
+        return storedBytes.getOrDefault(node, 0L);
+    }
+
+    /// Takes what another node has sent.
+    public void receive(FrameHeader header, EpochFrame frame) {
+        try {
+            receive(header, EpochFormat.decode(frame.content().bytes()));
+        } catch (MalformedBytes malformed) {
+            LOG.debug("A message about epochs is dropped: {}", malformed.getMessage());
+        }
+    }
+
+    private void receive(FrameHeader header, EpochMessage message) {
+        ActorRef<EpochActor.Command> epochs = actor;
+        if (epochs == null) {
+            if (message instanceof EpochMessage.Decided(var formed)) {
+                admitted.accept(formed);
+            } else if (message instanceof EpochMessage.Rejected(var reason)) {
+                rejection = reason;
+            }
+        } else if (isHeeded(header, message)) {
+            if (message instanceof EpochMessage.Known known) {
+                storedBytes.put(header.sender().node(), known.bytes());
+            }
+            boolean isNews =
+                    !(message instanceof EpochMessage.Known known) || known.epoch() != identity.settingsVersion();
+            if (isNews) {
+                epochs.tell(new EpochActor.Command.Hear(header.sender().node(), message));
+            }
+        }
+    }
+
+    /// A data directory that a recovery has given up decides nothing, but may learn what was decided.
+    private boolean isHeeded(FrameHeader header, EpochMessage message) {
+        boolean isOurs = header.cluster().equals(identity.cluster());
+        return switch (message) {
+            case EpochMessage.Join join -> NodeAddress.parse(join.name() + "=" + join.address()) != null;
+            case EpochMessage.Known known -> isOurs && NodeAddress.parse("any=" + known.address()) != null;
+            case EpochMessage.Ask _, EpochMessage.Said _, EpochMessage.Decided _, EpochMessage.Rejected _ ->
+                isOurs
+                        && recoveries.admits(
+                                header.sender().node(), header.sender().incarnation());
+        };
+    }
+}

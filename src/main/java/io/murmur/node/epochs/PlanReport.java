@@ -1,0 +1,199 @@
+package io.murmur.node.epochs;
+
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.durable.Planning;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.plan.Orders;
+import io.murmur.core.plan.PlanRefused;
+import io.murmur.core.plan.Steps;
+import io.murmur.core.plan.Viewpoint;
+import io.murmur.core.ring.Moves;
+import io.murmur.core.ring.PartitionMap;
+import io.murmur.node.settings.ClusterRules;
+import io.murmur.server.http.status.PlanDocument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Describes the members, the draft and the running plan of one epoch.
+final class PlanReport {
+
+    private static final int FORMAT = 1;
+    private static final double MILLIS_PER_SECOND = 1e3;
+
+    private final EpochHost host;
+    private final FormedCluster formed;
+    private final Viewpoint viewpoint;
+    private final long replicaBytes;
+    private final long bytesPerSecondMax;
+
+    PlanReport(EpochHost host, long bytesPerSecondMax) {
+        this.host = host;
+        this.formed = host.formed();
+        this.viewpoint = host.viewpoint();
+        this.replicaBytes = host.replicaBytes();
+        this.bytesPerSecondMax = bytesPerSecondMax;
+    }
+
+    PlanDocument document() {
+        List<Planning.Change> draft = formed.planning().draft();
+        FormedCluster shown = formed;
+        PlanDocument.Draft outlook = null;
+        try {
+            if (!draft.isEmpty()) {
+                shown = Orders.preview(formed, viewpoint);
+                outlook = outlookOf(Objects.requireNonNull(shown.planning().plan()));
+            }
+        } catch (PlanRefused refused) {
+            outlook = new PlanDocument.Draft(wordsOf(draft), refused.getMessage(), 0, 0, 0, 0, false, 0, 0, List.of());
+        }
+        Planning.Plan running = formed.planning().plan();
+        return new PlanDocument(
+                FORMAT,
+                formed.cluster().toString(),
+                formed.epoch(),
+                host.isMember(),
+                formed.rules().replicas(),
+                nodesOf(shown),
+                outlook,
+                running == null ? null : progressOf(running),
+                formed.planning().outcome(),
+                formed.planning().outcome().startsWith(Steps.DONE));
+    }
+
+    private static List<String> wordsOf(List<Planning.Change> changes) {
+        return changes.stream().map(Planning.Change::toString).toList();
+    }
+
+    /// @param shown the epoch after a commit of the draft
+    private List<PlanDocument.Node> nodesOf(FormedCluster shown) {
+        Planning.Plan plan = shown.planning().plan();
+        PartitionMap target = plan == null ? formed.partitionMap() : plan.target();
+        List<PlanDocument.Node> nodes = new ArrayList<>();
+        for (FormedCluster.Member member : formed.members()) {
+            FormedCluster.Member planned = Objects.requireNonNullElse(shown.member(member.node()), member);
+            nodes.add(nodeOf(planned, member.state().name().toLowerCase(Locale.ROOT), target));
+        }
+        formed.lost().stream()
+                .filter(lost -> formed.partitionMap().names(lost.was().node()))
+                .forEach(lost -> nodes.add(nodeOf(lost.was(), "lost", target)));
+        return nodes;
+    }
+
+    private PlanDocument.Node nodeOf(FormedCluster.Member member, String state, PartitionMap target) {
+        NodeId node = member.node();
+        return new PlanDocument.Node(
+                member.name(),
+                member.isAddressFixed()
+                        ? member.address()
+                        : Objects.requireNonNullElse(host.addressOf(member.name()), member.address()),
+                member.zone(),
+                member.weight(),
+                state,
+                host.isHeard(node),
+                formed.stewards().nodes().contains(node),
+                formed.partitionMap().partitionsOf(node).size(),
+                target.partitionsOf(node).size());
+    }
+
+    private PlanDocument.Draft outlookOf(Planning.Plan plan) {
+        PartitionMap map = formed.partitionMap();
+        Map<NodeId, Integer> copies = new TreeMap<>();
+        for (int partition = 0; partition < map.partitions().count(); partition++) {
+            for (NodeId node : plan.target().replicasOf(partition)) {
+                copies.merge(node, map.isReplica(node, partition) && !isToBeReplaced(node) ? 0 : 1, Integer::sum);
+            }
+        }
+        int replaced = plan.target().nodes().stream()
+                .filter(this::isToBeReplaced)
+                .mapToInt(node -> plan.target().partitionsOf(node).size())
+                .sum();
+        long bytes = replicaBytes
+                * copies.values().stream().mapToInt(Integer::intValue).sum();
+        double measured = host.rate().bytesPerSecond();
+        double rate = measured > 0
+                ? measured
+                : bytesPerSecondMax
+                        * (double) Math.max(
+                                1,
+                                copies.values().stream()
+                                        .filter(count -> count > 0)
+                                        .count());
+        List<String> notes = new ArrayList<>();
+        formed.planning().draft().stream()
+                .filter(change -> Orders.isAnnounced(change) && formed.member(change.name()) == null)
+                .forEach(change -> notes.add(change.name() + " is not counted yet: start it, then commit"));
+        if (!plan.rules().equals(formed.rules())) {
+            notes.add("until the plan ends, reads and writes need the greater one of the old and the new quorum");
+            notes.addAll(ClusterRules.warningsOf(plan.rules()));
+        }
+        return new PlanDocument.Draft(
+                wordsOf(formed.planning().draft()),
+                null,
+                Moves.left(map, plan.target()) + replaced,
+                bytes,
+                rate,
+                bytes / rate,
+                measured > 0,
+                fewestCopies(map, viewpoint.isReachable()),
+                fewestCopies(plan.target(), node -> viewpoint.isReachable().test(node) || isToBeReplaced(node)),
+                notes);
+    }
+
+    private boolean isToBeReplaced(NodeId node) {
+        return formed.planning().draft().stream()
+                .anyMatch(change ->
+                        change.kind() == Planning.Kind.REPLACE && change.name().equals(formed.nameOf(node)));
+    }
+
+    private static int fewestCopies(PartitionMap map, Predicate<NodeId> isAlive) {
+        return map.replicaSets().stream()
+                .mapToInt(set -> (int) set.nodes().stream().filter(isAlive).count())
+                .min()
+                .orElse(0);
+    }
+
+    private PlanDocument.Progress progressOf(Planning.Plan plan) {
+        PartitionMap map = formed.partitionMap();
+        int left = Moves.left(map, plan.target());
+        double movesPerSecond = host.rate().movesPerSecond();
+        return new PlanDocument.Progress(
+                wordsOf(plan.changes()),
+                Math.max(left, plan.moves()),
+                left,
+                (int) map.replicaSets().stream()
+                        .filter(set -> set.move() != null)
+                        .count(),
+                plan.isPaused(),
+                Math.max(0, viewpoint.wallMillis() - plan.begunMillis()) / MILLIS_PER_SECOND,
+                host.rate().bytesPerSecond(),
+                movesPerSecond > 0 ? left / movesPerSecond : null,
+                fewestCopies(map, viewpoint.isReachable()),
+                waitsOf(plan, left));
+    }
+
+    private List<String> waitsOf(Planning.Plan plan, int left) {
+        List<String> waits = new ArrayList<>();
+        formed.lost().stream()
+                .filter(lost -> !lost.heir().isEmpty() && formed.member(lost.heir()) == null)
+                .forEach(lost -> waits.add("a node " + lost.heir() + " with an empty data directory to start"));
+        formed.members().stream()
+                .filter(member -> !host.isHeard(member.node()))
+                .forEach(member -> waits.add(member.name() + ", which cannot be reached"));
+        if (left == 0 && !plan.awaited().isEmpty()) {
+            waits.add(plan.awaited().stream()
+                            .map(formed::nameOf)
+                            .filter(Objects::nonNull)
+                            .collect(Collectors.joining(", "))
+                    + " to catch up");
+        } else if (left == 0 && formed.addedNamespace() != null) {
+            waits.add("a search for keys that begin with \"" + formed.addedNamespace() + ":\"");
+        }
+        return waits;
+    }
+}

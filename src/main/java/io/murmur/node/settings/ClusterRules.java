@@ -1,0 +1,194 @@
+package io.murmur.node.settings;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
+import io.murmur.core.bootstrap.durable.ClusterTerms;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.durable.SettingsText;
+import io.murmur.core.dialogue.Quorums;
+import io.murmur.core.namespace.Namespace;
+import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.plan.PlanRefused;
+import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.configuration.ConfigurationFile;
+import io.murmur.node.configuration.Problems;
+import io.murmur.node.configuration.Readings;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Reads and changes the rules that a cluster stores: its number of replicas, and its namespaces as a text
+/// ([SettingsText]). They are checked as in a configuration file.
+public final class ClusterRules {
+
+    private static final String NAMESPACES = "namespaces";
+    private static final String PROTOCOL = "protocol";
+    private static final String PASSIVE = "passive";
+    private static final String RAFT = "raft";
+    private static final List<String> QUORUMS = List.of("write-quorum", "read-quorum");
+    private static final int REPLICAS_MAX = 64;
+
+    private ClusterRules() {}
+
+    /// The namespaces by which nodes serve. While a plan changes the rules, each quorum is the greater one of the old
+    /// and the new rules.
+    ///
+    /// @throws BadSettings when a later version has made settings that this one does not know
+    static Namespaces inForce(FormedCluster formed) throws BadSettings {
+        Namespaces old = read(formed.rules());
+        FormedCluster.Rules next = formed.nextRules();
+        if (next == null) {
+            return old;
+        }
+        List<Namespace> planned = read(next).all();
+        List<Namespace> both = new ArrayList<>();
+        for (Namespace one : old.all()) {
+            Namespace other = planned.size() > both.size() ? planned.get(both.size()) : one;
+            both.add(new Namespace(
+                    one.name(),
+                    Math.max(one.writeQuorum(), other.writeQuorum()),
+                    Math.max(one.readQuorum(), other.readQuorum()),
+                    one.conflict(),
+                    one.synced(),
+                    one.protocol(),
+                    one.repair(),
+                    one.sloppy(),
+                    one.together()));
+        }
+        return new Namespaces(both.getFirst(), both.subList(1, both.size())).changing(formed.addedNamespace());
+    }
+
+    private static Namespaces read(FormedCluster.Rules rules) throws BadSettings {
+        return read(valuesOf(rules), rules.replicas()).namespaces();
+    }
+
+    /// Values by namespace and key, in the order of the text.
+    private static Map<String, Map<String, String>> valuesOf(FormedCluster.Rules rules) {
+        var parsed = SettingsText.parse(rules.settings());
+        Map<String, Map<String, String>> values = new LinkedHashMap<>();
+        for (String name : SettingsText.namesIn(rules.settings())) {
+            values.put(name, new TreeMap<>(parsed.getOrDefault(name, Collections.emptySortedMap())));
+        }
+        return values;
+    }
+
+    private static NamespaceReader.NamespaceSettings read(Map<String, Map<String, String>> texts, int replicas)
+            throws BadSettings {
+        Problems problems = new Problems();
+        Config reference = ConfigurationFile.reference();
+        Config fallback =
+                reference.getConfig(ConfigUtil.joinPath(ConfigurationFile.ROOT, NAMESPACES, NamespaceReader.DEFAULT));
+        Map<String, Object> values = new LinkedHashMap<>();
+        texts.forEach((name, settings) -> settings.forEach((key, value) -> {
+            if (fallback.hasPath(key)) {
+                values.put(ConfigUtil.joinPath(ConfigurationFile.ROOT, NAMESPACES, name, key), value);
+            } else {
+                problems.add("the cluster was formed with murmur.namespaces." + name + "." + key
+                        + ", which this version does not know; start a later one");
+            }
+        }));
+        Readings all = Readings.of(ConfigFactory.parseMap(values, "the plan"), reference, problems)
+                .at(ConfigurationFile.ROOT);
+        List<String> named = texts.keySet().stream()
+                .filter(name -> !name.equals(NamespaceReader.DEFAULT))
+                .toList();
+        var read = NamespaceReader.read(all.at(NAMESPACES), named, replicas);
+        problems.throwIfAny();
+        return read;
+    }
+
+    private static FormedCluster.Rules rulesOf(
+            Map<String, Map<String, String>> values, int replicas, FormedCluster.Rules before) {
+        try {
+            String end = before.settings().endsWith(SettingsText.WITH_DATABASES) ? SettingsText.WITH_DATABASES : "";
+            var rules = new FormedCluster.Rules(replicas, read(values, replicas).canonical() + end);
+            if (rules.equals(before)) {
+                throw new PlanRefused("that is how it is already");
+            } else if (rules.settings().length() > ClusterTerms.SETTINGS_MAX) {
+                throw new PlanRefused(
+                        "the settings of all namespaces take at most " + ClusterTerms.SETTINGS_MAX + " characters");
+            }
+            return rules;
+        } catch (BadSettings wrong) {
+            throw new PlanRefused(String.join("; ", wrong.problems()));
+        }
+    }
+
+    /// Which guarantees some rules give up, a sentence for each.
+    public static List<String> warningsOf(FormedCluster.Rules rules) {
+        try {
+            return read(valuesOf(rules), rules.replicas()).warnings();
+        } catch (BadSettings unknown) {
+            return unknown.problems();
+        }
+    }
+
+    /// The rules with another number of replicas. A quorum that was a majority, or all replicas, stays that.
+    ///
+    /// @throws PlanRefused when they are not valid
+    public static FormedCluster.Rules withReplicas(FormedCluster.Rules rules, String number) {
+        int replicas = number.matches("[0-9]{1,2}") ? Integer.parseInt(number) : 0;
+        if (replicas < 1 || replicas > REPLICAS_MAX) {
+            throw new PlanRefused("the number of replicas is a whole number from 1 to " + REPLICAS_MAX);
+        }
+        Map<String, Map<String, String>> values = valuesOf(rules);
+        for (Map<String, String> namespace : values.values()) {
+            boolean isPassive = PASSIVE.equals(namespace.get(PROTOCOL));
+            QUORUMS.forEach(key -> namespace.computeIfPresent(
+                    key,
+                    (_, quorum) -> isPassive && quorum.equals("1")
+                            ? quorum
+                            : "" + scaled(Integer.parseInt(quorum), rules.replicas(), replicas)));
+        }
+        return rulesOf(values, replicas, rules);
+    }
+
+    private static int scaled(int quorum, int before, int replicas) {
+        if (quorum == Quorums.majorityOf(before)) {
+            return Quorums.majorityOf(replicas);
+        }
+        return quorum == before ? replicas : Math.min(quorum, replicas);
+    }
+
+    /// The rules with a namespace that is added or changed. What a new one leaves out it has from the default one.
+    ///
+    /// @param settings each as `key=value`
+    /// @throws PlanRefused when they are not valid
+    public static FormedCluster.Rules withNamespace(FormedCluster.Rules rules, String name, List<String> settings) {
+        Map<String, Map<String, String>> values = valuesOf(rules);
+        Map<String, String> before = values.get(name);
+        Map<String, String> after =
+                new TreeMap<>(before == null ? Objects.requireNonNull(values.get(NamespaceReader.DEFAULT)) : before);
+        Map<String, String> given = pairsIn(settings, after.keySet());
+        String protocol = given.getOrDefault(PROTOCOL, after.getOrDefault(PROTOCOL, ""));
+        if (protocol.equals(PASSIVE) != PASSIVE.equals(after.get(PROTOCOL))) {
+            QUORUMS.forEach(key -> after.put(key, protocol.equals(PASSIVE) ? "1" : "majority"));
+        }
+        after.putAll(given);
+        if (before != null && (protocol.equals(RAFT) || RAFT.equals(before.get(PROTOCOL))) && !after.equals(before)) {
+            throw new PlanRefused("a namespace keeps the way in which its keys are stored, so it cannot get or lose"
+                    + " protocol = raft, nor change its settings with it; add one under another name");
+        }
+        values.put(name, after);
+        return rulesOf(values, rules.replicas(), rules);
+    }
+
+    private static Map<String, String> pairsIn(List<String> settings, Set<String> keys) {
+        Map<String, String> pairs = new TreeMap<>();
+        for (String setting : settings) {
+            String[] pair = setting.split("=", 2);
+            if (pair.length < 2 || !keys.contains(pair[0])) {
+                throw new PlanRefused(
+                        "each setting of a namespace is KEY=VALUE, and its keys are " + String.join(", ", keys));
+            }
+            pairs.put(pair[0], pair[1]);
+        }
+        return pairs;
+    }
+}

@@ -1,0 +1,74 @@
+package io.murmur.server.http;
+
+import io.murmur.core.plan.PlanRefused;
+import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.StatusJson;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.Query;
+import org.jspecify.annotations.Nullable;
+
+/// `/plan`: shows the members and what is planned; a POST request carries out an action of `murmur plan`. That is
+/// accepted only from the machine on which the node runs, and with the id of the cluster, which a web page in a browser
+/// there does not know.
+
+final class PlanPage {
+
+    static final String PATH = "/plan";
+
+    private final Supplier<@Nullable PlanService> plans;
+
+    PlanPage(Supplier<@Nullable PlanService> plans) {
+        this.plans = plans;
+    }
+
+    CompletionStage<HttpResponse> answer(HttpRequest request) {
+        PlanService service = plans.get();
+        if (service == null) {
+            return sentence(503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
+        } else if (request.method().equals(HttpMethods.GET)) {
+            // A draft is planned anew, which may take a while.
+            return CompletableFuture.supplyAsync(() -> page(service.show()), Thread::startVirtualThread);
+        } else if (!request.method().equals(HttpMethods.POST)) {
+            return sentence(405, "Use GET to see the plan, POST to change it.");
+        } else if (!LocalRequests.isFromHere(request)) {
+            return sentence(403, "A cluster is changed only from the machine of a node: run murmur plan there.");
+        }
+        return order(request.getUri().query(), service);
+    }
+
+    private static CompletionStage<HttpResponse> order(Query query, PlanService service) {
+        String action = query.getOrElse("action", "");
+        List<String> words = query.toList().stream()
+                .filter(pair -> pair.first().equals("word"))
+                .map(pair -> pair.second())
+                .toList();
+        if (!query.getOrElse("cluster", "").equals(service.cluster())) {
+            return sentence(400, "The parameter cluster must be the id of this node's cluster.");
+        } else if (words.stream().anyMatch(word -> word.chars().anyMatch(Character::isISOControl))) {
+            return sentence(400, "The parameter word must not have control characters.");
+        } else if (action.equals("token")) {
+            return sentence(200, service.joinToken());
+        }
+        return service.order(action, words).thenApply(PlanPage::page).exceptionally(failure -> {
+            if (failure.getCause() instanceof PlanRefused refused) {
+                return HttpRoutes.sentence(409, "Not done: " + refused.getMessage() + ".");
+            }
+            throw new CompletionException(failure);
+        });
+    }
+
+    private static HttpResponse page(PlanDocument plan) {
+        return HttpRoutes.json(200, StatusJson.write(plan));
+    }
+
+    private static CompletionStage<HttpResponse> sentence(int code, String text) {
+        return CompletableFuture.completedFuture(HttpRoutes.sentence(code, text));
+    }
+}
