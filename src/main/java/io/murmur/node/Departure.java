@@ -35,13 +35,13 @@ final class Departure {
         return hasBegun.get();
     }
 
-    /// Whether the clients of this node are gone. If it has nothing left but to leave, they are sent away.
-    boolean isDrained(FormedCluster formed) {
+    /// Whether this node is leaving, and still has clients. If it has nothing left but to leave, they are sent away.
+    boolean waitsForClients(FormedCluster formed) {
         if (isLeaving(formed) && !formed.partitionMap().names(self) && !hasBegun()) {
             life.become(NodeView.State.REFUSED, "has handed over its data, and leaves the cluster");
             begin();
         }
-        return isDrained;
+        return isLeaving(formed) && !isDrained;
     }
 
     private boolean isLeaving(FormedCluster formed) {

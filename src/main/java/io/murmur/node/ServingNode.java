@@ -390,10 +390,10 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         }
         Set<Integer> led = raft.caughtUp(moving);
         caughtUp.keySet().removeIf(partition -> moving.containsKey(partition) && !led.contains(partition));
-        boolean mayGo = moves.emptyEpoch() == known.epoch() && departure.isDrained(known);
+        boolean isHeldUp = moves.emptyEpoch() == known.epoch() && departure.waitsForClients(known);
         return new Steps.Facts(
                 new Moves.Done(caughtUp, moves.done().emptied()),
-                mayGo ? moves.emptyEpoch() : 0,
+                isHeldUp ? 0 : moves.emptyEpoch(),
                 Steps.searches(known, self)
                         ? search.of(known, settings.redis().commandTimeoutMillis())
                         : Steps.Prefix.UNKNOWN);

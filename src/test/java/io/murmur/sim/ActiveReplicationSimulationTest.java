@@ -253,7 +253,14 @@ class ActiveReplicationSimulationTest {
                 "VOID_NEEDS_ALL",
                 "VOID_WHAT_IS_NOWHERE",
                 "RECOVER_FROM_ALL",
-                "REFUSE_DECLARED_LOST"
+                "REFUSE_DECLARED_LOST",
+                "ASK_BOTH_LISTS",
+                "REFUSE_OTHER_EPOCH",
+                "FILL_FROM_ENOUGH",
+                "FILL_FROM_SCRATCH",
+                "FORGET_BEFORE_JOINING",
+                "COMMIT_WHILE_MOVING",
+                "BLANK_STEWARD_IS_SILENT"
             })
     void noticesWhenSafeguardIsOff(Safeguard off) {
         int seeds = seedsToNotice(off);
@@ -343,7 +350,14 @@ class ActiveReplicationSimulationTest {
                     VOID_NEEDS_ALL,
                     VOID_WHAT_IS_NOWHERE,
                     RECOVER_FROM_ALL,
-                    REFUSE_DECLARED_LOST -> 0;
+                    REFUSE_DECLARED_LOST,
+                    ASK_BOTH_LISTS,
+                    REFUSE_OTHER_EPOCH,
+                    FILL_FROM_ENOUGH,
+                    FILL_FROM_SCRATCH,
+                    FORGET_BEFORE_JOINING,
+                    COMMIT_WHILE_MOVING,
+                    BLANK_STEWARD_IS_SILENT -> 0;
         };
     }
 }

@@ -4,6 +4,7 @@ import io.murmur.core.namespace.ReadRepair;
 import io.murmur.core.operation.ReplicationLimits;
 import io.murmur.core.replica.ReplicaLimits;
 import io.murmur.core.value.ConflictRule;
+import io.murmur.sim.epochs.SimEpochs;
 import java.util.SplittableRandom;
 
 /// What one seed draws: first which faults are on and how strong (swarm testing), then the shape of cluster and
@@ -294,6 +295,11 @@ record Options(
     /// Whether other nodes also hold everything acknowledged, where rows of one node become corrupt.
     private boolean keepsEnoughCopies() {
         return exchanges && synced && !losesDataDirectory && !asksAllSometimes && !passive;
+    }
+
+    /// What an operator may do without giving up a guarantee.
+    SimEpochs.Liberties liberties() {
+        return new SimEpochs.Liberties(!passive, keepsEnoughCopies() && corruptRows == 0);
     }
 
     /// The same options for a passive namespace.

@@ -57,7 +57,7 @@ final class SimClient {
         if (left-- <= 0 || cluster.world().nanos() > Simulation.LAST_REQUEST_NANOS) {
             return;
         }
-        cluster.world().after(random.nextLong(60 * World.MILLI), this::begin);
+        cluster.world().after(random.nextLong((cluster.epochs() == null ? 60 : 300) * World.MILLI), this::begin);
     }
 
     /// Deletes each key once.
@@ -379,6 +379,8 @@ final class SimClient {
         return cluster.options().isTimely()
                 && !cluster.options().sessions()
                 && operation instanceof ClientOperation.OfKey ofKey
+                && (cluster.epochs() == null
+                        || cluster.conditions().areGood(began, cluster.world().nanos()))
                 && cluster.conditions()
                         .owes(new Conditions.Request(
                                 at,

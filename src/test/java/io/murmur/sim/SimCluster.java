@@ -1,5 +1,7 @@
 package io.murmur.sim;
 
+import io.murmur.core.bootstrap.durable.ClusterTerms;
+import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguard;
@@ -13,12 +15,18 @@ import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.ring.Partitions;
 import io.murmur.core.ring.Planner;
 import io.murmur.sim.check.Conditions;
+import io.murmur.sim.epochs.SimEpochs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// What all nodes of a run share: names, partition map, namespaces and safeguards.
+///
+/// @param first the partition map with which the cluster was formed
+/// @param namespaces with which it was formed
+/// @param epochs null if no replica moves
 record SimCluster(
         World world,
         Options options,
@@ -26,8 +34,9 @@ record SimCluster(
         History history,
         Conditions conditions,
         List<NodeId> ids,
-        PartitionMap partitionMap,
-        Namespaces namespaces) {
+        PartitionMap first,
+        Namespaces namespaces,
+        @Nullable SimEpochs epochs) {
 
     /// How long a request may still run after an unknown result: the longest pause of a node plus the timeout
     /// of a client.
@@ -57,7 +66,48 @@ record SimCluster(
                 new Conditions(options.nodes()),
                 ids,
                 Planner.first(ids, partitions, options.replicas()),
-                new Namespaces(namespace, List.of()));
+                new Namespaces(namespace, List.of()),
+                null);
+    }
+
+    /// The same cluster with stewards.
+    SimCluster moving(SimEpochs.Links links) {
+        ClusterTerms terms = SimEpochs.termsOf(ids.size(), options.replicas(), options.partitions());
+        SimEpochs stewards = new SimEpochs(world, safeguards, ids, terms, links, history::violate);
+        return new SimCluster(
+                world,
+                options,
+                safeguards,
+                history,
+                conditions,
+                ids,
+                stewards.latest().partitionMap(),
+                namespaces,
+                stewards);
+    }
+
+    /// The last partition map that any node has learned.
+    PartitionMap partitionMap() {
+        return epochs == null ? first : epochs.latest().partitionMap();
+    }
+
+    /// The namespaces of an epoch. With one more replica, writes need one more.
+    Namespaces namespacesIn(FormedCluster formed) {
+        FormedCluster.Rules next = formed.nextRules();
+        int more = Math.max(formed.rules().replicas(), next == null ? 0 : next.replicas()) - options.replicas();
+        Namespace old = namespaces.fallback();
+        var grown = new Namespaces(
+                new Namespace(
+                        old.name(),
+                        old.writeQuorum() + more,
+                        old.readQuorum(),
+                        old.conflict(),
+                        old.synced(),
+                        old.protocol(),
+                        old.repair(),
+                        old.sloppy()),
+                List.of());
+        return next == null ? grown : grown.changing(null);
     }
 
     /// Notes that requests of clients have ended. If no replica reported the result, a paused replica may still
@@ -82,9 +132,9 @@ record SimCluster(
 
     /// The partitions that a node holds, as a replica or as a substitute for one.
     List<Integer> partitionsOf(NodeId node) {
-        List<Integer> held = new ArrayList<>(partitionMap.partitionsOf(node));
-        if (namespaces.anySloppy()) {
-            held.addAll(partitionMap.foreignTo(node));
+        List<Integer> held = new ArrayList<>(first.partitionsOf(node));
+        if (namespaces.anySloppy() || epochs != null) {
+            held.addAll(first.foreignTo(node));
         }
         return held;
     }
@@ -92,12 +142,13 @@ record SimCluster(
     /// Whether a node is a replica of a key, or may act as a substitute for one.
     boolean mayHold(NodeId node, Key key) {
         return namespaces.of(key).sloppy()
-                || partitionMap.isReplica(node, partitionMap.partitions().of(key));
+                || epochs != null
+                || first.isReplica(node, first.partitions().of(key));
     }
 
     /// The replicas of a key, by index.
     List<Integer> replicasOf(Key key) {
-        return partitionMap.replicasOf(partitionMap.partitions().of(key)).stream()
+        return partitionMap().replicasOf(first.partitions().of(key)).stream()
                 .map(ids::indexOf)
                 .toList();
     }

@@ -11,6 +11,8 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Output;
 import io.murmur.core.machine.RecordedOutputs;
 import io.murmur.core.merkle.MerkleTree;
+import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.plan.Steps;
 import io.murmur.core.purge.PurgeInput;
 import io.murmur.core.purge.PurgeMachine;
 import io.murmur.core.purge.PurgeNotice;
@@ -22,11 +24,13 @@ import io.murmur.core.repair.restore.RestoreSettings;
 import io.murmur.core.replica.event.IndexRow;
 import io.murmur.core.replica.event.ReplicaNotice;
 import io.murmur.core.replica.message.ReplicaReply;
+import io.murmur.core.ring.Moves;
 import io.murmur.core.ring.Partitions;
 import io.murmur.core.sync.ExchangeInput;
 import io.murmur.core.sync.ExchangeMachine;
 import io.murmur.core.sync.ExchangeNotice;
 import io.murmur.core.sync.ExchangeSettings;
+import io.murmur.core.sync.FillMachine;
 import io.murmur.core.sync.answer.Holdings;
 import io.murmur.core.sync.answer.LaneSurveyor;
 import io.murmur.core.sync.answer.Responder;
@@ -46,6 +50,7 @@ import io.murmur.core.version.ActorId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The exchanges (anti-entropy) of one simulated node: sends and answers requests as the actor does.
@@ -69,6 +74,7 @@ final class SimExchange implements Holdings {
     private final PullMachine pulls;
     private final RestoreMachine restores;
     private final HandoffMachine handoffs;
+    private final @Nullable FillMachine fills;
     /// Whether it compares and purges; if not, it only pulls.
     private final boolean exchanges;
     private final Responder responder;
@@ -90,6 +96,11 @@ final class SimExchange implements Holdings {
 
         /// How many other nodes must answer before the data of this one are complete.
         int sourcesNeeded();
+
+        Namespaces namespaces();
+
+        /// Whether quorums change, so that this node has to catch up in all its partitions.
+        boolean catchesUpAll();
     }
 
     SimExchange(SimCluster cluster, ActorId actor, Shell shell, long boot) {
@@ -103,12 +114,12 @@ final class SimExchange implements Holdings {
         this.exchanges = cluster.options().exchanges();
         this.pulls = new PullMachine(self, PullSettings.of(400, settings), dialogues);
         PurgeSettings purging = new PurgeSettings(300, 16, 64, 200, 3, 2_000, 10_000, cluster.safeguards());
-        this.purges = new PurgeMachine(shell.known(), cluster::namespaces, purging, dialogues.keep());
+        this.purges = new PurgeMachine(shell.known(), shell::namespaces, purging, dialogues.keep());
         this.restores = new RestoreMachine(
-                new RestoreSettings(cluster.namespaces(), 200, 300, 4_000, 4, 8, cluster.safeguards()),
-                dialogues.keep());
+                new RestoreSettings(shell::namespaces, 200, 300, 4_000, 4, 8, cluster.safeguards()), dialogues.keep());
         this.handoffs = new HandoffMachine(
-                actor, new HandoffSettings(cluster.namespaces(), 200, 300, 4, cluster.safeguards()), dialogues.keep());
+                actor, new HandoffSettings(shell::namespaces, 200, 300, 4, cluster.safeguards()), dialogues.keep());
+        this.fills = cluster.epochs() == null ? null : new FillMachine(settings, shell::namespaces, dialogues);
         this.responder = new Responder(cluster.safeguards());
         this.surveyor = new LaneSurveyor(
                 this::living,
@@ -125,6 +136,21 @@ final class SimExchange implements Holdings {
         purge(new PurgeInput.Replied(from, reply));
         restore(new RestoreInput.Replied(from, reply));
         handOff(new HandoffInput.Replied(from, reply));
+        fill(new FillMachine.Input.Stored(reply));
+    }
+
+    private void fill(FillMachine.Input input) {
+        if (fills != null) {
+            RecordedOutputs<ExchangeNotice> out = new RecordedOutputs<>();
+            fills.on(input, shell.known(), shell.now(), out);
+            run(out);
+        }
+    }
+
+    /// How far the moves of this node are.
+    Steps.Facts facts() {
+        var done = new Moves.Done(Objects.requireNonNull(fills).caughtUp(), handoffs.emptied());
+        return new Steps.Facts(done, handoffs.emptyEpoch(), Steps.Prefix.UNKNOWN);
     }
 
     void noticed(ReplicaNotice notice) {
@@ -199,6 +225,7 @@ final class SimExchange implements Holdings {
         step(new ExchangeInput.Ticked(
                 shell.sourcesNeeded(), clients, shell.disk().chain()));
         purge(new PurgeInput.Ticked(shell.isSource() && shell.now().nanos() < Simulation.LAST_PURGE_NANOS));
+        fill(new FillMachine.Input.Ticked(clients, shell.catchesUpAll()));
     }
 
     void handle(NodeId from, SyncMessage message) {
@@ -210,6 +237,7 @@ final class SimExchange implements Holdings {
                 pull(new PullInput.Answered(from, reply));
                 step(new ExchangeInput.Answered(from, reply));
                 handOff(new HandoffInput.Told(from, reply));
+                fill(new FillMachine.Input.Answered(from, reply));
                 if (from.equals(self)) {
                     purge(new PurgeInput.Listed(reply));
                 }

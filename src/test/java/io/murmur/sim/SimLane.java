@@ -105,14 +105,15 @@ final class SimLane {
         return state;
     }
 
-    void start(boolean clean, boolean lost) {
-        carryOut(decider.decide(state, new LaneCommand.Start(clean, lost), shell.now()));
+    void start(boolean clean, boolean lost, List<Integer> foreign) {
+        carryOut(decider.decide(state, new LaneCommand.Start(clean, lost, foreign), shell.now()));
     }
 
     /// Answers a read that must include earlier events, as the reader actor does beside the lane.
     ReplicaReply readAfter(ReplicaRequest.ReadAfter after, SimDisk disk) {
-        boolean isBehind = !applied.getOrDefault(after.routing().partition(), VersionVector.EMPTY)
-                .dominates(after.seen());
+        boolean isBehind = shell.known().isJoining(after.routing().partition())
+                || !applied.getOrDefault(after.routing().partition(), VersionVector.EMPTY)
+                        .dominates(after.seen());
         int fullBytesMax = isBehind ? Integer.MAX_VALUE : after.fullBytesMax();
         ReplicaReply reply = disk.read(new ReplicaRequest.Read(after.routing(), after.key(), fullBytesMax));
         return isBehind && reply instanceof ReplicaReply.Held(var correlation, var object)

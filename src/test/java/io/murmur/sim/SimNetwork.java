@@ -74,6 +74,14 @@ final class SimNetwork {
         });
     }
 
+    /// Carries something other than envelopes, with the same faults.
+    void carry(int from, int to, Runnable arrival) {
+        if (from == to || !(linkDown[from][to] || (hasFaults && chance(options.lossPercent())))) {
+            long late = from != to && hasFaults && chance(options.latePercent()) ? random.nextLong(LATE_NANOS) : 0;
+            world.after(late + random.nextLong(delayNanos[from][to]), arrival);
+        }
+    }
+
     private boolean chance(int percent) {
         return percent > 0 && random.nextInt(100) < percent;
     }

@@ -1,5 +1,6 @@
 package io.murmur.sim;
 
+import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.heartbeat.OwnProgress;
 import io.murmur.core.bootstrap.heartbeat.PeerProgress;
 import io.murmur.core.machine.Key;
@@ -10,6 +11,7 @@ import io.murmur.core.machine.Output;
 import io.murmur.core.machine.Outputs;
 import io.murmur.core.machine.RecordedOutputs;
 import io.murmur.core.machine.Safeguard;
+import io.murmur.core.namespace.Namespaces;
 import io.murmur.core.operation.CoordinatorInput;
 import io.murmur.core.operation.CoordinatorMachine;
 import io.murmur.core.operation.CoordinatorSettings;
@@ -21,6 +23,7 @@ import io.murmur.core.operation.message.EnvelopeCheck;
 import io.murmur.core.operation.message.Failure;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.operation.message.PeerMessage;
+import io.murmur.core.plan.Steps;
 import io.murmur.core.replica.LaneDecider;
 import io.murmur.core.replica.Loaded;
 import io.murmur.core.replica.ReplicaState;
@@ -38,10 +41,13 @@ import io.murmur.core.trace.OperationTrace;
 import io.murmur.core.value.StoredObject;
 import io.murmur.core.value.change.Refusal;
 import io.murmur.core.version.ActorId;
+import io.murmur.sim.epochs.SimEpochs;
+import io.murmur.sim.epochs.SimSteward;
 import io.murmur.sim.trace.LatencyChecks;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -49,7 +55,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One simulated process and its data directory: a thin replacement for the actors around the core.
-final class SimNode implements SimExchange.Shell {
+final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     private static final long HEARTBEAT_MILLIS = 100;
     private static final long REPLACED_MILLIS = 500;
@@ -66,6 +72,10 @@ final class SimNode implements SimExchange.Shell {
     private final TreeMap<Long, Client> clients = new TreeMap<>();
     private final List<SimLane> lanes = new ArrayList<>();
     private final History.Witness witness;
+    private final @Nullable SimSteward steward;
+    private Namespaces namespaces;
+    private List<NodeId> members;
+    private @Nullable LaneDecider decider;
     private Peer self;
     private @Nullable CoordinatorMachine coordinator;
     private @Nullable SimExchange exchange;
@@ -92,9 +102,19 @@ final class SimNode implements SimExchange.Shell {
         this.witness = new History.Witness(cluster.world(), cluster.history());
         this.self = new Peer(cluster.ids().get(index), random.nextLong(), 0);
         this.check = new EnvelopeCheck(self, cluster.safeguards());
+        this.namespaces = cluster.namespaces();
+        this.members = cluster.ids();
+        SimEpochs epochs = cluster.epochs();
+        this.steward = epochs == null ? null : epochs.add(this);
     }
 
     void start() {
+        if (hasDeparted()) {
+            return;
+        } else if (steward != null) {
+            steward.start();
+            follow(steward.formed());
+        }
         alive = true;
         pausedUntilNanos = 0;
         cluster.conditions().away(index, false, cluster.world().nanos());
@@ -103,11 +123,12 @@ final class SimNode implements SimExchange.Shell {
         boolean clean = disk.open(self.boot());
         check = new EnvelopeCheck(self, cluster.safeguards());
         LaneDecider decider =
-                new LaneDecider(cluster.namespaces(), cluster.options().limits(), cluster.safeguards());
+                new LaneDecider(this::namespaces, cluster.options().limits(), cluster.safeguards());
+        this.decider = decider;
         var settings = new CoordinatorSettings(cluster.options().replicationLimits(), cluster.safeguards());
         long boot = random.nextLong();
         ActorId actor = new ActorId(self.node(), self.incarnation());
-        coordinator = new CoordinatorMachine(known(), cluster.namespaces(), settings, boot);
+        coordinator = new CoordinatorMachine(known(), this::namespaces, settings, boot);
         exchange = (cluster.options().exchanges() || cluster.options().passive())
                         && cluster.safeguards().has(Safeguard.EXCHANGE)
                 ? new SimExchange(cluster, actor, this, boot ^ 2)
@@ -115,16 +136,65 @@ final class SimNode implements SimExchange.Shell {
         for (int lane = 0; lane < cluster.options().lanes(); lane++) {
             lanes.add(new SimLane(lane, decider, SimLane.recovered(cluster, self, lane, decider, disk), this));
         }
-        lanes.forEach(lane -> lane.start(clean, lostData));
+        List<Integer> foreign =
+                steward == null ? List.of() : known().partitionMap().foreignTo(self.node());
+        lanes.forEach(lane -> lane.start(clean, lostData, foreign));
         every(ReplicationLimits.DEFAULT.tickMillis(), () -> step(new CoordinatorInput.Ticked()));
-        bootstrap = Rebuild.of(() -> cluster.options().writeQuorum(), cluster.safeguards());
-        lostData &= !bootstrap.isDone(known());
+        bootstrap = Rebuild.of(() -> namespaces.writeQuorumMin(), cluster.safeguards());
+        lostData &= !isRebuilt();
         SimExchange started = exchange;
         if (started != null) {
             every(SimExchange.TICK_MILLIS, started::tick);
         }
         every(HEARTBEAT_MILLIS, this::sendHeartbeats);
         sendHeartbeats();
+    }
+
+    private boolean isRebuilt() {
+        return (steward == null || steward.knowsEpoch())
+                && Objects.requireNonNull(bootstrap).isDone(known());
+    }
+
+    /// Whether it knows that it is no member any more.
+    boolean hasDeparted() {
+        return steward != null && !steward.isMember();
+    }
+
+    @Override
+    public void follow(FormedCluster formed) {
+        namespaces = cluster.namespacesIn(formed);
+        members = formed.nodes();
+        others.follow(formed);
+    }
+
+    @Override
+    public void depart() {
+        stop(false);
+    }
+
+    @Override
+    public boolean isRunning() {
+        return alive && cluster.world().nanos() >= pausedUntilNanos;
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return known().isReachable(node);
+    }
+
+    @Override
+    public Steps.Facts facts() {
+        return Objects.requireNonNull(exchange).facts();
+    }
+
+    @Override
+    public Namespaces namespaces() {
+        return namespaces;
+    }
+
+    @Override
+    public boolean catchesUpAll() {
+        return steward != null && Steps.catchesUpAll(steward.formed(), self.node());
     }
 
     /// The cluster state that this node knows now.
@@ -148,7 +218,11 @@ final class SimNode implements SimExchange.Shell {
     }
 
     private void sendHeartbeats() {
-        for (NodeId peer : cluster.ids()) {
+        if (steward != null && lostData && isRebuilt()) {
+            lostData = false;
+            noteAbilities();
+        }
+        for (NodeId peer : members) {
             if (!peer.equals(self.node())) {
                 network.send(
                         index,
@@ -169,7 +243,7 @@ final class SimNode implements SimExchange.Shell {
     private boolean answers() {
         boolean patient =
                 cluster.options().losesDataDirectory() && cluster.options().losesIdentity();
-        boolean settled = others.haveAllAnswered(cluster.ids().size() - 1) || (others.haveHadTime() && !patient);
+        boolean settled = others.haveAllAnswered(members.size() - 1) || (others.haveHadTime() && !patient);
         return settled && !lostData;
     }
 
@@ -220,6 +294,9 @@ final class SimNode implements SimExchange.Shell {
     }
 
     private void accept(Envelope envelope, int waitsMillis) {
+        if (!members.contains(envelope.sender().node())) {
+            return;
+        }
         if (envelope.message() instanceof SimPeers.Heartbeat heartbeat) {
             heartbeatReceived(envelope.sender(), heartbeat);
         } else if (check.accepts(envelope)) {
@@ -254,7 +331,11 @@ final class SimNode implements SimExchange.Shell {
     private ReplicaReply look(ReplicaRequest.Look look) {
         long correlation = look.routing().correlation();
         ReplicaReply corrupt = new ReplicaReply.Refused(correlation, Refusal.ROTTEN);
-        if (!answers() || currentRefusal == Refusal.ROTTEN) {
+        ReplicaReply objection =
+                steward == null ? null : Objects.requireNonNull(decider).objectionTo(look, known());
+        if (objection != null) {
+            return objection;
+        } else if (!answers() || currentRefusal == Refusal.ROTTEN) {
             return answers() ? corrupt : new ReplicaReply.Refused(correlation, Refusal.BOOTSTRAPPING);
         }
         return switch (look) {
@@ -306,7 +387,7 @@ final class SimNode implements SimExchange.Shell {
 
     @Override
     public void note(Recorded recorded) {
-        if (cluster.partitionMap().isReplica(self.node(), recorded.event().partition())) {
+        if (known().isReplica(recorded.event().partition())) {
             witness.note(recorded);
         }
     }
@@ -364,8 +445,22 @@ final class SimNode implements SimExchange.Shell {
 
     /// Replaces the data directory by an older copy for the next start. The identity file shows it.
     void loseData() {
-        disk.rollBack();
+        rollBack();
         forgetOwnPast();
+    }
+
+    void takeBackup() {
+        disk.takeBackup();
+        if (steward != null) {
+            steward.takeBackup();
+        }
+    }
+
+    private void rollBack() {
+        disk.rollBack();
+        if (steward != null) {
+            steward.loseFiles(true);
+        }
     }
 
     private void forgetOwnPast() {
@@ -380,7 +475,7 @@ final class SimNode implements SimExchange.Shell {
 
     /// Replaces the data directory and the identity file by older copies.
     void replaceByOldCopy() {
-        disk.rollBack();
+        rollBack();
         isOldCopy = true;
         noteAbilities();
     }
@@ -515,7 +610,7 @@ final class SimNode implements SimExchange.Shell {
     public void noticed(ExchangeNotice notice) {
         if (bootstrap != null && lostData) {
             bootstrap.note(notice);
-            lostData = !bootstrap.isDone(known());
+            lostData = !isRebuilt();
             noteAbilities();
         }
     }

@@ -1,5 +1,6 @@
 package io.murmur.sim;
 
+import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.heartbeat.OwnProgress;
 import io.murmur.core.bootstrap.heartbeat.PeerProgress;
 import io.murmur.core.bootstrap.message.Introduction;
@@ -54,6 +55,15 @@ final class SimPeers {
         return nodes.computeIfAbsent(node, Known::new);
     }
 
+    /// Puts another epoch in force.
+    void follow(FormedCluster formed) {
+        nodes.keySet().retainAll(formed.nodes());
+        members.keySet().retainAll(formed.nodes());
+        state = state.under(formed.partitionMap(), formed.lostNodes()).with(members);
+        answered =
+                (int) nodes.values().stream().filter(known -> known.hasAnswered).count();
+    }
+
     /// Starts a new process, which has heard no other yet.
     void begin() {
         nodes.forEach((node, known) -> {
@@ -66,12 +76,13 @@ final class SimPeers {
     }
 
     Heartbeat heartbeatTo(NodeId node, OwnProgress own) {
-        return new Heartbeat(own, peerOf(node).boot(), memoryOf(node));
+        return new Heartbeat(own, of(node).peer.boot(), memoryOf(node));
     }
 
     /// The address of a node's process; one without a process if none was ever heard.
     Peer peerOf(NodeId node) {
-        return of(node).peer;
+        Known known = nodes.get(node);
+        return known == null ? new Peer(node, 0, 0) : known.peer;
     }
 
     PeerProgress memoryOf(NodeId node) {

@@ -43,12 +43,14 @@ import io.murmur.sim.check.replica.ReplicasAreEqual;
 import io.murmur.sim.check.replica.ReplicasConverge;
 import io.murmur.sim.check.replica.SyncedBeforeAnswer;
 import io.murmur.sim.check.replica.TreesFitRows;
+import io.murmur.sim.epochs.SimEpochs;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One run: draws options, runs clients, causes faults, ends them, reads all keys at R=N, and checks the
 /// guarantees.
@@ -58,6 +60,7 @@ public final class Simulation {
     ///
     /// @param traceHash covers every byte that was sent
     /// @param resultHash covers all answers to clients and what the replicas hold in the end
+    /// @param moves how many came to their joint stage
     /// @param violations the broken guarantees; empty if there are none
     public record Result(
             long seed,
@@ -66,6 +69,7 @@ public final class Simulation {
             long resultHash,
             long steps,
             int answered,
+            int moves,
             List<String> violations) {
         public Result {
             violations = List.copyOf(violations);
@@ -75,13 +79,16 @@ public final class Simulation {
         public String report() {
             return "seed " + seed + " broke a promise\n  "
                     + violations.stream().distinct().limit(6).collect(Collectors.joining("\n  ")) + "\n  " + options
-                    + "\n  replay: mvn -q test -Dtest=ActiveReplicationSimulationTest -Dmurmur.seed=" + seed;
+                    + "\n  replay: mvn -q test -Dtest="
+                    + (options.contains(MOVING) ? "MovesSimulationTest" : "ActiveReplicationSimulationTest")
+                    + " -Dmurmur.seed=" + seed;
         }
     }
 
     private static final long FAULTS_NANOS = 6_000 * World.MILLI;
     private static final long SETTLING_NANOS = 4_000 * World.MILLI;
     private static final long HIDING_NANOS = 700 * World.MILLI;
+    private static final String MOVING = ", with moves";
     private static final int NO_NODE = -1;
     private static final int KNOWLEDGE_NOTES = 20;
     private static final int SCANS = 12;
@@ -103,17 +110,22 @@ public final class Simulation {
     private final List<SimScan> scans = new ArrayList<>();
     private final SplittableRandom random;
 
-    private Simulation(long seed, Safeguards safeguards) {
+    private Simulation(long seed, Safeguards safeguards, boolean moves) {
         this.seed = seed;
         this.world = new World(seed);
         this.random = world.stream();
-        this.options = Options.draw(world.stream());
-        this.cluster = SimCluster.draw(world, options, safeguards);
+        SplittableRandom draws = world.stream();
+        this.options = Stream.generate(() -> Options.draw(draws))
+                .filter(drawn -> !moves || (drawn.exchanges() && drawn.nodes() > drawn.replicas()))
+                .findFirst()
+                .orElseThrow();
+        SimCluster drawn = SimCluster.draw(world, options, safeguards);
         this.network = new SimNetwork(
                 world,
                 options,
-                cluster.conditions(),
+                drawn.conditions(),
                 (to, envelope, waitsMillis) -> nodes.get(to).receive(envelope, waitsMillis));
+        this.cluster = moves ? drawn.moving(network::carry) : drawn;
         for (int node = 0; node < options.nodes(); node++) {
             nodes.add(new SimNode(cluster, network, node));
         }
@@ -121,7 +133,12 @@ public final class Simulation {
 
     /// Runs `seed`.
     public static Result run(long seed, Safeguards safeguards) {
-        return new Simulation(seed, safeguards).run();
+        return new Simulation(seed, safeguards, false).run();
+    }
+
+    /// Runs `seed` in a cluster whose replicas move.
+    public static Result runWithMoves(long seed, Safeguards safeguards) {
+        return new Simulation(seed, safeguards, true).run();
     }
 
     private Result run() {
@@ -132,6 +149,12 @@ public final class Simulation {
         }
         scheduleFaults();
         scheduleScans();
+        SimEpochs epochs = cluster.epochs();
+        if (epochs != null) {
+            epochs.operate(FAULTS_NANOS - world.nanos(), options.liberties());
+            world.after(FAULTS_NANOS - world.nanos(), epochs::keepResuming);
+            world.after(LAST_PURGE_NANOS - world.nanos(), epochs::judge);
+        }
         for (int i = 0; i < KNOWLEDGE_NOTES; i++) {
             world.after(random.nextLong(FAULTS_NANOS + SETTLING_NANOS - world.nanos()), this::noteKnowledge);
         }
@@ -149,11 +172,12 @@ public final class Simulation {
                 .count();
         return new Result(
                 seed,
-                options.toString(),
+                options + (epochs == null ? "" : MOVING),
                 world.traceHash(),
                 world.resultHash(),
                 world.steps(),
                 answered,
+                epochs == null ? 0 : epochs.moves(),
                 cluster.history().violations());
     }
 
@@ -233,7 +257,7 @@ public final class Simulation {
             if (clean) {
                 stop(node, true);
             }
-            node.disk().takeBackup();
+            node.takeBackup();
             restart(node);
         });
         world.after(at, () -> {
@@ -278,7 +302,7 @@ public final class Simulation {
 
     /// No client has read since the faults ended, so replicas that are equal now converged by themselves.
     private void noteConvergence() {
-        for (SimNode node : nodes) {
+        for (SimNode node : members()) {
             if (!node.disk().corrupt().isEmpty()) {
                 cluster.history()
                         .violate(node.id() + " has not restored " + node.disk().corrupt());
@@ -346,7 +370,7 @@ public final class Simulation {
     /// Events that were lost with a data directory: their writer has ended, and no disk holds anything of them.
     private List<Dot> lostEvents(int partition) {
         return cluster.history().creationsIn(partition).stream()
-                .filter(creating -> nodes.stream()
+                .filter(creating -> members().stream()
                         .noneMatch(node -> writesAs(node, creating.dot().actor())
                                 || node.disk().object(creating.key()).context().covers(creating.dot())))
                 .map(History.Creating::dot)
@@ -357,8 +381,12 @@ public final class Simulation {
         return node.lanes().stream().anyMatch(lane -> lane.state().self().equals(actor));
     }
 
-    private boolean isReplica(SimNode node, ReplicaState replica) {
-        return cluster.partitionMap().isReplica(node.id(), replica.partition());
+    private static boolean isReplica(SimNode node, ReplicaState replica) {
+        return node.known().isReplica(replica.partition());
+    }
+
+    private List<SimNode> members() {
+        return nodes.stream().filter(node -> !node.hasDeparted()).toList();
     }
 
     private List<Key> keysOf(SimNode node, int partition) {
@@ -414,7 +442,7 @@ public final class Simulation {
     /// keys.
     private void listAndCountAll() {
         for (int partition = 0; partition < options.partitions(); partition++) {
-            SimNode lister = nodes.get(random.nextInt(nodes.size()));
+            SimNode lister = members().get(random.nextInt(members().size()));
             SimScan scan = new SimScan(cluster, lister, partition, 1 + random.nextInt(2), true);
             if (replicasThatCount(partition).size() >= options.readQuorum()) {
                 scans.add(scan);

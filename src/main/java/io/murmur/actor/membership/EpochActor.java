@@ -95,6 +95,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     /// Whether what is being proposed is the first order.
     private boolean proposesOrder;
 
+    private long proposedEpoch;
     private boolean dozes;
 
     public static Behavior<Command> create(NodeId self, EpochAgreement agreement, Host host) {
@@ -198,6 +199,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             try {
                 FormedCluster next = orders.getFirst().order().change().apply(agreement.formed(), host.viewpoint());
                 proposesOrder = true;
+                proposedEpoch = next.epoch();
                 agreement.propose(next, step);
             } catch (PlanRefused refused) {
                 proposesOrder = false;
@@ -272,6 +274,14 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             host.adopt(formed);
             if (isOwn && proposesOrder) {
                 orders.removeFirst().order().decided().complete(formed);
+            } else if (proposesOrder && formed.epoch() > proposedEpoch) {
+                // The epoch that was missed may have been the proposed one, and no order may be carried out twice.
+                orders.removeFirst()
+                        .order()
+                        .decided()
+                        .completeExceptionally(new PlanRefused(
+                                "other changes came in between; see with murmur plan whether this one was made"
+                                        + " after all"));
             }
             proposesOrder = false;
         }

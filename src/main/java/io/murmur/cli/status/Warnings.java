@@ -51,7 +51,7 @@ final class Warnings {
         }
         disagreement("the cluster they belong to", NodeStatus.Cluster::id);
         disagreement("the epoch of the partition map", cluster -> String.valueOf(cluster.placementEpoch()));
-        disagreement("the version of the settings", cluster -> String.valueOf(cluster.settingsVersion()));
+
         picture.answered().forEach(this::overruled);
         picture.answered().forEach(this::partitions);
         for (NodeStatus viewer : picture.answered()) {

@@ -98,7 +98,7 @@ public final class EpochAgreement {
     private List<NodeId> acceptorsAfter(Recovery recovery) {
         List<NodeId> stewards = formed.stewards().nodes();
         return formed.nodes().stream()
-                .filter(recovery.named()::containsKey)
+                .filter(node -> recovery.named().containsKey(node))
                 .sorted(Comparator.comparing(node -> !stewards.contains(node)))
                 .limit(stewards.size())
                 .toList();

@@ -111,7 +111,9 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     }
 
     private void look(List<Integer> partitions, Outputs<HandoffNotice> out) {
-        if (!partitions.isEmpty()) {
+        if (partitions.isEmpty()) {
+            emptyEpoch = lookedEpoch;
+        } else {
             lookCorrelation = correlations.next();
             out.send(self.node(), new SyncRequest.ShowClocks(lookCorrelation, partitions));
         }

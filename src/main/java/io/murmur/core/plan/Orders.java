@@ -90,6 +90,13 @@ public final class Orders {
             return next.finish();
         }
         Planning.Plan plan = running(next);
+        for (Lost one : next.lost) {
+            if (last.partitionMap().names(one.was().node())) {
+                throw new PlanRefused(one.was().name()
+                        + " is lost for good, so its replicas have to be made anew; pause the plan, or add"
+                        + " changes to it");
+            }
+        }
         next.sets = Moves.aborted(last.partitionMap());
         PartitionMap map = next.map();
         List<NodeId> holders = map.nodes();

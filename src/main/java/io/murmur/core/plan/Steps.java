@@ -73,7 +73,10 @@ public final class Steps {
             leaveIfEmpty(next, self, facts);
             List<NodeId> awaited = new ArrayList<>(plan.awaited());
             awaited.retainAll(last.nodes());
-            if (catchesUpAll(last, self) && hasCaughtUpAll(map, self, facts)) {
+            // The search for keys asks replicas only. The epoch of each partition is that of the commit, or a later
+            // one.
+            boolean mayHideKeys = last.addedNamespace() != null && facts.emptyEpoch() < map.epochOf(0);
+            if (catchesUpAll(last, self) && hasCaughtUpAll(map, self, facts) && !mayHideKeys) {
                 awaited.remove(self);
             }
             next.plan = plan.awaiting(awaited);

@@ -8,6 +8,7 @@ import io.murmur.core.ring.ClusterState;
 import io.murmur.core.sync.answer.Items;
 import io.murmur.core.sync.message.KeyedObject;
 import io.murmur.core.sync.message.ListedKey;
+import io.murmur.core.sync.message.ReplicaClock;
 import io.murmur.core.sync.message.Scope;
 import io.murmur.core.sync.message.SyncReply;
 import io.murmur.core.sync.message.SyncRequest;
@@ -156,8 +157,8 @@ final class PurgedKeyCleanup implements ExchangePhase {
     private void shown(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (!(reply instanceof SyncReply.KeyShown(_, var object, var clock))) {
             kit.requests().reject(reply);
-        } else if (object == null) {
-            // Whoever cannot read it cannot tell: of this partition nothing is known.
+        } else if (object == null || (phase == Phase.SHOWING_PEERS && !isOfReplica(clock))) {
+            // Whoever cannot read it, or may have handed it over, cannot tell: of this partition nothing is known.
             partitions.remove(keysLeft.remove().partition());
             showNext(now, out);
         } else if (phase == Phase.SHOWING_OWN) {
@@ -172,6 +173,11 @@ final class PurgedKeyCleanup implements ExchangePhase {
             }
             drop(key, PurgeRule.seenBefore(object, own, clock.clock()), now, out);
         }
+    }
+
+    private boolean isOfReplica(ReplicaClock peers) {
+        return peers.epoch() == cluster.epochOf(peers.partition())
+                && cluster.partitionMap().isReplica(kit.peer(), peers.partition());
     }
 
     private boolean supersedesSome(StoredObject peers) {

@@ -28,6 +28,7 @@ final class RaftDisk {
     private TreeMap<Key, Row> settledRows = new TreeMap<>();
     private @Nullable Backup backup;
     private long suspensions;
+    private boolean hasReplica = true;
 
     RaftDisk(SplittableRandom random) {
         this.random = random;
@@ -54,7 +55,10 @@ final class RaftDisk {
     private record Backup(List<byte[]> synced, SettledState settled, TreeMap<Key, Row> rows) {}
 
     /// The disk is replaced by a blank one, or put back to an older state.
-    void lose() {
+    ///
+    /// @return whether it is an older state
+    boolean lose() {
+        hasReplica = true;
         synced.clear();
         unsynced.clear();
         Backup kept = backup;
@@ -64,10 +68,25 @@ final class RaftDisk {
             settledRows = new TreeMap<>(kept.rows());
             write(new RaftRecord.Suspended(++suspensions));
             sync(1);
-        } else {
-            settled = SettledState.nothing(false);
-            settledRows = new TreeMap<>();
+            return true;
         }
+        reset(SettledState.nothing(false));
+        return false;
+    }
+
+    /// Deletes the replica.
+    ///
+    /// @param blank the state of the one that begins in its place; null if none does
+    void reset(@Nullable SettledState blank) {
+        synced.clear();
+        unsynced.clear();
+        settledRows = new TreeMap<>();
+        settled = blank == null ? settled : blank;
+        hasReplica = blank != null;
+    }
+
+    boolean hasReplica() {
+        return hasReplica;
     }
 
     void crash() {
@@ -76,7 +95,9 @@ final class RaftDisk {
     }
 
     /// Stores the rows, and drops records from the beginning on that nobody needs any more.
-    void settle(SettledState state, SortedMap<Key, Row> rows) {
+    ///
+    /// @param backedUp called if a backup is taken
+    void settle(SettledState state, SortedMap<Key, Row> rows, Runnable backedUp) {
         settled = state;
         settledRows = new TreeMap<>(rows);
         int dropped = 0;
@@ -86,6 +107,7 @@ final class RaftDisk {
         synced.subList(0, random.nextInt(dropped + 1)).clear();
         if (random.nextInt(8) == 0) {
             backup = new Backup(List.copyOf(synced), settled, new TreeMap<>(settledRows));
+            backedUp.run();
         }
     }
 

@@ -117,6 +117,14 @@ final class RaftNetwork {
         });
     }
 
+    /// Carries something other than the messages of a partition, with the same faults.
+    void carry(int from, int to, Runnable arrival) {
+        if (from == to || !(linkDown[from][to] || chance(options.lossPercent()))) {
+            long late = from != to && chance(options.latePercent()) ? random.nextLong(LATE_NANOS) : 0;
+            world.after(late + random.nextLong(5 * World.MILLI), arrival);
+        }
+    }
+
     private boolean chance(int percent) {
         return hasFaults && percent > 0 && random.nextInt(100) < percent;
     }

@@ -18,25 +18,32 @@ import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.consensus.raft.Replicas;
+import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
+import io.murmur.core.plan.Steps;
+import io.murmur.core.ring.Moves;
+import io.murmur.core.ring.PartitionMap;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.resp.Reply;
 import io.murmur.sim.World;
+import io.murmur.sim.epochs.SimEpochs;
+import io.murmur.sim.epochs.SimSteward;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A node with one replica of a partition, and a caller for its clients.
-final class RaftNode implements PartitionStep, CallerStep {
+/// A node with a caller for its clients, and with a replica of the partition while the map says so.
+final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
 
     static final Engine ENGINE = new Engine(1 << 20);
     private static final long TICK_NANOS = 10 * World.MILLI;
@@ -52,7 +59,14 @@ final class RaftNode implements PartitionStep, CallerStep {
     private final int place;
     private final List<NodeId> members;
     private final RaftDisk disk;
+    private final @Nullable SimSteward steward;
+    private Replicas replicas;
     private long start;
+
+    /// Counts the replicas that this node has begun or dropped, those of each start included.
+    private long hostings;
+
+    private boolean hasLostData;
     private boolean isAlive;
     private boolean isSyncing;
     private boolean isBatchOpen;
@@ -70,6 +84,9 @@ final class RaftNode implements PartitionStep, CallerStep {
         this.place = place;
         this.members = members;
         this.disk = new RaftDisk(world.stream());
+        this.replicas = Replicas.first(members);
+        SimEpochs epochs = simulation.epochs();
+        this.steward = epochs == null ? null : epochs.add(this);
     }
 
     boolean isAlive() {
@@ -81,19 +98,47 @@ final class RaftNode implements PartitionStep, CallerStep {
     }
 
     void start(long clock) {
+        if (steward != null && !steward.isMember()) {
+            return;
+        } else if (steward != null) {
+            replicas = replicasIn(steward.formed());
+            steward.start();
+        }
         start++;
         isAlive = true;
+        clockOffMillis = clock;
+        host();
+        caller = new PartitionCaller(
+                new Caller(members.get(place), start),
+                replicas.whole(),
+                new CallerSettings(10, 400, simulation.safeguards()));
+        simulation.network().started(place, start);
+        long process = start;
+        world.after(random.nextLong(TICK_NANOS), () -> tick(process));
+    }
+
+    private static Replicas replicasIn(FormedCluster formed) {
+        return Replicas.of(
+                formed.partitionMap().replicaSets().getFirst(),
+                formed.partitionMap().replicasOf(0));
+    }
+
+    /// Begins the replica that is on the disk, or a blank one, or none, as a shard does.
+    private void host() {
+        hostings++;
         isSyncing = false;
         isBatchOpen = false;
         isSettling = false;
-        clockOffMillis = clock;
+        if (!replicas.has(members.get(place))) {
+            disk.reset(null);
+            replica = null;
+            return;
+        } else if (!disk.hasReplica()) {
+            disk.reset(SettledState.nothing(!hasLostData && replicas.whole().contains(members.get(place))));
+        }
         RaftSettings settings = new RaftSettings(60, 150, 200, 64, 400, simulation.safeguards());
         RaftReplica raft = new RaftReplica(
-                members.get(place),
-                Replicas.first(members),
-                disk.replay(simulation.safeguards()),
-                settings,
-                random.split());
+                members.get(place), replicas, disk.replay(simulation.safeguards()), settings, random.split());
         MemoryRows table = new MemoryRows(disk.rows(), _ -> random.nextInt(ON_DISK_EVERY) == 0);
         rows = table;
         replica = new PartitionReplica(
@@ -103,11 +148,47 @@ final class RaftNode implements PartitionStep, CallerStep {
                 disk.settled(),
                 new PartitionSettings(1 << 24, Surroundings.ALONE, simulation.safeguards()),
                 random.split());
-        caller = new PartitionCaller(
-                new Caller(members.get(place), start), members, new CallerSettings(10, 400, simulation.safeguards()));
-        simulation.network().started(place, start);
-        long process = start;
-        world.after(random.nextLong(TICK_NANOS), () -> tick(process));
+    }
+
+    @Override
+    public boolean isRunning() {
+        return isAlive && world.nanos() >= pausedUntil;
+    }
+
+    @Override
+    public void follow(FormedCluster formed) {
+        whenAwake(() -> {
+            Replicas next = replicasIn(formed);
+            if (next.equals(replicas)) {
+                return;
+            }
+            replicas = next;
+            Objects.requireNonNull(caller).follow(next.whole(), this);
+            if (replica != null && next.has(members.get(place))) {
+                replica.follow(next, this);
+                return;
+            } else if (replica != null) {
+                replica.leave(this);
+            }
+            host();
+        });
+    }
+
+    /// Only a log has anything to catch up with here.
+    @Override
+    public Steps.Facts facts() {
+        FormedCluster formed = Objects.requireNonNull(steward).formed();
+        PartitionMap.ReplicaSet set = formed.partitionMap().replicaSets().getFirst();
+        boolean lacks =
+                members.get(place).equals(set.catchingUp()) && !replica().hasCaughtUp(this);
+        whenAwake(() -> {});
+        Map<Integer, Long> done = Map.of(0, set.epoch());
+        return new Steps.Facts(new Moves.Done(lacks ? Map.of() : done, done), formed.epoch(), Steps.Prefix.UNKNOWN);
+    }
+
+    @Override
+    public void depart() {
+        crash();
     }
 
     void crash() {
@@ -139,20 +220,24 @@ final class RaftNode implements PartitionStep, CallerStep {
             });
         } else {
             action.run();
-            endBatchSoon();
-            syncIfNeeded();
+            if (replica != null) {
+                endBatchSoon();
+                syncIfNeeded();
+            }
         }
     }
 
     private void tick(long process) {
         if (isAlive && process == start) {
             whenAwake(() -> {
-                if (replica().needsTicks(this)) {
+                hasLostData &= steward != null && !steward.knowsEpoch();
+                if (replica != null && replica.needsTicks(this)) {
                     replica().tick(this);
                 }
                 Objects.requireNonNull(caller).tick(this);
                 // At least once a second, as a shard does.
-                if (random.nextInt(EXPIRE_EVERY) == 0 || world.nanos() / TICK_NANOS % TICKS_PER_SECOND == 0) {
+                boolean isDue = random.nextInt(EXPIRE_EVERY) == 0 || world.nanos() / TICK_NANOS % TICKS_PER_SECOND == 0;
+                if (isDue && replica != null) {
                     replica().expire(this);
                 }
             });
@@ -164,15 +249,22 @@ final class RaftNode implements PartitionStep, CallerStep {
     private void endBatchSoon() {
         if (!isBatchOpen) {
             isBatchOpen = true;
-            long process = start;
-            world.after(random.nextLong(100_000), () -> {
-                if (isAlive && process == start) {
-                    isBatchOpen = false;
-                    replica().endBatch(this);
-                    syncIfNeeded();
-                }
-            });
+            world.after(random.nextLong(100_000), ofThisReplica(() -> {
+                isBatchOpen = false;
+                replica().endBatch(this);
+                syncIfNeeded();
+            }));
         }
+    }
+
+    /// An action that does nothing once the process has ended, or has dropped its replica.
+    private Runnable ofThisReplica(Runnable action) {
+        long hosting = hostings;
+        return () -> {
+            if (isAlive && hosting == hostings) {
+                action.run();
+            }
+        };
     }
 
     private void syncIfNeeded() {
@@ -182,35 +274,29 @@ final class RaftNode implements PartitionStep, CallerStep {
         isSyncing = true;
         int records = disk.unsynced();
         long mark = replica().written();
-        long process = start;
-        world.after(simulation.syncNanos(random), () -> {
-            if (isAlive && process == start) {
-                disk.sync(records);
-                isSyncing = false;
-                whenAwake(() -> replica().synced(mark, this));
-            }
-        });
+        world.after(simulation.syncNanos(random), ofThisReplica(() -> {
+            disk.sync(records);
+            isSyncing = false;
+            whenAwake(ofThisReplica(() -> replica().synced(mark, this)));
+        }));
     }
 
     /// Writes the rows in the background, while the replica goes on.
     void settle() {
-        if (isAlive && !isSettling) {
+        if (isAlive && !isSettling && replica != null) {
             isSettling = true;
             SettledState state = replica().state();
             NavigableMap<Key, Row> as = new TreeMap<>(rows());
-            long process = start;
-            world.after(random.nextLong(SETTLE_NANOS_MAX), () -> {
-                if (isAlive && process == start) {
-                    isSettling = false;
-                    disk.settle(state, as);
-                    whenAwake(() -> {
-                        replica().settled(state.index(), this);
-                        if (replica().hasFetched()) {
-                            settle();
-                        }
-                    });
-                }
-            });
+            world.after(random.nextLong(SETTLE_NANOS_MAX), ofThisReplica(() -> {
+                isSettling = false;
+                disk.settle(state, as, steward == null ? () -> {} : steward::takeBackup);
+                whenAwake(ofThisReplica(() -> {
+                    replica().settled(state.index(), this);
+                    if (replica().hasFetched()) {
+                        settle();
+                    }
+                }));
+            }));
         }
     }
 
@@ -219,12 +305,21 @@ final class RaftNode implements PartitionStep, CallerStep {
     }
 
     void loseDisk() {
-        disk.lose();
+        boolean hasBackup = disk.lose();
+        hasLostData = true;
+        if (steward != null) {
+            steward.loseFiles(hasBackup);
+        }
     }
 
     void receive(int from, Message message) {
         whenAwake(() -> {
             switch (message) {
+                case PartitionMessage.ToCaller answer ->
+                    Objects.requireNonNull(caller).receive(members.get(from), answer, this);
+                case PartitionMessage.Submit submit
+                when replica == null -> send(members.get(from), PartitionReplica.notHere(submit));
+                case Message _ when replica == null -> {}
                 case RaftMessage raft -> replica().receive(members.get(from), raft, this);
                 case PartitionMessage.Submit submit -> replica().submit(submit, this);
                 case PartitionMessage.Seek _ -> replica().seek(members.get(from), this);
@@ -233,8 +328,6 @@ final class RaftNode implements PartitionStep, CallerStep {
                     replica().take(page, this);
                     settle();
                 }
-                case PartitionMessage.ToCaller answer ->
-                    Objects.requireNonNull(caller).receive(members.get(from), answer, this);
                 default -> throw new InvariantViolation("nobody takes " + message);
             }
         });
@@ -276,12 +369,8 @@ final class RaftNode implements PartitionStep, CallerStep {
 
     @Override
     public void load(WantedRows wanted) {
-        long process = start;
-        world.after(random.nextLong(World.MILLI), () -> {
-            if (isAlive && process == start) {
-                whenAwake(() -> replica().loaded(this));
-            }
-        });
+        Runnable loaded = ofThisReplica(() -> replica().loaded(this));
+        world.after(random.nextLong(World.MILLI), ofThisReplica(() -> whenAwake(loaded)));
     }
 
     @Override

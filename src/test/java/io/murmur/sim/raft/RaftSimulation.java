@@ -19,6 +19,7 @@ import io.murmur.linear.Verdict;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.sim.World;
+import io.murmur.sim.epochs.SimEpochs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -26,6 +27,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One run: clients work while faults happen. Then the faults end, each node has to answer, and everything that
@@ -37,12 +39,21 @@ public final class RaftSimulation {
     private static final long SETTLE_NANOS = 500 * World.MILLI;
     private static final int ANSWER_MILLIS = 3_000;
     private static final long RUNS_MAX = 1_000_000;
+    private static final int MOVING_NODES = 5;
+    private static final String MOVING = ", with moves";
 
     /// The result of a run.
     ///
     /// @param isUndecided whether the search for an order of the operations was given up
+    /// @param moves how many came to their joint stage
     public record Result(
-            long seed, String options, long traceHash, int operations, List<String> violations, boolean isUndecided) {
+            long seed,
+            String options,
+            long traceHash,
+            int operations,
+            int moves,
+            List<String> violations,
+            boolean isUndecided) {
         public Result {
             violations = List.copyOf(violations);
         }
@@ -51,7 +62,9 @@ public final class RaftSimulation {
         public String report() {
             return "seed " + seed + " broke a promise\n  "
                     + violations.stream().distinct().limit(6).collect(Collectors.joining("\n  ")) + "\n  " + options
-                    + "\n  replay: mvn -q test -Dtest=RaftSimulationTest -Dmurmur.seed=" + seed;
+                    + "\n  replay: mvn -q test -Dtest="
+                    + (options.contains(MOVING) ? "MovesSimulationTest" : "RaftSimulationTest") + " -Dmurmur.seed="
+                    + seed;
         }
     }
 
@@ -68,21 +81,38 @@ public final class RaftSimulation {
     private final List<String> violations = new ArrayList<>();
     private final TreeMap<Long, Operation> lastReads = new TreeMap<>();
     private final LookupTable<Long, RaftWaiter> waiting = new LookupTable<>();
+    private final @Nullable SimEpochs epochs;
+    private final List<NodeId> members;
+    private boolean mayLoseDisk = true;
     private long numbers;
     private boolean isOver;
     private boolean isUndecided;
 
-    private RaftSimulation(long seed, Safeguards safeguards) {
+    private RaftSimulation(long seed, Safeguards safeguards, boolean moves) {
         this.seed = seed;
         this.safeguards = safeguards;
         this.world = new World(seed);
-        this.options = RaftOptions.draw(world.stream());
+        SplittableRandom draws = world.stream();
+        this.options = Stream.generate(() -> RaftOptions.draw(draws))
+                .filter(drawn -> !moves || drawn.nodes() == MOVING_NODES)
+                .findFirst()
+                .orElseThrow();
         this.random = world.stream();
         this.network = new RaftNetwork(
                 world, options, (from, to, message) -> nodes.get(to).receive(from, message));
-        List<NodeId> members = IntStream.range(0, options.nodes())
+        this.members = IntStream.range(0, options.nodes())
                 .mapToObj(place -> new NodeId(0x100 + place))
                 .toList();
+        int replicas = moves && random.nextInt(4) == 0 ? 1 + random.nextInt(2) : 3;
+        this.epochs = moves
+                ? new SimEpochs(
+                        world,
+                        safeguards,
+                        members,
+                        SimEpochs.termsOf(MOVING_NODES, replicas, 1),
+                        network::carry,
+                        violations::add)
+                : null;
         for (int place = 0; place < options.nodes(); place++) {
             nodes.add(new RaftNode(this, place, members));
         }
@@ -91,7 +121,12 @@ public final class RaftSimulation {
 
     /// Runs `seed`.
     public static Result run(long seed, Safeguards safeguards) {
-        return new RaftSimulation(seed, safeguards).run();
+        return new RaftSimulation(seed, safeguards, false).run();
+    }
+
+    /// Runs `seed` in a cluster whose replicas move.
+    public static Result runWithMoves(long seed, Safeguards safeguards) {
+        return new RaftSimulation(seed, safeguards, true).run();
     }
 
     private Result run() {
@@ -107,22 +142,59 @@ public final class RaftSimulation {
             }
             settleAgain();
             scheduleFaults();
+            planMoves();
             world.runUntil(FAULTS_NANOS);
             network.endFaults();
             nodes.stream().filter(node -> !node.isAlive()).forEach(this::start);
-            world.runUntil(FAULTS_NANOS + QUIET_NANOS / 2);
+            finishMoves();
+            long quiet = world.nanos();
+            world.runUntil(quiet + QUIET_NANOS / 2);
             isOver = true;
             askEachNode();
-            world.runUntil(FAULTS_NANOS + QUIET_NANOS);
+            world.runUntil(quiet + QUIET_NANOS);
             clients.forEach(RaftClient::end);
             compareRows();
             judgeHistory();
             judge(counters);
-            queue.judge(nodes.getFirst().rows(), violations::add);
+            queue.judge(holders().getFirst().rows(), violations::add);
         } catch (InvariantViolation broken) {
             violations.add(broken.toString());
         }
-        return new Result(seed, options.toString(), world.traceHash(), history.size(), violations, isUndecided);
+        return new Result(
+                seed,
+                options + (epochs == null ? "" : MOVING),
+                world.traceHash(),
+                history.size(),
+                epochs == null ? 0 : epochs.moves(),
+                violations,
+                isUndecided);
+    }
+
+    /// A run loses a node or a disk, not both, and neither unless two replicas are left then.
+    private void planMoves() {
+        if (epochs != null) {
+            boolean hasThree = epochs.latest().rules().replicas() == 3;
+            mayLoseDisk = hasThree && random.nextBoolean();
+            epochs.operate(FAULTS_NANOS, new SimEpochs.Liberties(true, hasThree && !mayLoseDisk));
+        }
+    }
+
+    private void finishMoves() {
+        if (epochs != null) {
+            epochs.keepResuming();
+            long end = world.nanos() + 4 * QUIET_NANOS;
+            do {
+                world.runUntil(world.nanos() + QUIET_NANOS / 4);
+            } while (epochs.isBusy() && world.nanos() < end);
+            epochs.judge();
+        }
+    }
+
+    /// The nodes that have a replica in the end.
+    private List<RaftNode> holders() {
+        List<NodeId> replicas =
+                epochs == null ? members : epochs.latest().partitionMap().replicasOf(0);
+        return replicas.stream().map(node -> nodes.get(members.indexOf(node))).toList();
     }
 
     private void start(RaftNode node) {
@@ -145,11 +217,12 @@ public final class RaftSimulation {
             boolean isShort = random.nextBoolean();
             world.after(random.nextLong(FAULTS_NANOS), () -> {
                 if (node.isAlive()) {
-                    boolean losesDisk = random.nextInt(4) == 0
+                    boolean losesDisk = random.nextInt(epochs == null ? 4 : 2) == 0
                             && nodes.size() > 2
-                            && nodes.stream().allMatch(RaftNode::isMember);
+                            && (epochs == null ? nodes.stream().allMatch(RaftNode::isMember) : mayLoseDisk);
                     node.crash();
                     if (losesDisk) {
+                        mayLoseDisk = false;
                         node.loseDisk();
                     }
                     long down = random.nextLong((isShort ? 20 : 2_000) * World.MILLI);
@@ -170,6 +243,9 @@ public final class RaftSimulation {
     /// After the faults each node answers, and knows the same.
     private void askEachNode() {
         for (int place = 0; place < nodes.size(); place++) {
+            if (!nodes.get(place).isAlive()) {
+                continue;
+            }
             String name = "last client of node " + place;
             long id = nextNumber();
             Operation read =
@@ -181,8 +257,8 @@ public final class RaftSimulation {
 
     private void compareRows() {
         lastReads.values().forEach(read -> violations.add(read.client() + " was not answered"));
-        NavigableMap<Key, Row> first = nodes.getFirst().rows();
-        for (RaftNode node : nodes) {
+        NavigableMap<Key, Row> first = holders().getFirst().rows();
+        for (RaftNode node : holders()) {
             if (!node.rows().equals(first)) {
                 violations.add("rows differ at the end: " + first + " and " + node.rows());
                 violations.add("the other is a " + node.replica());
@@ -191,7 +267,7 @@ public final class RaftSimulation {
     }
 
     private void judge(List<RaftCounter> counters) {
-        Row row = nodes.getFirst().rows().get(Key.of(RaftCounter.KEY));
+        Row row = holders().getFirst().rows().get(Key.of(RaftCounter.KEY));
         int shown = row == null
                 ? 0
                 : Integer.parseInt(((Content.Text) row.item().content()).value().toString());
@@ -200,7 +276,7 @@ public final class RaftSimulation {
         if (shown < counted || shown > counted + unknown) {
             violations.add("counted " + counted + ", perhaps " + unknown + " more, and the key shows " + shown);
         }
-        if (nodes.getFirst().rows().keySet().stream()
+        if (holders().getFirst().rows().keySet().stream()
                 .anyMatch(key -> key.toString().startsWith(RaftCounter.EXPIRING))) {
             violations.add("a key has not expired that nobody reads");
         }
@@ -250,6 +326,11 @@ public final class RaftSimulation {
 
     World world() {
         return world;
+    }
+
+    @Nullable
+    SimEpochs epochs() {
+        return epochs;
     }
 
     RaftNetwork network() {

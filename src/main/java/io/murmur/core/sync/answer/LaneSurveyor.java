@@ -135,7 +135,10 @@ public final class LaneSurveyor {
         Room room = new Room(survey.dotsMax());
         for (ReplicaClock known : survey.known()) {
             ReplicaState replica = lane.replica(known.partition());
-            if (room.isLeft() && replica != null && cluster.epochOf(known.partition()) == known.epoch()) {
+            // The clock of a node that is no replica covers events whose rows it has handed over.
+            boolean isSource =
+                    cluster.isReplica(known.partition()) && cluster.epochOf(known.partition()) == known.epoch();
+            if (room.isLeft() && replica != null && isSource) {
                 SurveyAnswer.Missing missing = missing(replica, known.clock(), room);
                 if (missing != null) {
                     replicas.add(missing);

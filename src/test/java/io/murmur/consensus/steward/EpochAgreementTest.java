@@ -1,0 +1,168 @@
+package io.murmur.consensus.steward;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.message.Introduction;
+import io.murmur.core.bootstrap.recovery.Recovery;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Now;
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
+import io.murmur.core.plan.Orders;
+import io.murmur.core.plan.Viewpoint;
+import io.murmur.core.ring.ClusterId;
+import io.murmur.sim.epochs.SimEpochs;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Stewards decide each epoch once, also after one of them has lost its disk, and go on after a recovery.
+class EpochAgreementTest {
+
+    private static final int NODES = 4;
+    private static final FormedCluster FIRST = FormedCluster.first(
+            new ClusterId(1, 2),
+            SimEpochs.termsOf(NODES, 3, 4),
+            IntStream.range(0, NODES)
+                    .mapToObj(i -> new FormedCluster.Member("n" + i, new NodeId(i + 1)))
+                    .toList());
+
+    private final List<Node> nodes = new ArrayList<>();
+    private final ArrayDeque<Runnable> underWay = new ArrayDeque<>();
+    private Set<Integer> connected = Set.of();
+    private Recovery recovery = Recovery.none(FIRST.cluster());
+
+    private final class Node implements EpochStep {
+
+        private final int place;
+        private final EpochAgreement agreement;
+
+        /// @param incarnation 1 unless it has lost its disk
+        Node(int place, long incarnation, Safeguards safeguards) {
+            this.place = place;
+            var self = new Introduction("n" + place, idOf(place), incarnation, place + 1);
+            this.agreement = new EpochAgreement(self, FIRST, Promise.none(1), new SplittableRandom(place), safeguards);
+        }
+
+        /// Proposes an epoch, and delivers all that follows among some nodes.
+        void propose(Integer... among) {
+            connected = Set.of(among);
+            var viewpoint = new Viewpoint(_ -> true, recovery::isVacant, Map.of(), 0);
+            agreement.propose(Orders.renew(agreement.formed(), viewpoint), this);
+            while (!underWay.isEmpty()) {
+                underWay.remove().run();
+            }
+        }
+
+        long epoch() {
+            return agreement.formed().epoch();
+        }
+
+        @Override
+        public void send(FormedCluster.Member to, EpochMessage message) {
+            Node receiver = nodes.get(FIRST.nodes().indexOf(to.node()));
+            if (connected.contains(receiver.place)) {
+                underWay.add(() -> receiver.hear(idOf(place), message));
+            }
+        }
+
+        private void hear(NodeId from, EpochMessage message) {
+            switch (message) {
+                case EpochMessage.Ask ask -> agreement.answer(from, ask, this);
+                case EpochMessage.Said said -> agreement.hear(from, said, this);
+                case EpochMessage.Decided(var formed) -> agreement.learn(formed, this);
+                case EpochMessage.Known _, EpochMessage.Join _, EpochMessage.Rejected _ -> fail("sent " + message);
+            }
+        }
+
+        @Override
+        public Now now() {
+            return new Now(0, 0);
+        }
+
+        @Override
+        public Recovery recovery() {
+            return recovery;
+        }
+
+        @Override
+        public void store(Promise promise) {}
+
+        @Override
+        public void adopt(FormedCluster formed, boolean isOwn) {}
+    }
+
+    private static NodeId idOf(int place) {
+        return FIRST.nodes().get(place);
+    }
+
+    @BeforeEach
+    void form() {
+        for (int place = 0; place < NODES; place++) {
+            nodes.add(new Node(place, 1, Safeguards.ALL));
+        }
+    }
+
+    /// The first two stewards decide epoch 2. The second one loses its disk, and the third proposes to it alone.
+    private void decideAndForget(Safeguards safeguards) {
+        nodes.get(0).propose(0, 1);
+        assertEquals(2, nodes.get(0).epoch());
+        nodes.set(1, new Node(1, 2, safeguards));
+        nodes.get(2).propose(1, 2);
+    }
+
+    @Test
+    void blankStewardDecidesNothing() {
+        decideAndForget(Safeguards.ALL);
+        assertEquals(1, nodes.get(2).epoch());
+    }
+
+    @Test
+    void epochIsDecidedTwiceIfBlankStewardSpeaks() {
+        decideAndForget(Safeguards.without(Safeguard.BLANK_STEWARD_IS_SILENT));
+        assertEquals(2, nodes.get(2).epoch());
+        assertNotEquals(nodes.get(0).agreement.formed(), nodes.get(2).agreement.formed());
+    }
+
+    @Test
+    void blankStewardSpeaksAgainWhenOthersHaveChosenItsProposal() {
+        Node blank = new Node(1, 2, Safeguards.ALL);
+        nodes.set(1, blank);
+        assertTrue(blank.agreement.needsEpoch(recovery));
+        blank.propose(0, 1, 2);
+        assertFalse(blank.agreement.needsEpoch(recovery));
+        nodes.get(2).propose(1, 2);
+        assertEquals(3, nodes.get(2).epoch());
+    }
+
+    @Test
+    void recoveryNamesNewStewardsIfAllThatAreLeftAnswer() {
+        Node left = nodes.get(2);
+        left.propose(2, 3);
+        assertEquals(1, left.epoch());
+
+        recovery =
+                new Recovery(FIRST.cluster(), 1, 7, new TreeMap<>(Map.of(idOf(2), 1L, idOf(3), 1L)), new TreeMap<>());
+        assertTrue(left.agreement.needsEpoch(recovery));
+        left.propose(2);
+        assertEquals(1, left.epoch());
+        left.propose(2, 3);
+        assertEquals(
+                List.of(idOf(2), idOf(3)), left.agreement.formed().stewards().nodes());
+
+        nodes.get(3).propose(2, 3);
+        assertEquals(3, left.epoch());
+    }
+}
