@@ -123,7 +123,10 @@ public final class Moves {
         if (joining == null && leaving == null) {
             return new PartitionMap.ReplicaSet(set.epoch(), wanted);
         }
-        return new PartitionMap.ReplicaSet(epoch, set.nodes(), new Move(Move.Stage.COPYING, epoch, joining, leaving));
+        // If nobody joins, the first node that stays takes the steps. It must not be a lost one.
+        List<NodeId> nodes = new ArrayList<>(set.nodes());
+        nodes.sort(Comparator.comparing(node -> joining == null && lost.contains(node)));
+        return new PartitionMap.ReplicaSet(epoch, nodes, new Move(Move.Stage.COPYING, epoch, joining, leaving));
     }
 
     /// The lists of the next epoch without the moves that can be taken back: those whose old list still holds.
