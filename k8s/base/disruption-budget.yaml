@@ -1,4 +1,4 @@
-# One at a time: with three replicas per key, two that are left are a quorum.
+# One at a time, however many pods there are: any two of them may hold two of the three replicas of a key.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

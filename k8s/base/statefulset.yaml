@@ -4,6 +4,7 @@ kind: StatefulSet
 metadata:
   name: murmur
 spec:
+  # Three or more. Before you lower it, let the last pods leave: see k8s/README.md.
   replicas: 3
   serviceName: murmur-headless
   # All at once: the first formation needs every node, so waiting for the first to be ready would wait for ever.

@@ -1,5 +1,5 @@
-# Each node in a zone of its own, for certain: the loss of a zone is the loss of one replica. A node whose zone is away
-# waits for it, since its volume is there, too.
+# The pods spread evenly over three zones or more, for certain: the loss of a zone is the loss of one replica. A node whose
+# zone is away waits for it, since its volume is there, too.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
@@ -7,17 +7,20 @@ patches:
       kind: StatefulSet
       name: murmur
     patch: |
-      - op: add
-        path: /spec/template/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/-
-        value:
-          topologyKey: topology.kubernetes.io/zone
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: murmur
-      # Not on a machine that does not say which zone it is in.
       - op: test
         path: /spec/template/spec/topologySpreadConstraints/0/topologyKey
         value: topology.kubernetes.io/zone
+      # Not on a machine that does not say which zone it is in.
       - op: replace
         path: /spec/template/spec/topologySpreadConstraints/0/whenUnsatisfiable
         value: DoNotSchedule
+      # With fewer zones a pod waits rather than share one.
+      - op: add
+        path: /spec/template/spec/topologySpreadConstraints/0/minDomains
+        value: 3
+      # A fourth pod shares a zone, so it gets no replicas until "murmur plan zone" has said which one.
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value:
+          name: MURMUR_CLUSTER_JOIN_AT_ONCE
+          value: "off"

@@ -76,7 +76,7 @@ final class ManifestTest {
     @Test
     void commandsOfThePageNameTheirNamespace() throws IOException {
         String page = Files.readString(Path.of("k8s/README.md"));
-        assertTrue(page.contains("murmur-headless.prod.svc"));
+        assertTrue(page.contains("=*.murmur-headless.prod.svc,"));
         List<String> commands = Pattern.compile("(?m)(?:^|`|\\| )(kubectl .*)$")
                 .matcher(page)
                 .results()
@@ -228,6 +228,12 @@ final class ManifestTest {
                         Meaning::podsAreStartedTogether,
                         edit(SET, "spec/podManagementPolicy", "OrderedReady"),
                         edit(SET, "spec/podManagementPolicy", null)),
+                question(
+                        "further pods join",
+                        Meaning::furtherPodsJoin,
+                        edit(SET, "spec/serviceName", "other"),
+                        edit("ConfigMap", "data/murmur.conf", "murmur.cluster.join-token = word"),
+                        edit("ConfigMap", "data/murmur.conf", "murmur.node.host = murmur-3.murmur-headless.prod.svc")),
                 question(
                         "enumerations hold known values",
                         Meaning::enumerationsHoldKnownValues,

@@ -29,6 +29,8 @@ final class Meaning {
     private static final int OUTSIDE_HEAP_MEBI_MIN = 512;
     private static final int DRAIN_SECONDS = 10;
     private static final String NAMESPACE = "prod";
+    private static final String HOST = "murmur.node.host";
+    private static final String JOIN_TOKEN = "murmur.cluster.join-token";
 
     private final Manifests manifests;
     private final V1Container container;
@@ -119,7 +121,7 @@ final class Meaning {
                         .anyMatch(map -> map.getData().containsKey("murmur.conf")));
     }
 
-    /// The settings must name exactly the pods that will exist, with the host names that the headless service
+    /// The settings must name exactly the pods that form the cluster, with the host names that the headless service
     /// gives them.
     boolean settingsNameEveryPod() {
         var set = manifests.statefulSet();
@@ -130,6 +132,24 @@ final class Meaning {
                 .toList();
         Config settings = settings().getConfig("murmur.cluster");
         return settings.getStringList("nodes").equals(pods) && settings.getInt("replicas") <= pods.size();
+    }
+
+    /// A pod beyond those that the settings name must know its host, and have the token of the members.
+    boolean furtherPodsJoin() {
+        var set = manifests.statefulSet();
+        String pod = set.getMetadata().getName() + "-" + set.getSpec().getReplicas();
+        Config further = settingsOf(pod);
+        String host = pod + "." + set.getSpec().getServiceName() + "." + NAMESPACE + ".svc";
+        return further.hasPath(HOST)
+                && further.getString(HOST).equals(host)
+                && further.hasPath(JOIN_TOKEN)
+                && further.getString(JOIN_TOKEN).equals(settings().getString(JOIN_TOKEN));
+    }
+
+    /// Whether a further pod gets its replicas without a plan of an operator.
+    boolean furtherPodsGetDataAtOnce() {
+        return settings().getBoolean("murmur.cluster.join-at-once")
+                && !variable("MURMUR_CLUSTER_JOIN_AT_ONCE").equals("off");
     }
 
     boolean podsAreStartedTogether() {
@@ -213,13 +233,15 @@ final class Meaning {
                 .anyMatch(constraint -> "topology.kubernetes.io/zone".equals(constraint.getTopologyKey()));
     }
 
-    /// Each pod in a zone of its own, and none where the zone is unknown.
-    boolean podsNeverShareAZone() {
+    /// Three pods get three zones, a fourth one may share a zone, and none runs where the zone is unknown.
+    boolean podsFillThreeZones() {
         String zone = "topology.kubernetes.io/zone";
-        return keptApart().stream().anyMatch(term -> zone.equals(term.getTopologyKey()))
+        return keptApart().stream().noneMatch(term -> zone.equals(term.getTopologyKey()))
                 && spread().stream()
                         .anyMatch(constraint -> zone.equals(constraint.getTopologyKey())
-                                && "DoNotSchedule".equals(constraint.getWhenUnsatisfiable()));
+                                && "DoNotSchedule".equals(constraint.getWhenUnsatisfiable())
+                                && constraint.getMaxSkew() == 1
+                                && Integer.valueOf(3).equals(constraint.getMinDomains()));
     }
 
     boolean podsKnowTheirNames() {
@@ -228,9 +250,13 @@ final class Meaning {
     }
 
     private Config settings() {
+        return settingsOf(manifests.statefulSet().getMetadata().getName() + "-0");
+    }
+
+    private Config settingsOf(String pod) {
         return ConfigFactory.parseString(
                         manifests.configMaps().getFirst().getData().get("murmur.conf"))
-                .resolveWith(ConfigFactory.parseMap(Map.of("POD_NAMESPACE", NAMESPACE)));
+                .resolveWith(ConfigFactory.parseMap(Map.of("POD_NAMESPACE", NAMESPACE, "MURMUR_NODE_NAME", pod)));
     }
 
     private List<V1TopologySpreadConstraint> spread() {

@@ -46,9 +46,16 @@ final class OverlayTest {
     }
 
     @Test
-    void zonesAreNeverShared() {
-        assertTrue(new Meaning(manifests("zones")).podsNeverShareAZone());
-        assertFalse(new Meaning(manifests("monitoring")).podsNeverShareAZone());
+    void zonesAreFilledEvenly() {
+        assertTrue(new Meaning(manifests("zones")).podsFillThreeZones());
+        assertFalse(new Meaning(manifests("monitoring")).podsFillThreeZones());
+    }
+
+    /// A pod does not know its zone, and might take a second replica of a key into it.
+    @Test
+    void furtherPodsWaitForAPlanOnlyWithZones() {
+        assertFalse(new Meaning(manifests("zones")).furtherPodsGetDataAtOnce());
+        assertTrue(new Meaning(manifests("monitoring")).furtherPodsGetDataAtOnce());
     }
 
     /// The job copies the volume of the pod that goes first when the StatefulSet is scaled down, and nothing takes its
