@@ -214,9 +214,11 @@ public final class EpochAgreement {
         }
         Recovery recovery = step.recovery();
         boolean isOwn = decided.stewards().mark() == mark;
-        boolean isRecovered = isRecovering(recovery)
-                && decided.stewards().recovery() == recovery.number()
-                && recovery.has(self.node(), self.incarnation());
+        // A data directory that took its seat after the epoch of a recovery has promised nothing until it is a steward.
+        boolean isRecovered =
+                (isRecovering(recovery) || !formed.stewards().nodes().contains(self.node()))
+                        && decided.stewards().recovery() == recovery.number()
+                        && recovery.has(self.node(), self.incarnation());
         attempt = null;
         formed = decided;
         step.adopt(decided, isOwn);

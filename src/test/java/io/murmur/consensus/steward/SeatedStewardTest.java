@@ -1,0 +1,95 @@
+package io.murmur.consensus.steward;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.consensus.register.Ballot;
+import io.murmur.consensus.register.RegisterMessage;
+import io.murmur.core.bootstrap.durable.ClusterTerms;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.message.Introduction;
+import io.murmur.core.bootstrap.recovery.Recovery;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Now;
+import io.murmur.core.machine.Safeguards;
+import io.murmur.core.plan.Orders;
+import io.murmur.core.plan.Viewpoint;
+import io.murmur.core.ring.ClusterId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/// A blank data directory that takes the seat of a lost one after the epoch of a recovery was decided.
+final class SeatedStewardTest {
+
+    private static final NodeId LEFT = new NodeId(1);
+    private static final NodeId SEATED = new NodeId(2);
+    private static final NodeId THIRD = new NodeId(3);
+    private static final long INCARNATION = 20;
+    private static final ClusterId CLUSTER = new ClusterId(1, 2);
+
+    /// Else two such stewards of three would wait for each other for ever.
+    @Test
+    void answersWhenItBecomesASteward() {
+        assertEquals(1, answers(List.of(LEFT), INCARNATION));
+    }
+
+    @Test
+    void staysSilentIfItMayHavePromisedAsASteward() {
+        assertEquals(0, answers(List.of(LEFT, SEATED, THIRD), INCARNATION));
+    }
+
+    @Test
+    void staysSilentIfAnotherDataDirectoryHadTheSeat() {
+        assertEquals(0, answers(List.of(LEFT), INCARNATION + 1));
+    }
+
+    /// How often the node answers a request in the next epoch, in which all three are stewards.
+    private static int answers(List<NodeId> stewardsBefore, long seatedIncarnation) {
+        FormedCluster recovered = FormedCluster.first(
+                        CLUSTER,
+                        new ClusterTerms(List.of("a", "b", "c"), List.of(), 3, 4, ""),
+                        List.of(
+                                new FormedCluster.Member("a", LEFT),
+                                new FormedCluster.Member("b", SEATED),
+                                new FormedCluster.Member("c", THIRD)))
+                .with(new FormedCluster.Stewards(stewardsBefore, 1, 1));
+        FormedCluster next = Orders.renew(recovered, new Viewpoint(_ -> true, _ -> false, Map.of(), 0))
+                .with(new FormedCluster.Stewards(List.of(LEFT, SEATED, THIRD), 3, 1));
+        var step = new Step(
+                new Recovery(CLUSTER, 1, 1, new TreeMap<>(Map.of(LEFT, 10L)), new TreeMap<>())
+                        .with(SEATED, seatedIncarnation),
+                new ArrayList<>());
+        var agreement = new EpochAgreement(
+                new Introduction("b", SEATED, INCARNATION, 1),
+                recovered,
+                Promise.none(0),
+                new Random(1),
+                Safeguards.ALL);
+        agreement.learn(next, step);
+        var prepare = new RegisterMessage.Prepare(new Ballot(1, LEFT, 1));
+        agreement.answer(LEFT, new EpochMessage.Ask(next.epoch() + 1, false, prepare), step);
+        return step.sent().size();
+    }
+
+    private record Step(Recovery recovery, List<EpochMessage> sent) implements EpochStep {
+
+        @Override
+        public Now now() {
+            return new Now(0, 0);
+        }
+
+        @Override
+        public void send(FormedCluster.Member to, EpochMessage message) {
+            sent.add(message);
+        }
+
+        @Override
+        public void store(Promise promise) {}
+
+        @Override
+        public void adopt(FormedCluster formed, boolean isOwn) {}
+    }
+}
