@@ -299,7 +299,12 @@ record Options(
 
     /// What an operator may do without giving up a guarantee.
     SimEpochs.Liberties liberties() {
-        return new SimEpochs.Liberties(!passive, keepsEnoughCopies() && corruptRows == 0);
+        return new SimEpochs.Liberties(!passive, keepsEnoughCopies());
+    }
+
+    /// Only replicas restore corrupt rows, so one on a node that joins or leaves holds up its plan.
+    boolean allowsMoves() {
+        return exchanges && nodes > replicas && corruptRows == 0;
     }
 
     /// The same options for a passive namespace.

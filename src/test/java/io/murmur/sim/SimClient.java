@@ -379,8 +379,7 @@ final class SimClient {
         return cluster.options().isTimely()
                 && !cluster.options().sessions()
                 && operation instanceof ClientOperation.OfKey ofKey
-                && (cluster.epochs() == null
-                        || cluster.conditions().areGood(began, cluster.world().nanos()))
+                && (cluster.epochs() == null || isOwedWhileMoving(began))
                 && cluster.conditions()
                         .owes(new Conditions.Request(
                                 at,
@@ -389,5 +388,12 @@ final class SimClient {
                                 operation instanceof ClientOperation.Put,
                                 began,
                                 cluster.world().nanos()));
+    }
+
+    /// The replicas of a key change, so all nodes have to be well. A node that joins while its clock is ahead takes
+    /// operations for forgotten until that time has come.
+    private boolean isOwedWhileMoving(long began) {
+        return !cluster.options().clocksWrong()
+                && cluster.conditions().areGood(began, cluster.world().nanos());
     }
 }

@@ -116,7 +116,7 @@ public final class Simulation {
         this.random = world.stream();
         SplittableRandom draws = world.stream();
         this.options = Stream.generate(() -> Options.draw(draws))
-                .filter(drawn -> !moves || (drawn.exchanges() && drawn.nodes() > drawn.replicas()))
+                .filter(drawn -> !moves || drawn.allowsMoves())
                 .findFirst()
                 .orElseThrow();
         SimCluster drawn = SimCluster.draw(world, options, safeguards);

@@ -77,16 +77,22 @@ public final class EpochAgreement {
         return attempt != null;
     }
 
-    /// Whether an epoch should be decided even if nothing changes: so that this steward may speak again, or the
-    /// stewards are among the nodes that a recovery has left.
+    /// Whether an epoch should be decided even if nothing changes: so that this node may speak again, or the
+    /// stewards are among the nodes that a recovery has left. Once epochs change, any member may become a steward.
     public boolean needsEpoch(Recovery recovery) {
         return isRecovering(recovery)
                 ? acceptorsAfter(recovery).contains(self.node())
-                : formed.stewards().nodes().contains(self.node()) && isSilent();
+                : formed.epoch() > 1
+                        ? mayHaveForgotten()
+                        : formed.stewards().nodes().contains(self.node()) && isSilent();
+    }
+
+    private boolean mayHaveForgotten() {
+        return promise.incarnation() != self.incarnation();
     }
 
     private boolean isSilent() {
-        return promise.incarnation() != self.incarnation()
+        return mayHaveForgotten()
                 && formed.stewards().nodes().size() > 2
                 && safeguards.has(Safeguard.BLANK_STEWARD_IS_SILENT);
     }

@@ -89,7 +89,7 @@ final class RaftCounter implements RaftWaiter {
     private void again() {
         waitsFor = 0;
         int node = random.nextInt(simulation.nodes());
-        if (simulation.processOf(node) > 0) {
+        if (simulation.processOf(node) > 0 && !simulation.isOver()) {
             long id = simulation.nextNumber();
             Request write = Request.of("SET", EXPIRING + random.nextInt(5), "v", "PX", "200");
             simulation.call(node, new PartitionCaller.Call(id, id, 0, false, List.of(), List.of(write)), 200);
