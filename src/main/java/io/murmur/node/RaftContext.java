@@ -12,10 +12,14 @@ import io.murmur.script.ScriptCommands;
 import io.murmur.shard.PartitionPlan;
 import io.murmur.shard.ShardContext;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Connects the commands of `raft` namespaces with scripts, subscribers and the places of keys.
-public record RaftContext(Supplier<PartitionPlan> plan, Broker broker, CommandTable table) implements ShardContext {
+///
+/// @param hasDatabases whether numbered databases are switched on
+public record RaftContext(Supplier<PartitionPlan> plan, Broker broker, CommandTable table, BooleanSupplier hasDatabases)
+        implements ShardContext {
     @Override
     public Engine.Extension extension() {
         return new ScriptCommands(table);
@@ -32,6 +36,11 @@ public record RaftContext(Supplier<PartitionPlan> plan, Broker broker, CommandTa
             @Override
             public boolean holdsAllWith(Key prefix) {
                 return holds(prefix) && (plan.get().isTogether(partition) || SlotHash.hasTag(prefix.bytes()));
+            }
+
+            @Override
+            public int databases() {
+                return hasDatabases.getAsBoolean() ? Key.DATABASES : 1;
             }
 
             @Override

@@ -116,7 +116,12 @@ final class RaftPartitions implements AutoCloseable {
     ///
     /// @param outbox for the thread of the shard only
     record Surroundings(
-            Outbox outbox, Broker broker, Predicate<NodeId> isHeard, LongSupplier wallMillis, Consumer<String> fatal) {}
+            Outbox outbox,
+            Broker broker,
+            Predicate<NodeId> isHeard,
+            BooleanSupplier hasDatabases,
+            LongSupplier wallMillis,
+            Consumer<String> fatal) {}
 
     /// Takes part in the partitions of a plan from now on. With the first one that has any, it reads what is on the
     /// disk. Called by one thread at a time.
@@ -167,7 +172,7 @@ final class RaftPartitions implements AutoCloseable {
                 disk,
                 linksOf(around),
                 commands,
-                new RaftContext(() -> plan, around.broker(), table),
+                new RaftContext(() -> plan, around.broker(), table, around.hasDatabases()),
                 loop,
                 background,
                 readers,

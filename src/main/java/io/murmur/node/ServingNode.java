@@ -164,6 +164,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 new Outbox(actors.ways(), settings.frames()),
                 broker,
                 tracker::isHeard,
+                tracker::hasDatabases,
                 () -> clock.now().wallMillis(),
                 fatal);
         this.replicas = new ReplicaStatistics(formed.partitionMap().partitions().count());

@@ -11,6 +11,9 @@ public final class Replies {
     public static final Reply NO_LISTING = new Reply.NoListing();
     public static final Reply EMPTY = new Reply.Listing(List.of());
     public static final Reply ZERO = new Reply.Whole(0);
+    public static final Reply DATABASES_OFF = Reply.error(
+            "DB index is out of range: this cluster has one database, 0, until its operator switches the others on"
+                    + " (murmur databases)");
 
     private static final int SMALL = 32;
 

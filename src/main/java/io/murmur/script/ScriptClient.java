@@ -9,6 +9,7 @@ import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.script.lua.Budget;
@@ -93,7 +94,12 @@ final class ScriptClient {
             return Reply.error("Write commands are not allowed from read-only scripts.");
         }
         Reply reply = engine.run(request, keys, client);
-        client = client.after(request, reply);
+        Client next = client.after(request, reply);
+        if (next.database() != client.database()
+                && next.database() >= keys.surroundings().databases()) {
+            return Replies.DATABASES_OFF;
+        }
+        client = next;
         // A script never waits.
         var _ = keys.takeBlocked();
         if (!(reply instanceof Reply.Failure)) {

@@ -84,7 +84,7 @@ public final class KeyCommands {
             if (request.is(i, "REPLACE")) {
                 replaces = true;
             } else if (request.is(i, "DB") && i + 1 < request.size()) {
-                database = databaseAt(request, ++i);
+                database = databaseAt(call, ++i);
             } else {
                 throw Call.syntaxError();
             }
@@ -104,7 +104,7 @@ public final class KeyCommands {
     }
 
     private static Reply move(Call call) {
-        int database = databaseAt(call.request(), 2);
+        int database = databaseAt(call, 2);
         if (database == call.database()) {
             throw new MalformedBytes("source and destination objects are the same");
         }
@@ -118,9 +118,9 @@ public final class KeyCommands {
         return ONE;
     }
 
-    private static int databaseAt(Request request, int index) {
-        long database = request.number(index);
-        if (database < 0 || database >= Key.DATABASES) {
+    private static int databaseAt(Call call, int index) {
+        long database = call.request().number(index);
+        if (database < 0 || database >= call.keys().surroundings().databases()) {
             throw new MalformedBytes("DB index is out of range");
         }
         return (int) database;

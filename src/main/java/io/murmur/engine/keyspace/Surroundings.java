@@ -18,6 +18,11 @@ public interface Surroundings {
         return true;
     }
 
+    /// How many numbered databases may be used: 1 until the others are switched on.
+    default int databases() {
+        return Key.DATABASES;
+    }
+
     /// Whether keyspace events of a class are switched on.
     default boolean wantsEvents(char kind) {
         return false;

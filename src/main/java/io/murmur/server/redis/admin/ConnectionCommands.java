@@ -14,9 +14,6 @@ final class ConnectionCommands {
     private static final Reply NOT_IN_CLUSTERS = Reply.error(
             "SELECT is not allowed in cluster mode: on this port there is one database, 0, as in Redis Cluster");
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
-    private static final Reply NOT_SWITCHED_ON = Reply.error(
-            "DB index is out of range: this cluster has one database, 0, until its operator switches the others on"
-                    + " (murmur databases)");
 
     private final ServerFacts server;
 
@@ -57,7 +54,7 @@ final class ConnectionCommands {
             server.statistics()
                     .refusedSelects()
                     .add(call.session(), (int) database, server.wallClock().millis());
-            call.answer(NOT_SWITCHED_ON);
+            call.answer(Replies.DATABASES_OFF);
         }
     }
 }

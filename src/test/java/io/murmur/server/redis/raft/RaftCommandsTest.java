@@ -83,6 +83,30 @@ final class RaftCommandsTest {
     }
 
     @Test
+    void keepsScriptsAndMovedKeysOutOfDatabasesThatAreOff() throws IOException {
+        String script = "redis.call('select', ARGV[1]); return redis.call('set', KEYS[1], ARGV[1])";
+        server.databases(false);
+        String refusal = client.ask("SELECT", "1");
+        assertTrue(refusal.contains("until its operator switches the others on"), refusal);
+        String inScript = client.ask("EVAL", script, "1", "raft:a", "1");
+        assertTrue(inScript.startsWith(refusal), inScript);
+        assertEquals("OK", client.ask("EVAL", script, "1", "raft:a", "0"));
+        assertEquals(
+                "\"0\"",
+                client.ask("EVAL", "redis.pcall('select', 1); return redis.call('get', KEYS[1])", "1", "raft:a"));
+        assertTrue(client.ask("MOVE", "raft:a", "1").contains("out of range"));
+        assertTrue(client.ask("COPY", "raft:a", "raft:b", "DB", "1").contains("out of range"));
+        assertTrue(client.ask("EVAL", "return redis.call('move', KEYS[1], 1)", "1", "raft:a")
+                .contains("out of range"));
+
+        server.databases(true);
+        assertEquals("OK", other.ask("SELECT", "1"));
+        assertEquals("0", other.ask("EXISTS", "raft:a", "raft:b"));
+        assertEquals("OK", client.ask("EVAL", script, "1", "raft:a", "1"));
+        assertEquals("\"1\"", other.ask("GET", "raft:a"));
+    }
+
+    @Test
     void selectsDatabaseInTransactionThatIsCarriedOut() throws IOException {
         client.send("MULTI\r\nSET raft:a 0\r\nSELECT 1\r\nSET raft:a 1\r\nEXEC\r\nGET raft:a\r\n");
         for (String expected : List.of("OK", "QUEUED", "QUEUED", "QUEUED", "[OK, OK, OK]", "\"1\"")) {
