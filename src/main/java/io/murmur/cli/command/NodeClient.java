@@ -23,6 +23,7 @@ public final class NodeClient implements AutoCloseable {
     private static final Duration FINDING = Duration.ofSeconds(10);
     private static final long BYTES_MAX = 64L << 20;
     private static final int OK = 200;
+    private static final int CONFLICT = 409;
 
     private final NodeHttp http;
     private final HttpClient client;
@@ -141,6 +142,10 @@ public final class NodeClient implements AutoCloseable {
 
     private static CommandFailed refused(NodeHttp http, Address address, HttpResponse<byte[]> response) {
         String said = new String(response.body(), StandardCharsets.UTF_8).strip();
+        if (response.statusCode() == CONFLICT) {
+            // The cluster has refused, whichever node was asked.
+            return new CommandFailed(ExitCode.FAILURE, said);
+        }
         String advice = said.contains("--user") ? "" : " " + http.advice(response.statusCode());
         return new CommandFailed(
                 ExitCode.FAILURE, (address + " answers HTTP " + response.statusCode() + ": " + said + advice).strip());
