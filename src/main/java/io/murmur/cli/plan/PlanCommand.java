@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -155,7 +156,7 @@ public final class PlanCommand implements Callable<Integer> {
                 out.println(PlanText.lineOf(progress));
             }
             out.flush();
-            Thread.sleep(PAUSE);
+            LockSupport.parkNanos(PAUSE.toNanos());
             plan = server.get(PATH, StatusJson::readPlan);
         }
         out.print(isTerminal && !json ? "\r\u001b[K" : "");
