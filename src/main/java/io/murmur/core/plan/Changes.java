@@ -10,14 +10,13 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.ring.PartitionMap;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /// Applies the changes of a draft to the next epoch.
 
 final class Changes {
 
     private static final int WEIGHT_MAX = 10_000;
-    private static final Pattern ZONE = Pattern.compile("[A-Za-z0-9._-]{0,63}");
+    private static final String ZONE = "[A-Za-z0-9._-]{0,63}";
 
     private final NextEpoch next;
 
@@ -86,7 +85,7 @@ final class Changes {
 
     private void leave(Member member) {
         if (member.state() == State.WAITING && !isReachable(member)) {
-            next.members.remove(member.name());
+            next.remove(member.name());
         } else if (isReachable(member)) {
             next.put(member.in(State.LEAVING));
         } else {
@@ -114,7 +113,7 @@ final class Changes {
         if (known == null && isReachable(member)) {
             throw new PlanRefused(name + " is there and holds its data; plan that it leaves, or stop it first");
         }
-        next.members.remove(name);
+        next.remove(name);
         next.lost.remove(known);
         next.lost.add(new Lost(member, heir));
         requireMajorities(name);
@@ -147,7 +146,7 @@ final class Changes {
     }
 
     private static String zoneIn(String text) {
-        if (!ZONE.matcher(text).matches()) {
+        if (!text.matches(ZONE)) {
             throw new PlanRefused("the name of a zone has at most 63 letters, digits, dots, dashes and underscores");
         }
         return text;

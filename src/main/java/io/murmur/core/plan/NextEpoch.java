@@ -56,6 +56,13 @@ final class NextEpoch {
         members.put(member.name(), member);
     }
 
+    /// Takes a member out. A lost node whose heir it was waits for no other node of that name.
+    void remove(String name) {
+        if (members.remove(name) != null) {
+            lost.replaceAll(one -> one.heir().equals(name) ? new Lost(one.was(), "") : one);
+        }
+    }
+
     /// @throws PlanRefused when there is none
     Member member(String name) {
         Member member = members.get(name);

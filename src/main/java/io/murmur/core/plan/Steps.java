@@ -91,7 +91,7 @@ public final class Steps {
                 && own.state() == State.LEAVING
                 && facts.emptyEpoch() == next.last.epoch()
                 && !next.last.partitionMap().names(self)) {
-            next.members.remove(own.name());
+            next.remove(own.name());
         }
     }
 
