@@ -191,7 +191,7 @@ final class RunningNodesAdviceTest {
         stop(2);
         Files.move(data(2), away);
         start(2);
-        awaitSaid(2, "if both are lost for good, name the nodes that are left in murmur recover");
+        awaitSaid(2, "if most disks are lost, name the nodes that are left in murmur recover");
         String said = recover("--nodes", "n0,n1", "--accept-loss");
         assertTrue(said.contains("They answer and acknowledge again"), said);
         node(2).awaitEnd();

@@ -10,6 +10,7 @@ import io.murmur.core.bootstrap.heartbeat.Heartbeat;
 import io.murmur.core.bootstrap.heartbeat.LinkAt;
 import io.murmur.core.bootstrap.heartbeat.LinkOffered;
 import io.murmur.core.bootstrap.message.BootstrapMessage;
+import io.murmur.core.bootstrap.message.EpochFrame;
 import io.murmur.core.gossip.message.GossipMessage;
 import io.murmur.core.machine.Message;
 import io.murmur.core.operation.message.ClientOperation;
@@ -98,7 +99,8 @@ class FrameRoundTripTest {
                 BootstrapPhase.class,
                 Heartbeat.class,
                 LinkOffered.class,
-                LinkAt.class);
+                LinkAt.class,
+                EpochFrame.class);
         roots.forEach(root -> addLeaves(root, all));
         // These messages never leave their node.
         all.removeAll(List.of(
@@ -108,6 +110,7 @@ class FrameRoundTripTest {
                 ReplicaRequest.RemovePurged.class,
                 ReplicaRequest.Restore.class,
                 ReplicaRequest.Release.class,
+                ReplicaRequest.Joined.class,
                 SyncRequest.ListDead.class,
                 SyncReply.DeadListed.class));
         assertTrue(all.size() >= 40, "found only " + all);

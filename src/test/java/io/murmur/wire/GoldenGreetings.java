@@ -14,11 +14,13 @@ import io.murmur.core.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.core.bootstrap.heartbeat.OwnProgress;
 import io.murmur.core.bootstrap.heartbeat.PeerProgress;
 import io.murmur.core.bootstrap.message.BootstrapMessage;
+import io.murmur.core.bootstrap.message.EpochFrame;
 import io.murmur.core.bootstrap.message.Introduction;
 import io.murmur.core.bootstrap.recovery.Recovery;
 import io.murmur.core.features.LevelTold;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Value;
 import io.murmur.core.ring.ClusterId;
 import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.ring.Partitions;
@@ -60,6 +62,7 @@ final class GoldenGreetings {
         named.put("link-offered", new LinkOffered(7356));
         named.put("link-at", new LinkAt("10.0.0.7", 7356));
         named.put("level-told", new LevelTold(2, 1, false));
+        named.put("epoch", new EpochFrame(Value.of("for the stewards")));
         named.put("recovery-none", Recovery.none(CLUSTER));
         named.put(
                 "recovery",

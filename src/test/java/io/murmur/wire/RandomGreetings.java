@@ -13,9 +13,11 @@ import io.murmur.core.bootstrap.heartbeat.LinkOffered;
 import io.murmur.core.bootstrap.heartbeat.OwnProgress;
 import io.murmur.core.bootstrap.heartbeat.PeerProgress;
 import io.murmur.core.bootstrap.message.BootstrapMessage;
+import io.murmur.core.bootstrap.message.EpochFrame;
 import io.murmur.core.bootstrap.message.Introduction;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Value;
 import io.murmur.core.ring.ClusterId;
 import java.util.List;
 import java.util.Random;
@@ -32,11 +34,12 @@ final class RandomGreetings {
     }
 
     Message next() {
-        return switch (random.nextInt(5)) {
+        return switch (random.nextInt(6)) {
             case 0 -> new BootstrapMessage.Question(name(), self(), number(), random.nextBoolean(), name() + ":7355");
             case 1 -> new BootstrapMessage.Answer(name(), self(), terms(), phase(), number());
             case 2 -> new LinkOffered(1 + random.nextInt(65_535));
             case 3 -> new LinkAt(name(), 1 + random.nextInt(65_535));
+            case 4 -> new EpochFrame(Value.of(name()));
             default -> new Heartbeat(cluster(), self(), number(), endpoints(), dataDirectory(), contact());
         };
     }

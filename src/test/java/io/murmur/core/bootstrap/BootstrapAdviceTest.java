@@ -225,7 +225,7 @@ class BootstrapAdviceTest {
         FormedCluster formed = formAll();
         cluster.start("d", 0xD1, BootstrapHarness.terms("a", "b", "c", "d"));
         cluster.settle();
-        assertAdvised("d", "Stop this node, or correct its murmur.cluster.nodes if it belongs to another cluster");
+        assertAdvised("d", "if it belongs to another cluster, correct its murmur.cluster.nodes");
         cluster.stop("d");
         assertEquals(formed, assertAllBelong());
         cluster.start("d", 0xD1, BootstrapHarness.terms("d"));

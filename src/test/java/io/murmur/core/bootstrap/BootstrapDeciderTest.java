@@ -337,7 +337,7 @@ class BootstrapDeciderTest {
         cluster.settle();
         cluster.start("d", 0xD1, BootstrapHarness.terms("a", "b", "c", "d"));
         cluster.settle();
-        assertTrue(cluster.reasonsOf("d").contains("It goes on without this node"), cluster.reasonsOf("d"));
+        assertTrue(cluster.reasonsOf("d").contains("give it murmur.cluster.join-token"), cluster.reasonsOf("d"));
         assertInstanceOf(BootstrapStatus.Member.class, cluster.statusOf("a"));
     }
 

@@ -77,7 +77,12 @@ class IdentityTest {
         for (int i = 0; i < 20; i++) {
             a.pass(100);
             a.hear(new Heartbeat(
-                    Member.CLUSTER, Member.peer("b", 20), 2, Member.serversOf("b"), Member.DATA_DIRECTORY, HEARS));
+                    new ClusterId(0, 0x78),
+                    Member.peer("b", 20),
+                    1,
+                    Member.serversOf("b"),
+                    Member.DATA_DIRECTORY,
+                    HEARS));
         }
         assertFalse(a.sees("b"));
     }

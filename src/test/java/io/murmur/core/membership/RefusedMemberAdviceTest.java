@@ -89,7 +89,7 @@ class RefusedMemberAdviceTest {
     @Test
     void aWrongDataDirectoryNameOrAddressIsCorrected() {
         refuse(Member.CLUSTER, new Introduction("b", new NodeId(1), INCARNATION, 20), "bring back that data directory");
-        refuse(Member.CLUSTER, new Introduction("x", new NodeId(1), INCARNATION, 20), "correct murmur.cluster.nodes");
+        refuse(Member.CLUSTER, new Introduction("x", new NodeId(1), INCARNATION, 20), "murmur plan lists the members");
         refuse(
                 Member.CLUSTER,
                 new Introduction("c", Member.idOf("b"), INCARNATION, 20),

@@ -239,11 +239,14 @@ class WriteMachineTest {
     }
 
     @Test
-    void anReplicaWithAStaleEpochLeavesAWriteToOthers() {
+    void waitsForTheNextEpochWhenItsOwnReplicaHasAnother() {
         WriteMachine machine = machine(null, false);
         stand.begin(machine);
+        assertFalse(machine.mayGoOnAnew(), "the replica may still create an event");
         assertEquals(List.of(), stand.reply(A, new ReplicaReply.StaleEpoch(CORRELATION, 5, 8)));
-        assertEquals(Failure.TRY_AGAIN, machine.refusedHere());
+        assertFalse(machine.isDone());
+        assertFalse(machine.hasEvent());
+        assertTrue(machine.mayGoOnAnew());
     }
 
     @Test
@@ -339,7 +342,8 @@ class WriteMachineTest {
         stand.reply(A, created(FIRST, WRITTEN, false));
         assertEquals(List.of(), stand.reply(B, refused(FIRST, Refusal.DISK_FULL)));
         assertEquals(List.of(), stand.reply(B, refused(FIRST, Refusal.DISK_FULL)));
-        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(C, new ReplicaReply.StaleEpoch(CORRELATION, 5, 8)));
+        assertEquals(List.of(), stand.reply(C, new ReplicaReply.StaleEpoch(CORRELATION, 5, 8)), "it may yet agree");
+        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(C, refused(FIRST, Refusal.DISK_FULL)));
     }
 
     /// They have purged what this node still holds beside it; an exchange tells them.

@@ -69,14 +69,14 @@ class AgreedSettingsTest {
                 List.of(
                         "murmur.cluster.nodes does not name c, which is a member of the cluster: this node cannot"
                                 + " reach it until it is named again",
-                        "murmur.cluster.nodes names d, which is no member of the cluster: it is not contacted, and"
-                                + " cannot join",
-                        "murmur.cluster.partitions is 16 in this node's configuration, but stays 256, with which the"
-                                + " cluster was formed",
+                        "murmur.cluster.nodes names d, which is no member of the cluster: it is not contacted"
+                                + " unless it joins",
+                        "murmur.cluster.partitions is 16 in this node's configuration, but stays 256, on which the"
+                                + " cluster has agreed",
                         "murmur.namespaces.carts is not in this node's configuration, and stays in force, since the"
                                 + " cluster was formed with it",
-                        "murmur.namespaces.default.read-quorum is 3 in this node's configuration, but stays 2, with"
-                                + " which the cluster was formed"),
+                        "murmur.namespaces.default.read-quorum is 3 in this node's configuration, but stays 2, on"
+                                + " which the cluster has agreed"),
                 agreed.overruled());
         assertEquals(2, agreed.namespaces().fallback().readQuorum());
     }

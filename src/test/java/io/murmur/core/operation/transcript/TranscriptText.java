@@ -161,6 +161,7 @@ final class TranscriptText {
             case ReplicaRequest.Read read -> "read " + read.key();
             case ReplicaRequest.ReadAfter read -> "read " + read.key() + " after " + context(read.seen());
             case ReplicaRequest.ListRows list -> "rows, " + list.limit();
+            case ReplicaRequest.Joined _ -> "joined";
             case ReplicaRequest.Count _ -> "count";
         };
     }
@@ -239,6 +240,7 @@ final class TranscriptText {
             case ReplicaEvent.TreeCorrected(_, var segment, _) -> "corrects segment " + segment;
             case ReplicaEvent.Voted _ -> "vouches";
             case ReplicaEvent.EventsLost _ -> "forgets what it remembered";
+            case ReplicaEvent.ClockCleared _ -> "clears its clock";
             case ReplicaEvent.Purged _ -> "purges " + (row == null ? "" : row.key());
             case ReplicaEvent.LeaseExtended(_, var ceiling) -> "lease up to " + ceiling;
             case ReplicaEvent.GapVoided(_, var actor, var from, var to) ->

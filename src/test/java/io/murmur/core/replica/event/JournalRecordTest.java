@@ -75,13 +75,22 @@ class JournalRecordTest {
         assertEquals(lost, read(HexFormat.of().parseHex(golden)));
     }
 
+    @Test
+    void keepsTheBinaryFormatOfAClearedClock() {
+        List<ReplicaEvent> cleared = List.of(new ReplicaEvent.ClockCleared(3));
+        String golden = "01" + "00" + "01" + "0b" + "03";
+        assertEquals(golden, HexFormat.of().formatHex(JournalRecord.encode(recorded(cleared))));
+        assertEquals(cleared, read(HexFormat.of().parseHex(golden)));
+    }
+
     private static List<ReplicaEvent> randomBatch(Random random) {
         RandomVersions versions = new RandomVersions(random);
         List<ReplicaEvent> batch = new ArrayList<>();
         for (int i = random.nextInt(5); i > 0; i--) {
             int partition = random.nextInt(16_384);
             batch.add(
-                    switch (random.nextInt(7)) {
+                    switch (random.nextInt(8)) {
+                        case 7 -> new ReplicaEvent.ClockCleared(partition);
                         case 6 -> new ReplicaEvent.EventsLost(partition, random.nextLong());
                         case 5 -> new ReplicaEvent.TreeCorrected(partition, random.nextInt(1_024), random.nextLong());
                         case 4 -> new ReplicaEvent.IncarnationBegun(partition, random.nextLong(), random.nextLong());
@@ -156,7 +165,7 @@ class JournalRecordTest {
     void namesTheErrorInMalformedBytes() {
         String actor = "01" + "00000000000000a100000000000000a2";
         assertRefused("format 2", "020000");
-        assertRefused("kind 11", "01" + "00" + "01" + "0b00");
+        assertRefused("kind 12", "01" + "00" + "01" + "0c00");
         assertRefused("no table of actors", "01" + "00" + "01" + "02000001" + "01");
         assertRefused("a count is 1, at most 0", "01" + actor + "01" + "02" + "00" + "01" + "01" + "01");
         assertRefused("from 3 to 2", "01" + actor + "01" + "02" + "00" + "00" + "03" + "02");
