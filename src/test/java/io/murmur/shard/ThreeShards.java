@@ -117,7 +117,7 @@ final class ThreeShards implements AutoCloseable {
 
     /// Completed with the first of the failures.
     final CompletableFuture<String> failed = new CompletableFuture<>();
-    private final int replicas;
+    private final TreeMap<Integer, Replicas> partitions = new TreeMap<>();
     private volatile List<NodeId> cut = List.of();
 
     ThreeShards(Path folder) {
@@ -126,10 +126,15 @@ final class ThreeShards implements AutoCloseable {
 
     /// @param replicas of each partition
     ThreeShards(Path folder, int replicas) {
-        this.replicas = replicas;
         this.folder = folder;
         for (int i = 1; i <= 3; i++) {
             nodes.add(new Node(this, new NodeId(i)));
+        }
+        for (int i = 0; i < PARTITIONS; i++) {
+            List<NodeId> rotated =
+                    new ArrayList<>(nodes.stream().map(one -> one.id).toList());
+            Collections.rotate(rotated, i);
+            partitions.put(i, Replicas.first(rotated.subList(0, replicas)));
         }
         for (int i = 0; i < 3; i++) {
             start(i);
@@ -138,26 +143,9 @@ final class ThreeShards implements AutoCloseable {
 
     void start(int place) {
         Node node = nodes.get(place);
-        List<NodeId> members = nodes.stream().map(one -> one.id).toList();
-        TreeMap<Integer, Replicas> partitions = new TreeMap<>();
-        for (int i = 0; i < PARTITIONS; i++) {
-            List<NodeId> rotated = new ArrayList<>(members);
-            Collections.rotate(rotated, i);
-            partitions.put(i, Replicas.first(rotated.subList(0, replicas)));
-        }
-        var settings = new ShardSettings(
-                new RaftSettings(100, 200, 1 << 18, 1_000, 1 << 20, Safeguards.ALL),
-                new CallerSettings(10, 500, Safeguards.ALL),
-                new LogSettings(SEGMENT_BYTES, 1, 1, _ -> node.hasRoomForSegments, Runnable::run, Safeguards.ALL),
-                1 << 20,
-                1 << 19,
-                settleMillis,
-                1 << 16,
-                1 << 20,
-                1 << 19);
         var supplies = new ShardSupplies(
                 node.id,
-                partitions,
+                new TreeMap<>(partitions),
                 new NodeDisk(incarnation, isWhole),
                 node,
                 node,
@@ -170,7 +158,31 @@ final class ThreeShards implements AutoCloseable {
                     failures.add(message);
                     failed.complete(message);
                 });
-        on(node, () -> node.shard = new Shard(folderOf(place), settings, supplies));
+        on(node, () -> node.shard = new Shard(folderOf(place), settingsOf(node), supplies));
+    }
+
+    private ShardSettings settingsOf(Node node) {
+        return new ShardSettings(
+                new RaftSettings(100, 200, 1 << 18, 1_000, 1 << 20, Safeguards.ALL),
+                new CallerSettings(10, 500, Safeguards.ALL),
+                new LogSettings(SEGMENT_BYTES, 1, 1, _ -> node.hasRoomForSegments, Runnable::run, Safeguards.ALL),
+                1 << 20,
+                1 << 19,
+                settleMillis,
+                1 << 16,
+                1 << 20,
+                1 << 19);
+    }
+
+    /// Gives a partition other replicas, at the running nodes and for the next starts.
+    void follow(int partition, Replicas next) {
+        partitions.put(partition, next);
+        for (Node node : nodes) {
+            Shard shard = node.shard;
+            if (shard != null) {
+                on(node, () -> shard.follow(new TreeMap<>(partitions), settingsOf(node), false));
+            }
+        }
     }
 
     /// Has a running node scrub its rows and heed [#setRoom].

@@ -26,6 +26,7 @@ public final class ServerFixture implements AutoCloseable {
             "http", ConfigFactory.parseString("pekko.loglevel = WARNING").withFallback(ConfigFactory.load()));
     private final List<HttpServer> servers = new ArrayList<>();
     private final Users users;
+    private volatile @Nullable PlanService plans;
 
     /// @param configured users beside the default one, which may do everything unless it is among them
     public ServerFixture(ConfiguredUser... configured) {
@@ -47,9 +48,14 @@ public final class ServerFixture implements AutoCloseable {
 
     public HttpServer open(NodeView view, HttpServerSettings settings, @Nullable ServerTls tls) throws IOException {
         HttpServer server = HttpServer.start(
-                system, settings, tls, new HttpServer.Sources(view, () -> PAGE, () -> null, () -> null, users));
+                system, settings, tls, new HttpServer.Sources(view, () -> PAGE, () -> null, () -> plans, users));
         servers.add(server);
         return server;
+    }
+
+    /// What `/plan` asks from now on.
+    public void plans(PlanService service) {
+        plans = service;
     }
 
     /// Handshakes that failed.

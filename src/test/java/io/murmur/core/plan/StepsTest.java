@@ -1,0 +1,117 @@
+package io.murmur.core.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.core.bootstrap.durable.FormedCluster.State;
+import io.murmur.core.bootstrap.durable.Planning;
+import io.murmur.core.bootstrap.durable.Planning.Change;
+import io.murmur.core.bootstrap.durable.Planning.Kind;
+import io.murmur.core.bootstrap.durable.SettingsText;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.ring.Moves;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// What nodes propose by themselves, and what they wait for.
+final class StepsTest {
+
+    private static final Moves.Done NOTHING = new Moves.Done(Map.of(), Map.of());
+    private static final Steps.Facts IDLE = new Steps.Facts(NOTHING, 0, Steps.Prefix.UNKNOWN);
+
+    private final PlannedCluster cluster = new PlannedCluster(4, 3, 64);
+
+    private Planning.Plan plan() {
+        return Objects.requireNonNull(cluster.formed().planning().plan());
+    }
+
+    @Test
+    void proposesNothingWithoutAPlanOrBeforeItsPartIsDone() {
+        assertFalse(cluster.step("n1"));
+        cluster.admit(cluster.applicant("n5", true));
+        assertTrue(cluster.step("n5", IDLE), "moves begin");
+        assertFalse(cluster.step("n5", IDLE));
+    }
+
+    @Test
+    void endsTheMovesUnderWayDuringAPauseAndBeginsNoOthers() {
+        cluster.admit(cluster.applicant("n5", true));
+        cluster.step("n5");
+        cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, true));
+        cluster.settle();
+        assertEquals(Moves.AT_ONCE, cluster.held("n5"));
+        assertEquals(plan().moves() - Moves.AT_ONCE, Moves.left(cluster.map(), plan().target()));
+
+        cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, false));
+        cluster.settle();
+        assertEquals(38.4, cluster.held("n5"), 1);
+    }
+
+    @Test
+    void takesALeavingNodeOutWhenItKeepsNothingInTheLastEpoch() {
+        cluster.commit(new Change(Kind.LEAVE, "n1", ""));
+        NodeId leaving = cluster.member("n1").node();
+        assertFalse(
+                cluster.step("n1", new Steps.Facts(NOTHING, cluster.formed().epoch(), Steps.Prefix.UNKNOWN)),
+                "it has replicas");
+        while (cluster.map().names(leaving)) {
+            Stream.of("n2", "n3", "n4", "n1").forEach(cluster::step);
+        }
+        long epoch = cluster.formed().epoch();
+        assertFalse(cluster.step("n2"), "nobody else takes it out");
+        assertFalse(cluster.step("n1", new Steps.Facts(NOTHING, epoch - 1, Steps.Prefix.UNKNOWN)));
+        assertTrue(cluster.step("n1", new Steps.Facts(NOTHING, epoch, Steps.Prefix.UNKNOWN)));
+        assertNull(cluster.formed().member("n1"));
+        assertFalse(Steps.isDue(cluster.formed()));
+    }
+
+    @Test
+    void putsRulesInForceWhenAllMembersHaveCaughtUp() {
+        cluster.commit(cluster.namespace("r"));
+        cluster.down.add("n4");
+        cluster.settle();
+        assertEquals(List.of(cluster.member("n4").node()), plan().awaited());
+        assertEquals("r", cluster.formed().addedNamespace());
+        assertFalse(Steps.searches(cluster.formed(), cluster.member("n1").node()));
+
+        cluster.down.clear();
+        assertFalse(cluster.step("n4", IDLE));
+        cluster.prefix = Steps.Prefix.UNKNOWN;
+        cluster.settle();
+        assertEquals(PlannedCluster.SETTINGS, cluster.formed().rules().settings(), "the search has not ended");
+
+        cluster.prefix = Steps.Prefix.FREE;
+        cluster.settle();
+        assertEquals(
+                List.of("default", "r"),
+                SettingsText.namesIn(cluster.formed().rules().settings()));
+    }
+
+    @Test
+    void addsNoNamespaceThatWouldHideKeys() {
+        cluster.prefix = Steps.Prefix.USED;
+        cluster.carryOut(cluster.namespace("r"));
+        assertEquals(PlannedCluster.SETTINGS, cluster.formed().rules().settings());
+        assertEquals(
+                "The last plan has failed: keys begin with \"r:\", so that namespace was not added.",
+                cluster.formed().planning().outcome());
+    }
+
+    @Test
+    void letsRowsBeDroppedThatAnAbortedPlanHasLeft() {
+        cluster.admit(cluster.applicant("n5", true));
+        IntStream.range(0, 3).forEach(_ -> cluster.step("n5"));
+        cluster.order(Orders::abort);
+        assertTrue(Steps.isDue(cluster.formed()));
+        cluster.settle();
+        assertFalse(Steps.isDue(cluster.formed()));
+        assertEquals(Moves.AT_ONCE, cluster.held("n5"));
+        assertEquals(State.ACTIVE, cluster.member("n5").state());
+    }
+}

@@ -1,0 +1,160 @@
+package io.murmur.node.settings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.core.bootstrap.durable.ClusterTerms;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.durable.FormedCluster.Rules;
+import io.murmur.core.bootstrap.durable.Planning;
+import io.murmur.core.bootstrap.durable.SettingsText;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.plan.PlanRefused;
+import io.murmur.core.ring.ClusterId;
+import io.murmur.node.configuration.BadSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/// Changes of the number of replicas and of namespaces.
+final class ClusterRulesTest {
+
+    private final ClusterTerms terms;
+    private final Rules rules;
+
+    ClusterRulesTest() throws BadSettings {
+        terms = Configurations.read("""
+            murmur.namespaces {
+              all { write-quorum = 3, read-quorum = 1 }
+              cache { protocol = passive, write-quorum = 1, read-quorum = 1 }
+              orders.protocol = raft
+            }
+            """).cluster().terms();
+        rules = new Rules(terms.replicas(), terms.settings());
+    }
+
+    /// The namespaces by which nodes serve while a plan leads from some rules to others.
+    private Namespaces inForce(Rules before, Rules after) throws BadSettings {
+        FormedCluster first = FormedCluster.first(
+                new ClusterId(0, 1),
+                terms,
+                List.of(
+                        new FormedCluster.Member("a", new NodeId(1)),
+                        new FormedCluster.Member("b", new NodeId(2)),
+                        new FormedCluster.Member("c", new NodeId(3))));
+        var plan = new Planning.Plan(List.of(), first.partitionMap(), after, List.of(), 0, 0, false);
+        return ClusterRules.inForce(new FormedCluster(
+                first.cluster(),
+                terms,
+                first.members(),
+                first.partitionMap(),
+                before,
+                first.stewards(),
+                List.of(),
+                new Planning(List.of(), plan, "")));
+    }
+
+    /// Each namespace with W and R.
+    private String quorums(Rules before, Rules after) throws BadSettings {
+        return inForce(before, after).all().stream()
+                .map(one -> one.name() + " " + one.writeQuorum() + "/" + one.readQuorum())
+                .collect(Collectors.joining(", "));
+    }
+
+    private String quorums(Rules settled) throws BadSettings {
+        return quorums(settled, settled);
+    }
+
+    private Rules with(String name, String... settings) {
+        return ClusterRules.withNamespace(rules, name, List.of(settings));
+    }
+
+    private static void assertRefused(String reason, Executable change) {
+        String said = String.valueOf(assertThrows(PlanRefused.class, change).getMessage());
+        assertTrue(said.contains(reason), said);
+    }
+
+    @Test
+    void keepsQuorumsThatWereAMajorityOrAllOrOne() throws BadSettings {
+        Rules five = ClusterRules.withReplicas(rules, "5");
+        assertEquals("default 3/3, all 5/1, cache 1/1, orders 3/3", quorums(five));
+        assertEquals("default 1/1, all 1/1, cache 1/1, orders 1/1", quorums(ClusterRules.withReplicas(rules, "1")));
+        assertEquals(rules, ClusterRules.withReplicas(five, "3"));
+    }
+
+    @Test
+    void refusesANumberOfReplicasThatIsNoneOrTheSame() {
+        for (String number : List.of("0", "65", "-1", "three", "", "99999999999")) {
+            assertRefused("a whole number from 1 to 64", () -> ClusterRules.withReplicas(rules, number));
+        }
+        assertRefused("that is how it is already", () -> ClusterRules.withReplicas(rules, "3"));
+    }
+
+    @Test
+    void servesByTheGreaterQuorumsWhileRulesChange() throws BadSettings {
+        Rules turned = with("all", "write-quorum=1", "read-quorum=3");
+        assertEquals("default 2/2, all 3/3, cache 1/1, orders 2/2", quorums(rules, turned));
+        assertEquals("default 2/2, all 1/3, cache 1/1, orders 2/2", quorums(turned));
+        Rules five = ClusterRules.withReplicas(rules, "5");
+        assertEquals(quorums(five), quorums(rules, five));
+        assertEquals(quorums(five), quorums(five, rules));
+    }
+
+    /// The partitions of `raft` namespaces are numbered by this order.
+    @Test
+    void putsANewNamespaceBehindTheOthersWhateverItsName() throws BadSettings {
+        Rules added = with("accounts", "protocol=raft");
+        assertEquals("default 2/2, all 3/1, cache 1/1, orders 2/2, accounts 2/2", quorums(added));
+        assertEquals(
+                SettingsText.namesIn(added.settings()),
+                SettingsText.namesIn(ClusterRules.withReplicas(added, "2").settings()));
+        assertTrue(added.settings().endsWith(SettingsText.WITH_DATABASES));
+    }
+
+    @Test
+    void reservesTheKeysOfANamespaceUntilItIsAdded() throws BadSettings {
+        Rules added = with("accounts", "protocol=raft");
+        assertEquals(quorums(rules), quorums(rules, added));
+        assertTrue(inForce(rules, added).isReserved(Key.of("accounts:1")));
+        assertFalse(inForce(rules, added).isReserved(Key.of("accounts2:1")));
+        assertFalse(inForce(added, added).isReserved(Key.of("accounts:1")));
+    }
+
+    @Test
+    void givesANamespaceTheQuorumsOfItsNewProtocol() throws BadSettings {
+        assertTrue(quorums(with("all", "protocol=passive")).contains("all 1/1"));
+        assertTrue(quorums(with("cache", "protocol=active")).contains("cache 2/2"));
+    }
+
+    @Test
+    void warnsOfQuorumsThatDoNotMeet() {
+        List<String> warnings = new ArrayList<>(ClusterRules.warningsOf(with("default", "read-quorum=1")));
+        warnings.removeAll(ClusterRules.warningsOf(rules));
+        assertTrue(warnings.toString().contains("murmur.namespaces.default"), warnings::toString);
+    }
+
+    @Test
+    void refusesToChangeHowKeysAreStored() {
+        assertRefused("add one under another name", () -> with("all", "protocol=raft"));
+        assertRefused("add one under another name", () -> with("orders", "protocol=active"));
+        assertRefused("add one under another name", () -> with("orders", "together=off"));
+        assertRefused("that is how it is already", () -> with("orders", "protocol=raft"));
+    }
+
+    @Test
+    void refusesWhatAConfigurationFileCouldNotSay() {
+        assertRefused("KEY=VALUE", () -> with("all", "write-quorum"));
+        assertRefused("its keys are", () -> with("all", "colour=red"));
+        assertRefused("write-quorum", () -> with("all", "write-quorum=4"));
+        assertRefused("protocol", () -> with("new", "protocol=paxos"));
+        for (String name : List.of("", ":", "a b", "a{b", "a:b", "n".repeat(300))) {
+            assertThrows(PlanRefused.class, () -> with(name), name);
+        }
+    }
+}

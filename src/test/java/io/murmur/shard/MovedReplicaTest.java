@@ -1,0 +1,123 @@
+package io.murmur.shard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.consensus.raft.Replicas;
+import io.murmur.core.machine.NodeId;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Replicas that come and go, with real logs and rows. At first the nodes 0 and 1 have the partition.
+final class MovedReplicaTest {
+
+    private static final int PARTITION = 0;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private ThreeShards shards;
+    private List<NodeId> whole;
+    private long epoch = 1;
+
+    @BeforeEach
+    void open() {
+        shards = new ThreeShards(folder, 2);
+        whole = List.of(shards.nodeAt(0), shards.nodeAt(1));
+        ask("MSET", "kept", "old", "changed", "old", "deleted", "old");
+    }
+
+    @AfterEach
+    void close() {
+        shards.close();
+        assertEquals(List.of(), shards.failures);
+    }
+
+    private Reply ask(String... command) {
+        return shards.ask(0, PARTITION, 1, command).join();
+    }
+
+    /// Begins a stage, and waits until a node has caught up in it.
+    private void stage(int catchingUp, @Nullable NodeId joining, @Nullable NodeId leaving, boolean isJoint) {
+        shards.follow(PARTITION, new Replicas(++epoch, whole, joining, leaving, isJoint));
+        awaitCaughtUp(catchingUp);
+    }
+
+    private void awaitCaughtUp(int place) {
+        shards.await(place, shard -> {
+            shard.catchUp(List.of(PARTITION));
+            return shard.hasCaughtUp(PARTITION, epoch);
+        });
+    }
+
+    private void settle(Integer... places) {
+        whole = Stream.of(places).map(shards::nodeAt).toList();
+        shards.follow(PARTITION, new Replicas(++epoch, whole, null, null, false));
+    }
+
+    private void change() {
+        assertEquals(Replies.OK, ask("SET", "changed", "new"));
+        assertEquals(Reply.number(1), ask("DEL", "deleted"));
+    }
+
+    /// Leaves the partition to the node that is copying it, so that answers come from its rows.
+    private void assertThirdNodeHasAllChanges() {
+        stage(2, shards.nodeAt(2), shards.nodeAt(1), true);
+        settle(2, 0);
+        stage(2, null, shards.nodeAt(0), true);
+        settle(2);
+        shards.kill(2);
+        shards.start(2);
+        assertEquals(
+                Reply.listing(Reply.bulk("old"), Reply.bulk("new"), Replies.NULL),
+                ask("MGET", "kept", "changed", "deleted"));
+    }
+
+    @Test
+    void bringsNothingBackFromAReplicaThatWasDropped() {
+        stage(2, shards.nodeAt(2), null, false);
+        stage(2, shards.nodeAt(2), null, true);
+        settle(0, 1, 2);
+        stage(0, null, shards.nodeAt(2), true);
+        settle(0, 1);
+        change();
+
+        stage(2, shards.nodeAt(2), null, false);
+        // Its log still has records of the first replica.
+        shards.restartAll(shards.settleMillis);
+        awaitCaughtUp(2);
+        assertThirdNodeHasAllChanges();
+    }
+
+    @Test
+    void copiesAgainAfterAMoveWasAbortedWhileItsNodeWasAway() {
+        stage(2, shards.nodeAt(2), null, false);
+        shards.kill(2);
+        settle(0, 1);
+        change();
+
+        shards.start(2);
+        stage(2, shards.nodeAt(2), null, false);
+        assertThirdNodeHasAllChanges();
+    }
+
+    @Test
+    void goesOnWhenItsNodeHasMissedThatItWasDroppedAndAddedAgain() {
+        stage(2, shards.nodeAt(2), null, false);
+        shards.kill(2);
+        settle(0, 1);
+        change();
+
+        shards.follow(PARTITION, new Replicas(++epoch, whole, shards.nodeAt(2), null, false));
+        shards.start(2);
+        awaitCaughtUp(2);
+        assertThirdNodeHasAllChanges();
+    }
+}
