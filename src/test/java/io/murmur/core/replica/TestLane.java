@@ -21,6 +21,7 @@ import io.murmur.core.replica.message.ReplicaReply;
 import io.murmur.core.replica.message.ReplicaRequest;
 import io.murmur.core.replica.message.Routing;
 import io.murmur.core.ring.ClusterState;
+import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.ring.TestCluster;
 import io.murmur.core.value.CausalPast;
 import io.murmur.core.value.ConflictRule;
@@ -104,7 +105,12 @@ final class TestLane {
 
     private TestLane(long node, long replica, Safeguards safeguards) {
         List<NodeId> replicas = List.of(new NodeId(replica));
-        this.cluster = TestCluster.of(new NodeId(node), TestCluster.map(EPOCH, replicas, replicas), _ -> true);
+        List<NodeId> own = List.of(new NodeId(node));
+        // A node that is a replica of nothing substitutes for nobody.
+        PartitionMap map = node == replica
+                ? TestCluster.map(EPOCH, replicas, replicas)
+                : TestCluster.map(EPOCH, replicas, replicas, own, own);
+        this.cluster = TestCluster.of(new NodeId(node), map, _ -> true);
         this.decider = new LaneDecider(NAMESPACES, LIMITS, safeguards);
         this.state = new LaneState(new ActorId(new NodeId(node), 1), List.of(0, 1), LIMITS);
         become(decider.decide(state, new LaneCommand.Start(true, false), now()));
