@@ -148,7 +148,8 @@ public final class PlanCommand implements Callable<Integer> {
             throws CommandFailed, InterruptedException {
         PlanDocument plan = first;
         long lineNanos = System.nanoTime();
-        while (plan.running() instanceof PlanDocument.Progress progress && plan.member()) {
+        while (plan.running() != null && plan.member()) {
+            PlanDocument.Progress progress = Objects.requireNonNull(plan.running());
             if (isTerminal && !json) {
                 out.print("\r" + PlanText.lineOf(progress) + "\u001b[K");
             } else if (!json && System.nanoTime() - lineNanos >= 0) {

@@ -95,8 +95,9 @@ public final class PlannedCluster {
 
     Viewpoint viewpoint() {
         FormedCluster last = formed();
-        return new Viewpoint(
-                node -> last.nameOf(node) instanceof String name && !down.contains(name), _ -> false, addresses, 1_000);
+        Set<NodeId> reached = new TreeSet<>(last.nodes());
+        reached.removeIf(node -> down.contains(Objects.requireNonNull(last.nameOf(node))));
+        return new Viewpoint(reached::contains, _ -> false, addresses, 1_000);
     }
 
     void order(BiFunction<FormedCluster, Viewpoint, FormedCluster> order) {
