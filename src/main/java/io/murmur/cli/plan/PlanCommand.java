@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -148,7 +149,7 @@ public final class PlanCommand implements Callable<Integer> {
         PlanDocument plan = first;
         long lineNanos = System.nanoTime();
         while (plan.running() != null && plan.member()) {
-            PlanDocument.Progress progress = plan.running();
+            PlanDocument.Progress progress = Objects.requireNonNull(plan.running());
             if (isTerminal && !json) {
                 out.print("\r" + PlanText.lineOf(progress) + "\u001b[K");
             } else if (!json && System.nanoTime() - lineNanos >= 0) {
@@ -156,7 +157,7 @@ public final class PlanCommand implements Callable<Integer> {
                 out.println(PlanText.lineOf(progress));
             }
             out.flush();
-            Thread.sleep(PAUSE);
+            LockSupport.parkNanos(PAUSE.toNanos());
             plan = server.get(PATH, StatusJson::readPlan);
         }
         out.print(isTerminal && !json ? "\r\u001b[K" : "");
