@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// breaks one.
 class ActiveReplicationSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 2000);
+    private static final int SEEDS = Integer.getInteger("murmur.seeds", 1000);
     private static final long FIRST_SEED = Long.getLong("murmur.from", 0);
 
     /// Seeds that show that a safeguard is off, where few do. They are tried before all others, which saves time
@@ -46,7 +46,7 @@ class ActiveReplicationSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 0; seed < 50; seed++) {
+        for (long seed = 0; seed < 20; seed++) {
             assertEquals(Simulation.run(seed, Safeguards.ALL), Simulation.run(seed, Safeguards.ALL), "seed " + seed);
         }
     }

@@ -84,7 +84,10 @@ final class Changes {
     }
 
     private void leave(Member member) {
-        if (member.state() == State.WAITING && !isReachable(member)) {
+        // After an abort a node may wait, and still have rows to hand over.
+        boolean holdsNothing =
+                member.state() == State.WAITING && !next.last.partitionMap().names(member.node());
+        if (holdsNothing && !isReachable(member)) {
             next.remove(member.name());
         } else if (isReachable(member)) {
             next.put(member.in(State.LEAVING));

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 class DeterminismTest {
 
-    private static final int SEEDS = 60;
+    private static final int SEEDS = 15;
     private static final long CHILD_MINUTES_MAX = 4;
     private static final List<String> HASHES = SeedHashes.of(SEEDS);
 

@@ -104,6 +104,21 @@ public final class SimEpochs {
     void decided(FormedCluster formed) {
         FormedCluster other = decided.putIfAbsent(formed.epoch(), formed);
         world.trace("epoch " + formed.epoch());
+        if (other == null && Boolean.getBoolean("dbg"))
+            System.out.println(world.nanos() / 1000000 + " e" + formed.epoch() + " "
+                    + formed.members().stream()
+                            .map(m -> m.node().toString().substring(12)
+                                    + m.state().name().charAt(0))
+                            .toList()
+                    + " st" + formed.stewards().nodes() + " "
+                    + formed.partitionMap()
+                            .replicaSets()
+                            .toString()
+                            .replaceAll("ReplicaSet|Move|stage=|nodes=|, move=null", "")
+                    + (formed.planning().plan() == null
+                            ? ""
+                            : " plan N" + formed.planning().plan().rules().replicas()
+                                    + formed.planning().plan().awaited())); // DBG
         if (other != null && !other.equals(formed)) {
             violations.accept("epoch " + formed.epoch() + " was decided twice");
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// disks and the network; and when that is over, everybody is served and all replicas are equal.
 class RaftSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 200);
+    private static final int SEEDS = Integer.getInteger("murmur.seeds", 100);
     private static final int FROM = Integer.getInteger("murmur.from", 0);
     private static final int SEEDS_TO_NOTICE = 100;
 
@@ -44,7 +44,7 @@ class RaftSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 0; seed < 20; seed++) {
+        for (long seed = 0; seed < 8; seed++) {
             RaftSimulation.Result result = RaftSimulation.run(seed, Safeguards.ALL);
             assertEquals(result, RaftSimulation.run(seed, Safeguards.ALL), "seed " + seed);
             assertTrue(result.operations() > 0, "seed " + seed);

@@ -1,0 +1,55 @@
+package io.murmur.core.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.murmur.core.machine.Decision;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
+import io.murmur.core.replica.event.Recorded;
+import io.murmur.core.replica.message.ReplicaReply;
+import io.murmur.core.replica.message.ReplicaRequest;
+import io.murmur.core.replica.message.Routing;
+import io.murmur.core.value.OperationId;
+import io.murmur.core.value.StoredObject;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// What a lane does so that no operation slips through a move.
+class LaneMoveTest {
+
+    /// A coordinator that still counts the old replicas must find no quorum among those that know the new ones.
+    @Test
+    void acknowledgesNothingUnderAnEarlierEpoch() {
+        assertInstanceOf(ReplicaReply.StaleEpoch.class, answerToOldMerge(Safeguards.ALL));
+        assertInstanceOf(ReplicaReply.Stored.class, answerToOldMerge(Safeguards.without(Safeguard.REFUSE_OTHER_EPOCH)));
+    }
+
+    private static ReplicaReply answerToOldMerge(Safeguards safeguards) {
+        StoredObject object = new TestLane(0xB).write("k", "v", null);
+        var merge = new ReplicaRequest.Merge(new Routing(1, 0, TestLane.EPOCH - 1), Key.of("k"), object, List.of());
+        return answerOf(new TestLane(0xA, safeguards), merge);
+    }
+
+    /// The replica in whose place it has come may have carried out the operation.
+    @Test
+    void newReplicaDoesNotDenyEarlierOperations() {
+        assertEquals("FORGOTTEN", memoryAfterJoining(Safeguards.ALL));
+        assertEquals("NEVER", memoryAfterJoining(Safeguards.without(Safeguard.FORGET_BEFORE_JOINING)));
+    }
+
+    private static String memoryAfterJoining(Safeguards safeguards) {
+        TestLane lane = new TestLane(0xA, safeguards);
+        lane.handle(new ReplicaRequest.Joined(lane.routing()));
+        var earlier = new OperationId(1, OperationId.firstSequenceAt(TestLane.WALL - 1));
+        var recall = new ReplicaRequest.Recall(lane.routing(), Key.of("k"), earlier);
+        return ((ReplicaReply.Recalled) answerOf(lane, recall)).memory().name();
+    }
+
+    private static ReplicaReply answerOf(TestLane lane, ReplicaRequest.Change request) {
+        Decision<Recorded, ReplicaReply> decision = lane.handle(request);
+        return TestLane.replies(decision.sendNow().isEmpty() ? decision.afterDurable() : decision.sendNow())
+                .getFirst();
+    }
+}
