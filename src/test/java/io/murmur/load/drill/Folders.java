@@ -26,6 +26,15 @@ public final class Folders {
         Files.createFile(folder.resolve(MARK));
     }
 
+    /// Copies a folder with all that it holds to a place where there is none.
+    public static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file).toString()));
+            }
+        }
+    }
+
     private static void delete(Path folder) throws IOException {
         try (Stream<Path> found = Files.list(folder)) {
             if (!Files.exists(folder.resolve(MARK)) && found.findAny().isPresent()) {

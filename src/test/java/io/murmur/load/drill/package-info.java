@@ -1,4 +1,5 @@
-/// Common parts of the load tests that start nodes of Murmur: [DrillOptions], and folders for data.
+/// Common parts of the load tests that start nodes of Murmur: [DrillOptions], folders for data, [Clients],
+/// the [Questions] of an operator, and [Findings].
 @NullMarked
 package io.murmur.load.drill;
 

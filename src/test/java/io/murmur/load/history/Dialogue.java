@@ -36,17 +36,13 @@ public final class Dialogue implements AutoCloseable {
             @Nullable String answer = caller.call(words(kind, key, value));
             seen = kind == Event.Kind.READ ? Values.number(answer) : value;
         } catch (RespClient.RefusedException e) {
-            errors.merge(firstWord(e), 1, Integer::sum);
+            errors.merge(e.code(), 1, Integer::sum);
             outcome = e.isFinal() ? Event.Outcome.REFUSED : Event.Outcome.UNKNOWN;
         } catch (IOException e) {
             errors.merge("no answer", 1, Integer::sum);
             outcome = Event.Outcome.UNKNOWN;
         }
         return new Event(kind, key, seen, beginNanos, System.nanoTime(), outcome, node);
-    }
-
-    private static String firstWord(RespClient.RefusedException error) {
-        return String.valueOf(error.getMessage()).split(" ", 2)[0];
     }
 
     /// How often each error occurred, by its first word.

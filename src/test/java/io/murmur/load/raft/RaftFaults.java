@@ -92,11 +92,7 @@ public final class RaftFaults implements Callable<Integer> {
             System.err.println("No faults of the network: " + obstacle);
             System.exit(new CommandLine(new RaftFaults(false)).execute(arguments));
         }
-        Process inside = new ProcessBuilder(Enclosure.java("1g", Inside.class, List.of(arguments)))
-                .inheritIO()
-                .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(inside::destroyForcibly));
-        System.exit(inside.onExit().join().exitValue());
+        System.exit(Enclosure.run("1g", Inside.class, List.of(arguments)));
     }
 
     /// The main class inside the enclosure.

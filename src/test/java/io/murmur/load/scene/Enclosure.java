@@ -64,4 +64,14 @@ public final class Enclosure {
         java.addAll(arguments);
         return command(java);
     }
+
+    /// Runs a main class as [#java] says, with the input and output of this process.
+    ///
+    /// @return its exit code
+    public static int run(String heap, Class<?> main, List<String> arguments) throws IOException {
+        Process inside =
+                new ProcessBuilder(java(heap, main, arguments)).inheritIO().start();
+        Runtime.getRuntime().addShutdownHook(new Thread(inside::destroyForcibly));
+        return inside.onExit().join().exitValue();
+    }
 }

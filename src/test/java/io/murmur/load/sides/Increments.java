@@ -30,15 +30,25 @@ public final class Increments implements AutoCloseable {
 
     private final Fleet fleet;
     private final List<String> keys;
+    private final long pauseMillis;
     private final int timeoutMillis;
     private final Map<String, Sent> sent = new ConcurrentSkipListMap<>();
+    private final Map<String, Integer> errors = new ConcurrentSkipListMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile boolean running = true;
 
     /// @param stage part of the counter names that distinguishes this run from others
     public Increments(Fleet fleet, String stage, int timeoutMillis) {
+        this(fleet, List.of("one:" + stage + ":count", stage + ":count"), PAUSE_MILLIS, timeoutMillis);
+    }
+
+    /// Clients that increment other counters, in turn.
+    ///
+    /// @param pauseMillis of a client between increments
+    public Increments(Fleet fleet, List<String> keys, long pauseMillis, int timeoutMillis) {
         this.fleet = fleet;
-        this.keys = List.of("one:" + stage + ":count", stage + ":count");
+        this.keys = keys;
+        this.pauseMillis = pauseMillis;
         this.timeoutMillis = timeoutMillis;
     }
 
@@ -56,17 +66,19 @@ public final class Increments implements AutoCloseable {
                     String key = keys.get(number % keys.size());
                     sent.merge(key, add(caller, key), Sent::and);
                 }
-                Pause.millis(PAUSE_MILLIS);
+                Pause.millis(pauseMillis);
             }
         }
     }
 
-    private static Sent add(Caller caller, String key) {
+    private Sent add(Caller caller, String key) {
         try {
             return caller.call("INCR", key) == null ? new Sent(0, 1) : new Sent(1, 0);
         } catch (RespClient.RefusedException e) {
+            errors.merge(e.code(), 1, Integer::sum);
             return new Sent(0, e.isFinal() ? 0 : 1);
         } catch (IOException e) {
+            errors.merge("no answer", 1, Integer::sum);
             // Without an answer, the increment may have taken effect.
             return new Sent(0, 1);
         }
@@ -77,12 +89,22 @@ public final class Increments implements AutoCloseable {
         return sent.values().stream().mapToLong(Sent::acknowledged).sum();
     }
 
+    /// How often each error occurred, by its first word.
+    public Map<String, Integer> errors() {
+        return errors;
+    }
+
     /// The wrong values that nodes show now, a sentence each.
     ///
     /// @param millis how long to wait for an answer
     public List<String> faults(long millis) {
+        return faults(fleet, millis);
+    }
+
+    /// The same for other nodes than those that took the increments.
+    public List<String> faults(Fleet asked, long millis) {
         return EachNode.faults(
-                fleet,
+                asked,
                 millis,
                 sent.keySet(),
                 (caller, key, node) -> judge(key, sent.getOrDefault(key, NOTHING), caller.call("GET", key), node));

@@ -61,10 +61,7 @@ public final class MurmurFleet implements Fleet {
     }
 
     private String configuration(int node) {
-        String members = IntStream.range(0, site.nodes())
-                .mapToObj(other ->
-                        "\"" + name(other) + "=" + site.host(other) + ":" + site.port(other, Site.INTERNAL) + "\"")
-                .collect(Collectors.joining(", "));
+        String members = listOf(IntStream.range(0, site.nodes()).boxed().toList());
         return """
             murmur {
               node { name = "%s", host = "%s", bind = "%s", data = "%s" }
@@ -84,6 +81,18 @@ public final class MurmurFleet implements Fleet {
                 // Networks that a load test makes are reached by nobody else.
                 + (site.host(node).startsWith("127.") ? "" : "murmur.access.dangerously-open-to-the-network = true\n")
                 + settings;
+    }
+
+    private String listOf(List<Integer> nodes) {
+        return nodes.stream()
+                .map(node -> "\"" + name(node) + "=" + site.host(node) + ":" + site.port(node, Site.INTERNAL) + "\"")
+                .collect(Collectors.joining(", "));
+    }
+
+    /// Lets the configuration of a node list only these nodes, for its next start. If it is not among them, it asks
+    /// them to be admitted.
+    public void list(int node, List<Integer> nodes) throws IOException {
+        configure(node, "murmur.cluster.nodes = [" + listOf(nodes) + "]\n");
     }
 
     /// Where the nodes run.
@@ -118,7 +127,8 @@ public final class MurmurFleet implements Fleet {
         return folder.resolve(name(node) + ".conf");
     }
 
-    private static String name(int node) {
+    /// The name of a node in the cluster.
+    public static String name(int node) {
         return "murmur-" + node;
     }
 

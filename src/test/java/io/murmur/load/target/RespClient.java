@@ -33,6 +33,11 @@ public final class RespClient implements AutoCloseable {
             super(message);
         }
 
+        /// The first word of the error.
+        public String code() {
+            return String.valueOf(getMessage()).split(" ", 2)[0];
+        }
+
         /// Whether the command was certainly not executed; otherwise the result is unknown.
         public boolean isFinal() {
             String text = String.valueOf(getMessage());

@@ -1,12 +1,11 @@
 package io.murmur.load.upgrade;
 
+import io.murmur.load.drill.Folders;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Site;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// A second process of a node that runs: it has a copy of the data directory, its name, and addresses of its own, and
 /// reaches the other nodes.
@@ -25,15 +24,8 @@ final class CopiedNode implements AutoCloseable {
                 folder,
                 MurmurFleet.SHORT_LIVED,
                 settings + "murmur.ports.single = 0\n");
-        copy(original.dataDirectory(node), copy.dataDirectory(node));
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file).toString()));
-            }
-        }
+        copy.list(node, UpgradeDrill.FIRST);
+        Folders.copy(original.dataDirectory(node), copy.dataDirectory(node));
     }
 
     MurmurFleet fleet() {

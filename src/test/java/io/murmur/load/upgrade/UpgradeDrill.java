@@ -1,8 +1,14 @@
 package io.murmur.load.upgrade;
 
+import io.murmur.core.plan.Steps;
+import io.murmur.load.drill.Clients;
+import io.murmur.load.drill.Findings;
+import io.murmur.load.drill.Questions;
 import io.murmur.load.history.Event;
+import io.murmur.load.history.Load;
 import io.murmur.load.history.Readback;
 import io.murmur.load.history.Service;
+import io.murmur.load.history.Workers;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
@@ -16,15 +22,22 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /// The sequence of an upgrade: load on the released version; each node stopped and started as this build on its data
-/// directory, under load; numbered databases switched on, under load; then everything is read through every node.
+/// directory, under load; numbered databases switched on, under load; a fourth node and a `raft` namespace added,
+/// under load; then everything is read through every node, and the cluster is restored from [Backups].
 ///
 /// After each of these steps all nodes must be ready and hold the same, users must be the same everywhere, and numbered
 /// databases must be off until an operator switches them on.
 final class UpgradeDrill {
 
+    /// The nodes that form the cluster with the released version.
+    static final List<Integer> FIRST = List.of(0, 1, 2);
+
+    /// The node that joins after the upgrade.
+    static final int NEW = 3;
+
+    private static final String RAFT = "led";
     private static final String OFF = "ERR DB index is out of range";
     private static final long ASK_AGAIN_MILLIS = 200;
     private static final List<String[]> DECIDED_BY_ONE = List.of(
@@ -36,11 +49,14 @@ final class UpgradeDrill {
 
     private final MurmurFleet fleet;
     private final Questions questions;
+    private final Path released;
     private final Plan plan;
     private final Consumer<String> progress;
     private final Findings findings = new Findings();
-    private final List<Integer> all;
+    private final List<Integer> all = new ArrayList<>(FIRST);
+    private final Backups backups;
     private final List<Event> history = new ArrayList<>();
+    private final List<Event> raftHistory = new ArrayList<>();
     private final List<Traffic> traffics = new ArrayList<>();
     private final AtomicLong values = new AtomicLong();
 
@@ -51,40 +67,50 @@ final class UpgradeDrill {
 
     /// @param fleet nodes of the released version that were not started
     /// @param questions asked with the start script of this build
-    UpgradeDrill(MurmurFleet fleet, Questions questions, Plan plan, Consumer<String> progress) {
+    /// @param released the start script of the released version
+    UpgradeDrill(MurmurFleet fleet, Questions questions, Path released, Plan plan, Consumer<String> progress) {
         this.fleet = fleet;
         this.questions = questions;
         this.plan = plan;
         this.progress = progress;
-        this.all = IntStream.range(0, fleet.size()).boxed().toList();
+        this.released = released;
+        this.backups = new Backups(questions, findings);
     }
 
-    /// Runs the whole upgrade. At the end all nodes run.
+    /// Runs the whole upgrade.
     ///
     /// @throws IOException if a node does not start or does not serve
     Findings run() throws IOException {
         for (int node : all) {
+            fleet.list(node, FIRST);
             fleet.start(node);
         }
         for (int node : all) {
             awaitReady(node);
         }
         changeUsers(0, "released");
+        backups.mark("old:");
         stage("released", () -> {});
         for (int node : all) {
             String name = "node " + node + " replaced";
             stage(name, () -> replace(node, name));
             checkDatabases(node, name);
+            checkPlansAreRefused(node, name);
         }
         stage("databases on", this::switchDatabasesOn);
+        stage("grown", this::grow);
+        stage("namespace added", this::addRaftNamespace);
+        stage("namespace used", this::useRaftNamespace);
         readEverything();
+        restoreBackups();
         return findings;
     }
 
     /// Lets something happen under load, then compares all replicas.
     private void stage(String name, Course course) throws IOException {
         progress.accept(name);
-        Traffic traffic = new Traffic(clients(true), plan.load(), name.replace(' ', '-'), values);
+        Clients clients = clients(true);
+        Traffic traffic = new Traffic(clients, plan.load(), name.replace(' ', '-'), values);
         traffics.add(traffic);
         List<Event> events;
         try (traffic) {
@@ -95,7 +121,7 @@ final class UpgradeDrill {
             Pause.millis(plan.steadyMillis());
             Service service = new Service(name, List.of(), fromNanos, System.nanoTime());
             events = traffic.stop();
-            findings.gaps(service, fleet.size(), events, plan.gapMillis());
+            findings.gaps(service, clients.size(), events, plan.gapMillis());
         }
         history.addAll(events);
         findings.errors(name, traffic.errors());
@@ -107,7 +133,7 @@ final class UpgradeDrill {
                 traffic.acknowledged()));
         // One is of this build as soon as any is, the other of the released version as long as any is.
         for (int node : List.of(all.getFirst(), all.getLast())) {
-            checkAgreement(name, node);
+            findings.say(name + ": " + questions.awaitAgreement(node));
         }
         all.stream()
                 .filter(node -> !questions.isReady(node))
@@ -115,16 +141,11 @@ final class UpgradeDrill {
     }
 
     private Clients clients(boolean roam) {
-        return new Clients(fleet, questions.login(), roam);
+        return new Clients(fleet, List.copyOf(all), questions.login(), roam);
     }
 
     private void awaitReady(int node) throws IOException {
-        long millis = questions.await("node " + node + " is ready", () -> {
-            if (!fleet.isRunning(node)) {
-                throw new IOException("node " + node + " has ended:\n" + fleet.lastWords(node));
-            }
-            return questions.isReady(node);
-        });
+        long millis = questions.awaitReady(node);
         findings.say("node " + node + " ready " + millis + " ms after its start");
     }
 
@@ -133,6 +154,7 @@ final class UpgradeDrill {
         if (exit != 0) {
             findings.fault(name + ": the released version stopped with exit code " + exit);
         }
+        backups.make("released", node, released);
         fleet.install(node, questions.program());
         if (node > 0) {
             startReplaced(node);
@@ -197,16 +219,6 @@ final class UpgradeDrill {
         findings.say("node " + node + " decided by itself " + decided + " ms after it was ready");
     }
 
-    private void checkAgreement(String name, int node) throws IOException {
-        int[] comparisons = {0};
-        long millis = questions.await("node " + node + " finds all replicas equal", () -> {
-            comparisons[0]++;
-            return questions.command(node, "verify").exit() == 0;
-        });
-        findings.say(name + ": node " + node + " found all replicas equal after " + millis + " ms and " + comparisons[0]
-                + " comparisons");
-    }
-
     /// Numbered databases are off, and stay so as long as a node of the released version is left.
     private void checkDatabases(int replaced, String name) throws IOException {
         checkDatabasesAreOff(name);
@@ -253,9 +265,84 @@ final class UpgradeDrill {
         }
     }
 
+    /// No plan is committed as long as a node of the released version is left, whichever node is asked.
+    private void checkPlansAreRefused(int replaced, String name) throws IOException {
+        if (replaced == all.getLast()) {
+            return;
+        }
+        for (int node : List.of(replaced, all.getLast())) {
+            Commands.Ended refused = questions.command(node, "plan", "commit");
+            String answer = name + ": plan commit at node " + node + ": " + refused.output();
+            findings.say(answer);
+            if (refused.exit() != 1 || !refused.output().contains("upgrade")) {
+                findings.fault(answer + " (exit code " + refused.exit() + "; no refusal that asks for the upgrade)");
+            }
+        }
+    }
+
+    private void grow() throws IOException {
+        fleet.install(NEW, questions.program());
+        fleet.list(NEW, List.of(0));
+        fleet.configure(NEW, "murmur.cluster.join-token = \"" + questions.succeed(0, "plan", "token") + "\"\n");
+        fleet.start(NEW);
+        awaitReady(NEW);
+        carryOut("plan", "join");
+        all.add(NEW);
+        changeUsers(NEW, "by-" + NEW);
+    }
+
+    private void carryOut(String... draft) throws IOException {
+        questions.succeed(0, draft);
+        questions.succeed(0, "plan", "commit", "--no-watch");
+        long millis = questions.await(
+                "the plan is done", () -> questions.succeed(0, "plan").contains(Steps.DONE));
+        findings.say(String.join(" ", draft) + ": carried out in " + millis + " ms");
+    }
+
+    private void addRaftNamespace() throws IOException {
+        carryOut("plan", "namespace", RAFT, "protocol=raft");
+    }
+
+    /// Only `raft` namespaces have transactions.
+    private void useRaftNamespace() {
+        for (int node : all) {
+            String[] increment = {"INCR", RAFT + ":count"};
+            expect("" + (node + 1), node, new String[] {"MULTI"}, increment, new String[] {"EXEC"});
+        }
+        try (Workers workers = new Workers(clients(true), raftLoad(), values)) {
+            workers.start();
+            Pause.millis(plan.steadyMillis());
+            raftHistory.addAll(workers.stop());
+            findings.errors("keys of " + RAFT, workers.errors());
+        }
+    }
+
+    private Load raftLoad() {
+        return plan.load().withPrefix(RAFT + ":");
+    }
+
+    private void restoreBackups() throws IOException {
+        progress.accept("backups");
+        backups.mark(RAFT + ":");
+        for (int node : all) {
+            fleet.stop(node);
+            backups.make("grown", node, questions.program());
+            fleet.start(node);
+            questions.awaitReady(node);
+        }
+        backups.restore("grown", all, List.of("old:", RAFT + ":"));
+        backups.restore("released", FIRST, List.of("old:"));
+    }
+
     private void readEverything() {
         progress.accept("reading");
-        Readback readback = new Readback(clients(false), plan.load(), plan.readyMillis());
+        read("plain keys", plan.load(), history);
+        read("keys of " + RAFT, raftLoad(), raftHistory);
+        traffics.forEach(traffic -> findings.faults(traffic.faults(plan.readyMillis())));
+    }
+
+    private void read(String keys, Load load, List<Event> events) {
+        Readback readback = new Readback(clients(false), load, plan.readyMillis());
         List<Event> first = readback.through(all);
         List<Event> second = readback.through(all);
         long unread = readback.missing(all, first) + readback.missing(all, second);
@@ -263,9 +350,8 @@ final class UpgradeDrill {
             findings.fault(unread + " reads were not answered");
         }
         findings.faults(Readback.disagreements(second));
-        history.addAll(first);
-        history.addAll(second);
-        findings.history(history);
-        traffics.forEach(traffic -> findings.faults(traffic.faults(plan.readyMillis())));
+        events.addAll(first);
+        events.addAll(second);
+        findings.history(keys, events);
     }
 }

@@ -2,10 +2,13 @@ package io.murmur.load.upgrade;
 
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
+import io.murmur.load.drill.Findings;
+import io.murmur.load.drill.Questions;
 import io.murmur.load.history.Load;
 import io.murmur.load.sides.BothSides;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
+import io.murmur.load.target.Site;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,12 +25,12 @@ import picocli.CommandLine.Option;
         name = "load-tests/upgrade",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description =
-                "Replaces nodes of a released version by this build under load, one after the other, and checks what"
-                        + " clients and operators were promised.")
+        description = "Replaces nodes of a released version by this build under load, one after the other, adds a node"
+                + " and a raft namespace, restores backups, and checks what clients and operators were promised.")
 public final class UpgradeTest implements Callable<Integer> {
 
     private static final String PASSWORD = "root-password";
+    private static final int NODES = UpgradeDrill.NEW + 1;
     private static final long COPY_MILLIS = 10_000;
     private static final Path RELEASES = Path.of("target/releases");
 
@@ -75,17 +78,21 @@ public final class UpgradeTest implements Callable<Integer> {
         System.err.println("building " + from + ", unless it is there");
         Release release = Release.built(from, RELEASES);
         lines.add("from " + release.commit());
-        List<Integer> plainPorts = Ports.free(3);
+        List<Integer> plainPorts = Ports.free(NODES);
         Findings findings;
         Plan plan = plan();
-        try (MurmurFleet fleet =
-                new MurmurFleet(release.program(), data.resolve("murmur"), MurmurFleet.SHORT_LIVED, plan.settings())) {
+        try (MurmurFleet fleet = new MurmurFleet(
+                Site.onLoopback(NODES),
+                release.program(),
+                data.resolve("murmur"),
+                MurmurFleet.SHORT_LIVED,
+                plan.settings())) {
             for (int node = 0; node < fleet.size(); node++) {
                 fleet.configure(node, "murmur.ports.single = " + plainPorts.get(node) + "\n");
             }
             List<String> login = List.of("AUTH", "default", PASSWORD);
             Questions questions = new Questions(fleet, options.program(), plainPorts, login, millis(readySeconds));
-            findings = new UpgradeDrill(fleet, questions, plan, System.err::println).run();
+            findings = new UpgradeDrill(fleet, questions, release.program(), plan, System.err::println).run();
         }
         lines.addAll(findings.report());
         options.tell(lines);

@@ -1,4 +1,4 @@
-package io.murmur.load.upgrade;
+package io.murmur.load.drill;
 
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.Fleet;
@@ -10,8 +10,9 @@ import java.util.stream.IntStream;
 
 /// The nodes as the clients of a user see them. A client begins with its own node.
 ///
+/// @param homes the node with which each client begins. The numbers of this fleet are indexes of that list
 /// @param roam whether a client that cannot connect to its node goes on with the others
-record Clients(MurmurFleet nodes, List<String> login, boolean roam) implements Fleet {
+public record Clients(MurmurFleet nodes, List<Integer> homes, List<String> login, boolean roam) implements Fleet {
 
     @Override
     public Caller caller(int node, int timeoutMillis) {
@@ -23,27 +24,27 @@ record Clients(MurmurFleet nodes, List<String> login, boolean roam) implements F
 
     @Override
     public int size() {
-        return nodes.size();
+        return homes.size();
     }
 
     @Override
     public InetSocketAddress address(int node) {
-        return nodes.address(node);
+        return nodes.address(homes.get(node));
     }
 
     @Override
     public void start(int node) throws IOException {
-        nodes.start(node);
+        nodes.start(homes.get(node));
     }
 
     @Override
     public void kill(int node) {
-        nodes.kill(node);
+        nodes.kill(homes.get(node));
     }
 
     @Override
     public String lastWords(int node) throws IOException {
-        return nodes.lastWords(node);
+        return nodes.lastWords(homes.get(node));
     }
 
     @Override

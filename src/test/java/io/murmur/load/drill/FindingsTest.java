@@ -1,4 +1,4 @@
-package io.murmur.load.upgrade;
+package io.murmur.load.drill;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// The judgement of an upgrade must detect each kind of fault.
+/// The judgement of a drill must detect each kind of fault.
 final class FindingsTest {
 
     private static final long MILLI = 1_000_000;
@@ -41,16 +41,16 @@ final class FindingsTest {
 
     @Test
     void detectsLostWrites() {
-        findings.history(List.of(event(Event.Kind.SET, 1, 10), event(Event.Kind.READ, 1, 20)));
+        findings.history("keys", List.of(event(Event.Kind.SET, 1, 10), event(Event.Kind.READ, 1, 20)));
         assertTrue(findings.allKept());
-        findings.history(List.of(event(Event.Kind.SET, 1, 10), event(Event.Kind.READ, Event.NOTHING, 20)));
+        findings.history("keys", List.of(event(Event.Kind.SET, 1, 10), event(Event.Kind.READ, Event.NOTHING, 20)));
         assertFalse(findings.allKept());
         assertTrue(findings.report().getLast().contains("1 faults"));
     }
 
     @Test
     void detectsThatNothingWasWritten() {
-        findings.history(List.of());
+        findings.history("keys", List.of());
         assertEquals(
                 "BROKEN: no write was acknowledged: nothing was tested",
                 findings.report().get(1));

@@ -1,4 +1,4 @@
-package io.murmur.load.upgrade;
+package io.murmur.load.drill;
 
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.Caller;
@@ -22,14 +22,15 @@ import java.util.concurrent.TimeUnit;
 /// @param plainPorts the ports of all nodes for clients that know nothing of Redis Cluster
 /// @param login the first command on each connection
 /// @param limitMillis how long to wait for what has to become true
-record Questions(MurmurFleet nodes, Path program, List<Integer> plainPorts, List<String> login, long limitMillis) {
+public record Questions(
+        MurmurFleet nodes, Path program, List<Integer> plainPorts, List<String> login, long limitMillis) {
 
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long PAUSE_MILLIS = 50;
     private static final int OK = 200;
 
     /// Something that becomes true.
-    interface Condition {
+    public interface Condition {
         boolean holds() throws IOException;
     }
 
@@ -37,7 +38,7 @@ record Questions(MurmurFleet nodes, Path program, List<Integer> plainPorts, List
     ///
     /// @return how long that took, in milliseconds
     /// @throws IOException if it is not true within the limit
-    long await(String what, Condition condition) throws IOException {
+    public long await(String what, Condition condition) throws IOException {
         long beginNanos = System.nanoTime();
         while (!condition.holds()) {
             if (millisSince(beginNanos) > limitMillis) {
@@ -52,8 +53,33 @@ record Questions(MurmurFleet nodes, Path program, List<Integer> plainPorts, List
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos);
     }
 
+    /// Waits until a node that was started serves.
+    ///
+    /// @return how long that took, in milliseconds
+    public long awaitReady(int node) throws IOException {
+        return await("node " + node + " is ready", () -> {
+            if (!nodes.isRunning(node)) {
+                throw new IOException("node " + node + " has ended:\n" + nodes.lastWords(node));
+            }
+            return isReady(node);
+        });
+    }
+
+    /// Waits until `murmur verify`, asked of one node, finds all replicas equal.
+    ///
+    /// @return a sentence for the report
+    public String awaitAgreement(int node) throws IOException {
+        int[] comparisons = {0};
+        long millis = await("node " + node + " finds all replicas equal", () -> {
+            comparisons[0]++;
+            return command(node, "verify").exit() == 0;
+        });
+        return "node " + node + " found all replicas equal after " + millis + " ms and " + comparisons[0]
+                + " comparisons";
+    }
+
     /// Whether a node says that it serves.
-    boolean isReady(int node) {
+    public boolean isReady(int node) {
         try (HttpClient client = HttpClient.newHttpClient()) {
             URI page = URI.create("http://" + nodes.httpServer(node) + "/health/ready");
             return client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.discarding())
@@ -68,17 +94,17 @@ record Questions(MurmurFleet nodes, Path program, List<Integer> plainPorts, List
     }
 
     /// What a node answers at its port for Redis Cluster, errors included.
-    String ask(int node, String... command) {
+    public String ask(int node, String... command) {
         return ask(nodes.address(node), login, List.<String[]>of(command));
     }
 
     /// What a node answers to another user.
-    String askAs(List<String> user, int node, String... command) {
+    public String askAs(List<String> user, int node, String... command) {
         return ask(nodes.address(node), user, List.<String[]>of(command));
     }
 
     /// What a node answers at its plain port to the last of these commands, or to the first one that it refuses.
-    String askPlainly(int node, String[]... commands) {
+    public String askPlainly(int node, String[]... commands) {
         return ask(Ports.loopback(plainPorts.get(node)), login, List.of(commands));
     }
 
@@ -98,10 +124,23 @@ record Questions(MurmurFleet nodes, Path program, List<Integer> plainPorts, List
     }
 
     /// Runs a command of `bin/murmur` on the machine of a node.
-    Commands.Ended command(int node, String... words) throws IOException {
-        List<String> all = new ArrayList<>(List.of(program.toString()));
+    public Commands.Ended command(int node, String... words) throws IOException {
+        List<String> all = new ArrayList<>(nodes.site().inside(node));
+        all.add(program.toString());
         all.addAll(List.of(words));
         all.addAll(List.of("--config", nodes.configurationFile(node).toString()));
         return Commands.run(all);
+    }
+
+    /// As [#command], for one that must succeed.
+    ///
+    /// @return its output
+    public String succeed(int node, String... words) throws IOException {
+        Commands.Ended ended = command(node, words);
+        if (ended.exit() != 0) {
+            throw new IOException("murmur " + String.join(" ", words) + " at node " + node + " ended with "
+                    + ended.exit() + ": " + ended.output());
+        }
+        return ended.output();
     }
 }

@@ -1,4 +1,4 @@
-package io.murmur.load.upgrade;
+package io.murmur.load.drill;
 
 import io.murmur.load.history.Checker;
 import io.murmur.load.history.Event;
@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What an upgrade has shown, line by line, and what was wrong.
-final class Findings {
+/// What a drill has shown, line by line, and what was wrong.
+public final class Findings {
 
     /// The errors that clients have to expect when a node stops (`src/docs/clients.md`, "Errors"); "no answer" is a
     /// lost connection.
@@ -25,20 +25,20 @@ final class Findings {
     private final List<String> lines = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
 
-    void say(String line) {
+    public void say(String line) {
         lines.add(line);
     }
 
-    void fault(String sentence) {
+    public void fault(String sentence) {
         faults.add(sentence);
     }
 
-    void faults(Collection<String> sentences) {
+    public void faults(Collection<String> sentences) {
         faults.addAll(sentences);
     }
 
     /// Judges the errors that clients got.
-    void errors(String stage, Map<String, Integer> errors) {
+    public void errors(String stage, Map<String, Integer> errors) {
         say(stage + ": errors of clients: " + (errors.isEmpty() ? "none" : new TreeMap<>(errors)));
         errors.forEach((error, count) -> {
             if (!DOCUMENTED.contains(error)) {
@@ -48,7 +48,7 @@ final class Findings {
     }
 
     /// Judges how long clients of each node waited for an acknowledged write.
-    void gaps(Service service, int nodes, List<Event> history, long gapMillis) {
+    public void gaps(Service service, int nodes, List<Event> history, long gapMillis) {
         for (int node = 0; node < nodes; node++) {
             double millis = service.longestGapNanos(node, history) / NANOS_PER_MILLI;
             String gap = String.format(
@@ -65,28 +65,30 @@ final class Findings {
     }
 
     /// Judges everything that clients were shown.
-    void history(List<Event> events) {
+    ///
+    /// @param keys what the keys of these events are called in the report
+    public void history(String keys, List<Event> events) {
         Checker.Verdict verdict = Checker.check(events);
         long writes = events.stream()
                 .filter(event -> event.isWrite() && event.isAcknowledged())
                 .count();
-        say(writes + " acknowledged writes of plain keys, " + verdict.reads() + " reads judged, " + verdict.late()
+        say(writes + " acknowledged writes of " + keys + ", " + verdict.reads() + " reads judged, " + verdict.late()
                 + " showed an unanswered write beside acknowledged ones (allowed)");
-        verdict.violations().forEach(violation -> fault(violation.toString()));
+        verdict.violations().forEach(violation -> fault(keys + ": " + violation));
         if (writes == 0) {
             fault("no write was acknowledged: nothing was tested");
         }
     }
 
-    boolean allKept() {
+    public boolean allKept() {
         return faults.isEmpty();
     }
 
     /// The report.
-    List<String> report() {
+    public List<String> report() {
         List<String> report = new ArrayList<>(lines);
         faults.stream().limit(SHOWN_MAX).forEach(fault -> report.add("BROKEN: " + fault));
-        report.add(faults.size() + " faults: " + (allKept() ? "the upgrade kept all promises" : "PROMISES BROKEN"));
+        report.add(faults.size() + " faults: " + (allKept() ? "all promises were kept" : "PROMISES BROKEN"));
         return report;
     }
 }

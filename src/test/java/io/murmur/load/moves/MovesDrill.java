@@ -1,0 +1,284 @@
+package io.murmur.load.moves;
+
+import io.murmur.load.drill.Clients;
+import io.murmur.load.drill.Findings;
+import io.murmur.load.drill.Questions;
+import io.murmur.load.scene.Network;
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Pause;
+import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.StatusJson;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The sequence of changes, all under load: nodes 3 and 4 join nodes 0 to 2; node 5 joins while node 0 leaves, with a
+/// network partition in the middle; nodes 1 and 2 leave; node 4 loses its disk and is replaced.
+///
+/// After each plan all replicas must agree. In the end everything is read through every node.
+final class MovesDrill {
+
+    static final int NODES = 6;
+
+    static final String SETTINGS = """
+        murmur.cluster.join-token = moves
+        murmur.namespaces {
+          together { protocol = raft }
+          spread { protocol = raft, together = off }
+        }
+        """;
+
+    private static final List<Integer> FIRST = List.of(0, 1, 2);
+
+    /// The node at which plans are made. It is the first to join, and stays.
+    private static final int ASKED = 3;
+
+    private static final int REPLACED = 4;
+
+    /// Clients connect in this time, before a stage is measured.
+    private static final long SETTLE_MILLIS = 1_000;
+
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final double MIB = 1 << 20;
+
+    private final MurmurFleet fleet;
+    private final Questions questions;
+    private final @Nullable Network network;
+    private final MovesPlan plan;
+    private final Consumer<String> progress;
+    private final Findings findings = new Findings();
+    private final List<Traffic> traffics;
+    private final List<Integer> members = new ArrayList<>();
+    private final Map<String, Latency> before = new LinkedHashMap<>();
+
+    /// What happens in a stage.
+    private interface Course {
+        void run() throws IOException;
+    }
+
+    /// @param questions to nodes that were not started
+    /// @param network null if there can be no network partition
+    MovesDrill(Questions questions, @Nullable Network network, MovesPlan plan, Consumer<String> progress) {
+        this.fleet = questions.nodes();
+        this.questions = questions;
+        this.network = network;
+        this.plan = plan;
+        this.progress = progress;
+        this.traffics = Stream.of("active", "together", "spread")
+                .map(name -> new Traffic(name, plan.load()))
+                .toList();
+    }
+
+    /// Runs all stages, or those up to the first that cannot be carried out.
+    Findings run() {
+        try {
+            start(FIRST);
+            progress.accept("filling");
+            traffics.forEach(traffic -> traffic.fill(clients()));
+            stage("warming up", false, () -> Pause.millis(plan.steadyMillis()));
+            stage("before", true, () -> Pause.millis(plan.steadyMillis()));
+            grow();
+            exchange();
+            shrink();
+            replaceDisk();
+            progress.accept("reading");
+            Clients each = new Clients(fleet, members, List.of(), false);
+            traffics.forEach(traffic -> traffic.judge(each, questions.limitMillis(), findings));
+        } catch (IOException failed) {
+            findings.fault(String.valueOf(failed.getMessage()));
+        }
+        return findings;
+    }
+
+    private void grow() throws IOException {
+        stage("3 and 4 start", false, () -> {
+            start(List.of(3, 4));
+            questions.succeed(ASKED, "plan", "join");
+        });
+        carryOut("3 to 5 nodes", true, () -> {});
+    }
+
+    private void exchange() throws IOException {
+        stage("5 starts", false, () -> {
+            start(List.of(5));
+            questions.succeed(ASKED, "plan", "join");
+            questions.succeed(ASKED, "plan", "leave", MurmurFleet.name(0));
+        });
+        if (network == null) {
+            carryOut("5 for 0", true, () -> {});
+        } else {
+            carryOut("5 for 0, network partition", false, () -> cutAndHeal(network));
+        }
+    }
+
+    /// The network partition begins when the first move has ended, so that others are at all stages.
+    private void cutAndHeal(Network cut) throws IOException {
+        awaitPlan(
+                "a move ends",
+                now -> now.running() == null
+                        || now.running().movesLeft() < now.running().moves());
+        Set<Integer> others = new TreeSet<>(members);
+        others.removeAll(plan.cutOff());
+        cut.divide(List.of(plan.cutOff(), others));
+        Pause.millis(plan.cutMillis());
+        PlanDocument.Progress running = show().running();
+        cut.heal();
+        if (running == null) {
+            findings.fault("the plan has ended before the network was healed: give it more --keys");
+        } else {
+            findings.say("nodes " + plan.cutOff() + " were cut off; at the heal " + running.movesLeft() + " of "
+                    + running.moves() + " moves were left, " + running.movesUnderWay() + " of them under way");
+        }
+    }
+
+    private void shrink() throws IOException {
+        questions.succeed(ASKED, "plan", "leave", MurmurFleet.name(1), MurmurFleet.name(2));
+        carryOut("5 to 3 nodes", true, () -> {});
+    }
+
+    private void replaceDisk() throws IOException {
+        String name = MurmurFleet.name(REPLACED);
+        stage("4 is killed", false, () -> {
+            fleet.kill(REPLACED);
+            Path data = fleet.dataDirectory(REPLACED);
+            Files.move(data, data.resolveSibling("lost-disk"));
+            Files.createDirectory(data);
+            awaitPlan(name + " is down", now -> now.nodes().stream().anyMatch(node -> !node.reachable()));
+            questions.succeed(ASKED, "plan", "replace", name);
+        });
+        members.remove(Integer.valueOf(REPLACED));
+        carryOut("4 is replaced", true, () -> start(List.of(REPLACED)));
+    }
+
+    private void start(List<Integer> nodes) throws IOException {
+        for (int node : nodes) {
+            fleet.list(node, members.isEmpty() ? FIRST : List.of(members.getFirst()));
+            fleet.start(node);
+        }
+        for (int node : nodes) {
+            questions.awaitReady(node);
+        }
+        members.addAll(nodes);
+    }
+
+    /// Commits the draft under load and waits for the end of the plan. Then it stops the nodes that have left, and
+    /// compares all replicas.
+    private void carryOut(String name, boolean isJudged, Course meanwhile) throws IOException {
+        PlanDocument.Draft draft = Objects.requireNonNull(show().draft());
+        double seconds = stage(name, isJudged, () -> {
+            questions.succeed(ASKED, "plan", "commit", "--no-watch");
+            meanwhile.run();
+            awaitPlan(name + ": the plan ends", now -> now.running() == null);
+        });
+        PlanDocument ended = show();
+        if (!ended.succeeded()) {
+            throw new IOException(name + ": " + ended.outcome());
+        }
+        double storedMib =
+                (double) traffics.size() * plan.load().keys() * plan.load().valueBytes() / MIB;
+        double mib = storedMib * draft.moves() / plan.partitions();
+        findings.say(String.format(
+                Locale.ROOT,
+                "%s: %d moves of about %.0f MiB of values in %.1f s: %.1f moves/s, %.1f MiB/s",
+                name,
+                draft.moves(),
+                mib,
+                seconds,
+                draft.moves() / seconds,
+                mib / seconds));
+        List<String> names = ended.nodes().stream().map(PlanDocument.Node::name).toList();
+        List<Integer> left = members.stream()
+                .filter(node -> !names.contains(MurmurFleet.name(node)))
+                .toList();
+        left.forEach(fleet::stop);
+        members.removeAll(left);
+        findings.say(name + ": members " + members + "; " + questions.awaitAgreement(ASKED));
+    }
+
+    /// Lets something happen under load.
+    ///
+    /// @param isJudged whether its p99 is limited. The first such stage is what the others are compared with
+    /// @return how many seconds it took
+    private double stage(String name, boolean isJudged, Course course) throws IOException {
+        progress.accept(name);
+        traffics.forEach(traffic -> traffic.start(clients()));
+        Pause.millis(SETTLE_MILLIS);
+        long fromNanos = System.nanoTime();
+        long untilNanos;
+        try {
+            course.run();
+        } finally {
+            untilNanos = System.nanoTime();
+            for (Traffic traffic : traffics) {
+                judge(
+                        name + ", " + traffic.name(),
+                        isJudged,
+                        traffic,
+                        Latency.of(traffic.stop(), fromNanos, untilNanos));
+            }
+        }
+        return (untilNanos - fromNanos) / NANOS_PER_SECOND;
+    }
+
+    private void judge(String name, boolean isJudged, Traffic traffic, Latency latency) {
+        if (isJudged) {
+            before.putIfAbsent(traffic.name(), latency);
+        }
+        Latency first = before.get(traffic.name());
+        if (first != null) {
+            findings.say(name + ": " + latency.beside(first) + (isJudged ? "" : "; not judged"));
+            if (isJudged && !latency.isWithin(plan.ratio(), first)) {
+                findings.fault(name + ": p99 is more than " + plan.ratio() + " times that before");
+            }
+        }
+        if (!traffic.errors().isEmpty()) {
+            findings.errors(name, traffic.errors());
+        }
+    }
+
+    /// Always as many clients, spread over the members. A client whose node is gone goes on with the next one.
+    private Clients clients() {
+        List<Integer> homes = IntStream.range(0, NODES)
+                .mapToObj(client -> members.get(client % members.size()))
+                .toList();
+        return new Clients(fleet, homes, List.of(), true);
+    }
+
+    private void awaitPlan(String what, Predicate<PlanDocument> condition) throws IOException {
+        try {
+            questions.await(what, () -> condition.test(show()));
+        } catch (IOException failed) {
+            throw new IOException(
+                    failed.getMessage() + "\n"
+                            + questions.command(ASKED, "plan").output(),
+                    failed);
+        }
+    }
+
+    /// Asks by HTTP, since a start of `murmur plan` would take CPU time from the nodes.
+    private PlanDocument show() throws IOException {
+        URLConnection page = URI.create("http://" + fleet.httpServer(ASKED) + "/plan")
+                .toURL()
+                .openConnection();
+        page.setReadTimeout(Math.toIntExact(questions.limitMillis()));
+        try (InputStream body = page.getInputStream()) {
+            return StatusJson.readPlan(body.readAllBytes());
+        }
+    }
+}
