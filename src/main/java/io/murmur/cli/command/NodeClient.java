@@ -23,6 +23,7 @@ public final class NodeClient implements AutoCloseable {
     private static final Duration FINDING = Duration.ofSeconds(10);
     private static final long BYTES_MAX = 64L << 20;
     private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
 
     private final NodeHttp http;
     private final HttpClient client;
@@ -142,6 +143,9 @@ public final class NodeClient implements AutoCloseable {
     private static CommandFailed refused(NodeHttp http, Address address, HttpResponse<byte[]> response) {
         String said = new String(response.body(), StandardCharsets.UTF_8).strip();
         String advice = said.contains("--user") ? "" : " " + http.advice(response.statusCode());
+        if (response.statusCode() == NOT_FOUND) {
+            advice = " It may run an earlier version that lacks this command: upgrade all nodes first.";
+        }
         return new CommandFailed(
                 ExitCode.FAILURE, (address + " answers HTTP " + response.statusCode() + ": " + said + advice).strip());
     }
