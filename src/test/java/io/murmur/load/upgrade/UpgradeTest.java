@@ -40,6 +40,9 @@ public final class UpgradeTest implements Callable<Integer> {
     @Option(names = "--keys", description = "Keys beside the hot one (default: ${DEFAULT-VALUE}).")
     private int keys = 2_000;
 
+    @Option(names = "--partitions", description = "Partitions of the cluster (default: ${DEFAULT-VALUE}).")
+    private int partitions = 256;
+
     @Option(names = "--workers", description = "Clients of each node (default: ${DEFAULT-VALUE}).")
     private int workersPerNode = 4;
 
@@ -106,7 +109,8 @@ public final class UpgradeTest implements Callable<Integer> {
                 millis(readySeconds),
                 millis(gapSeconds),
                 COPY_MILLIS,
-                BothSides.SETTINGS + "murmur.access.users.default.password = \"" + PASSWORD + "\"\n");
+                BothSides.SETTINGS + "murmur.cluster.partitions = " + partitions + "\n"
+ + "murmur.access.users.default.password = \"" + PASSWORD + "\"\n");
     }
 
     private static long millis(double seconds) {
