@@ -110,7 +110,7 @@ public final class UpgradeTest implements Callable<Integer> {
                 millis(gapSeconds),
                 COPY_MILLIS,
                 BothSides.SETTINGS + "murmur.cluster.partitions = " + partitions + "\n"
- + "murmur.access.users.default.password = \"" + PASSWORD + "\"\n");
+                        + "murmur.access.users.default.password = \"" + PASSWORD + "\"\n");
     }
 
     private static long millis(double seconds) {
