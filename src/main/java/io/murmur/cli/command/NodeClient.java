@@ -24,6 +24,7 @@ public final class NodeClient implements AutoCloseable {
     private static final long BYTES_MAX = 64L << 20;
     private static final int OK = 200;
     private static final int CONFLICT = 409;
+    private static final int NOT_FOUND = 404;
 
     private final NodeHttp http;
     private final HttpClient client;
@@ -147,6 +148,9 @@ public final class NodeClient implements AutoCloseable {
             return new CommandFailed(ExitCode.FAILURE, said);
         }
         String advice = said.contains("--user") ? "" : " " + http.advice(response.statusCode());
+        if (response.statusCode() == NOT_FOUND) {
+            advice = " It may run an earlier version that lacks this command: upgrade all nodes first.";
+        }
         return new CommandFailed(
                 ExitCode.FAILURE, (address + " answers HTTP " + response.statusCode() + ": " + said + advice).strip());
     }
