@@ -147,7 +147,9 @@ public final class NodeClient implements AutoCloseable {
             // The cluster has refused, whichever node was asked.
             return new CommandFailed(ExitCode.FAILURE, said);
         }
-        String advice = said.contains("--user") ? "" : " " + http.advice(response.statusCode());
+        String advice = said.contains("--user") || said.contains("only from the machine")
+                ? ""
+                : " " + http.advice(response.statusCode());
         if (response.statusCode() == NOT_FOUND) {
             advice = " It may run an earlier version that lacks this command: upgrade all nodes first.";
         }
