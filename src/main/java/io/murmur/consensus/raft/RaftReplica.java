@@ -45,6 +45,9 @@ public final class RaftReplica {
 
     /// The last epoch in which a leader has said that this replica has caught up.
     private long caughtUpEpoch;
+
+    /// The term in which it has fetched all rows after it was suspended; 0 if this process has not.
+    private long filledTerm;
     /// The replicas whose disks are all that is left, after an operator has said so; else empty.
     private Set<NodeId> left = Collections.emptySet();
 
@@ -321,6 +324,7 @@ public final class RaftReplica {
     /// All rows as of a committed entry were fetched from the leader, and are on disk.
     public void filled(long index, long indexTerm, RaftStep step) {
         boolean hasMore = state.isMember() && entries.has(index) && entries.termAt(index) == indexTerm;
+        filledTerm = state.isMember() ? filledTerm : state.term();
         if (!hasMore && (index > entries.baseIndex() || !state.isMember())) {
             write(new RaftRecord.Filled(index, indexTerm, membership().suspensions()), step);
             commitIndex = index;
@@ -587,9 +591,10 @@ public final class RaftReplica {
         }
     }
 
-    /// Whether a suspended candidate has to wait for others that may hold more.
+    /// Whether a candidate has to wait for others that may hold more. After a recovery the rows come before anything
+    /// is committed, so they may lack the end of the leader's log until an entry of its term follows them.
     private boolean lacksVotes(Role.Campaigning campaign) {
-        return !state.isMember()
+        return (!state.isMember() || entries.lastTerm() < filledTerm)
                 && left.stream().anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node));
     }
 

@@ -475,6 +475,28 @@ class RaftReplicaTest {
         assertEquals(a.raft.lastIndex(), a.raft.commitIndex());
     }
 
+    /// Their rows lack what only the log of the leader has, and they have given up their own logs for them.
+    @Test
+    void replicasFilledInRecoveryDoNotElectEachOther() {
+        a.lead(b, c);
+        a.append("acknowledged");
+        TestReplica.settle(a, b, c);
+        List<TestReplica> all = List.of(a, b, c);
+        all.forEach(TestReplica::restartSuspended);
+        all.forEach(one -> one.raft.recover(Set.of(a.node, b.node, c.node)));
+        a.raft.want(false, a);
+        TestReplica.settle(a, b, c);
+        assertTrue(a.raft.isLeader());
+
+        for (TestReplica filled : List.of(b, c)) {
+            filled.raft.filled(0, 0, filled);
+            filled.unreachable.add(a.node);
+        }
+        b.raft.want(false, b);
+        TestReplica.settle(b, c);
+        assertFalse(b.raft.isLeader());
+    }
+
     /// A replica has voted and waits for its disk, when one of its clients wants a leader.
     @Test
     void tellsVoteThoughSomebodyWantsLeaderMeanwhile() {
