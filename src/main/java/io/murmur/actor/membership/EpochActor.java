@@ -35,6 +35,10 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private static final long ORDER_MILLIS = 5_000;
     private static final int ORDERS_MAX = 64;
 
+    /// Between two steps that this node proposes. Each epoch costs every member a sync and a look at all partitions,
+    /// so one should carry many moves.
+    private static final long STEP_MILLIS = 500;
+
     public sealed interface Command {
 
         /// A node has said something; one that asks to join is no member.
@@ -96,6 +100,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private boolean proposesOrder;
 
     private long proposedEpoch;
+    private long stepNanos = NodeClock.SYSTEM.now().nanos();
     private boolean dozes;
 
     public static Behavior<Command> create(NodeId self, EpochAgreement agreement, Host host) {
@@ -236,7 +241,8 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         FormedCluster next = agreement.needsEpoch(host.recovery())
                 ? Orders.renew(last, host.viewpoint())
                 : Steps.isDue(last) ? Steps.next(last, host.viewpoint(), self, host.facts()) : null;
-        if (next != null) {
+        if (next != null && step.now().hasReached(stepNanos)) {
+            stepNanos = step.now().nanosAfterMillis(STEP_MILLIS);
             proposesOrder = false;
             agreement.propose(next, step);
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
@@ -82,7 +83,8 @@ class RegisterModelTest {
             for (int place = 0; place < ACCEPTORS; place++) {
                 Acceptor.Step step = state.acceptors.get(place).on(request, safeguards);
                 State stored = state.with(place, step.stored());
-                Proposer told = state.proposers.get(node).on(place, step.answer(), ACCEPTORS, safeguards);
+                Proposer told =
+                        state.proposers.get(node).on(place, step.answer(), Quorums.majorityOf(ACCEPTORS), safeguards);
                 if (!step.stored().equals(state.acceptors.get(place))) {
                     next.add(stored);
                 }

@@ -69,7 +69,7 @@ final class SettingsFilesTest {
         Path file = kubernetes();
         BadSettings bad =
                 assertThrows(BadSettings.class, () -> NodeSettings.load(file, Map.of("POD_NAMESPACE", "prod")));
-        assertTrue(bad.getMessage().contains("murmur.node.name is not set"), bad.getMessage());
+        assertTrue(bad.getMessage().contains("${MURMUR_NODE_NAME} has no value"), bad.getMessage());
     }
 
     @Test

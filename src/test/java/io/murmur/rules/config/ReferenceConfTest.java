@@ -21,7 +21,8 @@ final class ReferenceConfTest {
 
     private static final String OURS = "murmur.";
     /// What profiles expect in the environment.
-    private static final Config VARIABLES = ConfigFactory.parseString("POD_NAMESPACE = default");
+    private static final Config VARIABLES =
+            ConfigFactory.parseString("POD_NAMESPACE = default, MURMUR_NODE_NAME = murmur-0");
 
     private static final File REFERENCE_FILE = new File("src/main/resources/reference.conf");
     private static final Config REFERENCE = parse(REFERENCE_FILE);
