@@ -68,9 +68,10 @@ final class Backups {
             fleet.startWith(node, List.of("--accept-loss"));
         }
         String names = nodes.stream().map(MurmurFleet::name).collect(Collectors.joining(","));
+        // Without --accept-loss the command ends with exit code 1 in any case.
         questions.await(
                 "all nodes answer murmur recover",
-                () -> questions.command(0, "recover", "--nodes", names).exit() == 0);
+                () -> questions.command(0, "recover", "--nodes", names).output().contains("say --accept-loss, too"));
         questions.succeed(0, "recover", "--nodes", names, "--accept-loss");
         for (int node : nodes) {
             questions.awaitReady(node);
