@@ -38,7 +38,7 @@ final class Departure {
     /// Whether this node is leaving, and still has clients. If it has nothing left but to leave, they are sent away.
     boolean waitsForClients(FormedCluster formed) {
         if (isLeaving(formed) && !formed.partitionMap().names(self) && !hasBegun()) {
-            life.become(NodeView.State.REFUSED, "has handed over its data, and leaves the cluster");
+            life.retire("has handed over its data, and leaves the cluster");
             begin();
         }
         return isLeaving(formed) && !isDrained;
@@ -67,7 +67,12 @@ final class Departure {
 
     /// An epoch in which this node is no member.
     void ended(FormedCluster formed) {
-        life.become(NodeView.State.REFUSED, BootstrapStatus.outside(self, formed));
+        String reason = BootstrapStatus.outside(self, formed);
+        if (formed.lostNodes().contains(self)) {
+            life.become(NodeView.State.REFUSED, reason);
+        } else {
+            life.retire(reason);
+        }
         begin();
     }
 }

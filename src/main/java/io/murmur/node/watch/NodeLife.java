@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// The state of the node. Thread-safe. A node that is stopping does not change its state any more.
 public final class NodeLife {
@@ -16,14 +17,23 @@ public final class NodeLife {
     private volatile NodeView.Readiness now = new NodeView.Readiness(NodeView.State.FORMING, "starting");
 
     /// Changes the state and logs the change.
-    public synchronized void become(NodeView.State state, String detail) {
+    public void become(NodeView.State state, String detail) {
+        become(state, detail, Level.ERROR);
+    }
+
+    /// Stops serving as an operator has planned, which is no error.
+    public void retire(String detail) {
+        become(NodeView.State.REFUSED, detail, Level.INFO);
+    }
+
+    private synchronized void become(NodeView.State state, String detail, Level ofRefusal) {
         NodeView.Readiness next = new NodeView.Readiness(state, detail);
         if (now.state() == NodeView.State.STOPPING || now.equals(next)) {
             return;
         }
         now = next;
         if (state == NodeView.State.REFUSED) {
-            LOG.error("Does not serve: {}", detail);
+            LOG.atLevel(ofRefusal).log("Does not serve: {}", detail);
         } else {
             LOG.info("{}: {}", state.name().toLowerCase(Locale.ROOT), detail);
         }
