@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.node.Clients.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,10 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,8 +30,6 @@ final class MembershipPathTest {
 
     private static final int FOUNDERS = 3;
     private static final int KEYS = 40;
-    private static final long WAIT_SECONDS = 120;
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final List<MurmurNode> nodes = new ArrayList<>();
     private final List<String> stops = new CopyOnWriteArrayList<>();
@@ -64,14 +60,6 @@ final class MembershipPathTest {
             }
             """.formatted(node, folder.resolve("n" + node), ports.get(node), addresses);
         nodes.add(MurmurNode.start(NodeSettings.read(ConfigFactory.parseString(configuration)), false, stops::add));
-    }
-
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-        while (!condition.call()) {
-            assertTrue(System.nanoTime() < end, what);
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
     }
 
     private void awaitAllInTouch() throws Exception {

@@ -7,9 +7,9 @@ import io.murmur.consensus.register.Acceptor;
 import io.murmur.consensus.register.Ballot;
 import io.murmur.consensus.register.RegisterMessage;
 import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.durable.Texts;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Value;
-import java.nio.charset.StandardCharsets;
 
 /// Messages about epochs, and promises, as bytes (`src/docs/formats.md`, "Epochs").
 public final class EpochFormat {
@@ -132,12 +132,13 @@ public final class EpochFormat {
     }
 
     private static BytesWriter write(String text, BytesWriter out) {
-        return out.bytes(text.getBytes(StandardCharsets.UTF_8));
+        Texts.write(out, text);
+        return out;
     }
 
     /// These texts are shown in the log, where a line must not end in them.
     private static String readLine(BytesReader in) {
-        String text = new String(in.bytes(), StandardCharsets.UTF_8);
+        String text = Texts.read(in);
         if (text.length() > LINE_MAX || text.chars().anyMatch(Character::isISOControl)) {
             throw new MalformedBytes("a message about epochs has a text that is too long, or has control characters");
         }

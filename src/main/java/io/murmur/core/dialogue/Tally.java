@@ -55,12 +55,12 @@ public final class Tally {
         return voters.count(node -> has(node) || isReachable.test(node)) >= needed;
     }
 
-    /// The greatest quorum that those are who were counted.
+    /// The largest quorum that the counted nodes form.
     public int quorum() {
         return voters.isJoint() ? voters.count(this::has) : count();
     }
 
-    /// The same of those who were not.
+    /// The largest quorum that the other nodes form.
     public int quorumOfOthers() {
         return voters.count(node -> !has(node));
     }

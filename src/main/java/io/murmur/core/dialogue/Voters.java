@@ -31,7 +31,7 @@ public record Voters(
         return nodes.size() - (joining != null && leaving != null ? 1 : 0);
     }
 
-    /// The greatest quorum that some of the nodes are.
+    /// The largest quorum that the nodes form for which `counts` holds.
     public int count(Predicate<NodeId> counts) {
         int all = 0;
         for (NodeId node : nodes) {

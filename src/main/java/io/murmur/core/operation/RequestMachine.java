@@ -46,7 +46,7 @@ sealed interface RequestMachine
         return false;
     }
 
-    /// Whether it can stop here if its partition has another epoch, so that the operation goes on under that one.
+    /// Whether this request may be replaced now by one under a later epoch of its partition.
     default boolean mayGoOnAnew() {
         return true;
     }

@@ -35,20 +35,18 @@ public record TermsDifference(String key, String here, String there) {
 
     /// Differences between a configuration and the rules that are in force.
     public static List<TermsDifference> inSettings(ClusterTerms here, FormedCluster formed) {
-        List<TermsDifference> found = new ArrayList<>();
-        compare("murmur.cluster.replicas", here.replicas(), formed.rules().replicas(), found);
-        compare("murmur.cluster.partitions", here.partitions(), formed.terms().partitions(), found);
-        if (!here.settings().equals(formed.rules().settings())) {
-            compareNamespaces(here.settings(), formed.rules().settings(), found);
-        }
-        return found;
+        return inSettings(here, formed.rules(), formed.terms().partitions());
     }
 
     /// Differences in the settings that a file cannot change after the cluster is formed.
     public static List<TermsDifference> inSettings(ClusterTerms here, ClusterTerms there) {
+        return inSettings(here, new FormedCluster.Rules(there.replicas(), there.settings()), there.partitions());
+    }
+
+    private static List<TermsDifference> inSettings(ClusterTerms here, FormedCluster.Rules there, int partitions) {
         List<TermsDifference> found = new ArrayList<>();
         compare("murmur.cluster.replicas", here.replicas(), there.replicas(), found);
-        compare("murmur.cluster.partitions", here.partitions(), there.partitions(), found);
+        compare("murmur.cluster.partitions", here.partitions(), partitions, found);
         if (!here.settings().equals(there.settings())) {
             compareNamespaces(here.settings(), there.settings(), found);
         }

@@ -125,7 +125,7 @@ public final class ReadRound {
         return objects.size() + digests.size();
     }
 
-    /// The greatest quorum that those are who answered.
+    /// The largest quorum among the replicas that have answered.
     public int quorum() {
         return target.voters().isJoint() ? target.voters().count(this::hasAnswered) : count();
     }
@@ -134,7 +134,7 @@ public final class ReadRound {
         return isObjectOf(replica) || digests.containsKey(replica);
     }
 
-    /// The greatest quorum that those are who hold the merged object.
+    /// The largest quorum among the replicas that hold the merged object.
     public int quorumOfHolders() {
         return target.voters().count(this::isHeldBy);
     }
