@@ -260,7 +260,9 @@ class ActiveReplicationSimulationTest {
                 "FILL_FROM_SCRATCH",
                 "FORGET_BEFORE_JOINING",
                 "COMMIT_WHILE_MOVING",
-                "BLANK_STEWARD_IS_SILENT"
+                "BLANK_STEWARD_IS_SILENT",
+                "FETCH_FROM_REPLICAS",
+                "FILLED_NEEDS_ALL_VOTES"
             })
     void noticesWhenSafeguardIsOff(Safeguard off) {
         int seeds = seedsToNotice(off);
@@ -357,7 +359,9 @@ class ActiveReplicationSimulationTest {
                     FILL_FROM_SCRATCH,
                     FORGET_BEFORE_JOINING,
                     COMMIT_WHILE_MOVING,
-                    BLANK_STEWARD_IS_SILENT -> 0;
+                    BLANK_STEWARD_IS_SILENT,
+                    FETCH_FROM_REPLICAS,
+                    FILLED_NEEDS_ALL_VOTES -> 0;
         };
     }
 }

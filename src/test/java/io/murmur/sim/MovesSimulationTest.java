@@ -75,6 +75,7 @@ class MovesSimulationTest {
     @CsvSource({
         "LEADERLESS, FILL_FROM_SCRATCH, 9",
         "LEADERLESS, ASK_BOTH_LISTS, 57",
+        "LEADERLESS, FETCH_FROM_REPLICAS, 13",
         "RAFT, ASK_BOTH_LISTS, 11",
         "RAFT, COMMIT_WHILE_MOVING, 31"
     })

@@ -123,7 +123,8 @@ final class SimExchange implements Holdings {
         this.responder = new Responder(cluster.safeguards());
         this.surveyor = new LaneSurveyor(
                 this::living,
-                (partition, segment) -> segment(partition, segment).sum());
+                (partition, segment) -> segment(partition, segment).sum(),
+                cluster.safeguards());
     }
 
     boolean isOwn(ReplicaReply reply) {

@@ -1,6 +1,7 @@
 package io.murmur.actor.replica;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.machine.Safeguards;
 import io.murmur.core.merkle.MerkleTree;
 import io.murmur.core.replica.LaneState;
 import io.murmur.core.replica.ReplicaState;
@@ -42,7 +43,7 @@ final class LaneTables {
         this.rows = new TableHoldings(table.inPassing());
         this.statistics = supplies.statistics();
         this.cluster = supplies.cluster();
-        this.surveyor = new LaneSurveyor(this::living, this::sumOf);
+        this.surveyor = new LaneSurveyor(this::living, this::sumOf, Safeguards.ALL);
     }
 
     void answer(LaneState state, Survey survey, Consumer<SurveyAnswer> answer) {

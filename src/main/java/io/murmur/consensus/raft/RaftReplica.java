@@ -594,7 +594,9 @@ public final class RaftReplica {
     /// Whether a candidate has to wait for others that may hold more. After a recovery the rows come before anything
     /// is committed, so they may lack the end of the leader's log until an entry of its term follows them.
     private boolean lacksVotes(Role.Campaigning campaign) {
-        return (!state.isMember() || entries.lastTerm() < filledTerm)
+        boolean mayLackEnd =
+                entries.lastTerm() < filledTerm && settings.safeguards().has(Safeguard.FILLED_NEEDS_ALL_VOTES);
+        return (!state.isMember() || mayLackEnd)
                 && left.stream().anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node));
     }
 

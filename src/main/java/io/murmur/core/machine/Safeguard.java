@@ -234,5 +234,11 @@ public enum Safeguard {
     COMMIT_WHILE_MOVING,
 
     /// A steward whose disk may have forgotten a promise gives none until others have decided an epoch for it.
-    BLANK_STEWARD_IS_SILENT
+    BLANK_STEWARD_IS_SILENT,
+
+    /// Only a replica tells others which events they lack: the clock of a former one covers rows that it has dropped.
+    FETCH_FROM_REPLICAS,
+
+    /// A replica that a recovery has filled needs the votes of all that are left, until it has the leader's whole log.
+    FILLED_NEEDS_ALL_VOTES
 }

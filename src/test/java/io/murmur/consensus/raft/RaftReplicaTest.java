@@ -478,10 +478,18 @@ class RaftReplicaTest {
     /// Their rows lack what only the log of the leader has, and they have given up their own logs for them.
     @Test
     void replicasFilledInRecoveryDoNotElectEachOther() {
+        assertFalse(isElectedAfterFilling(Safeguards.ALL));
+        assertTrue(isElectedAfterFilling(Safeguards.without(Safeguard.FILLED_NEEDS_ALL_VOTES)));
+    }
+
+    private static boolean isElectedAfterFilling(Safeguards safeguards) {
+        List<TestReplica> all = TestReplica.ofOneLog(3, safeguards);
+        TestReplica a = all.get(0);
+        TestReplica b = all.get(1);
+        TestReplica c = all.get(2);
         a.lead(b, c);
         a.append("acknowledged");
         TestReplica.settle(a, b, c);
-        List<TestReplica> all = List.of(a, b, c);
         all.forEach(TestReplica::restartSuspended);
         all.forEach(one -> one.raft.recover(Set.of(a.node, b.node, c.node)));
         a.raft.want(false, a);
@@ -494,7 +502,7 @@ class RaftReplicaTest {
         }
         b.raft.want(false, b);
         TestReplica.settle(b, c);
-        assertFalse(b.raft.isLeader());
+        return b.raft.isLeader();
     }
 
     /// A replica has voted and waits for its disk, when one of its clients wants a leader.

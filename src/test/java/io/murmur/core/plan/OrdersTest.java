@@ -313,6 +313,25 @@ final class OrdersTest {
     }
 
     @Test
+    void refusesToAbortWhileALostNodeHasReplicas() {
+        cluster.down.add("n1");
+        cluster.commit(change(Kind.LOSE, "n1"));
+        assertRefused("n1 is lost for good", () -> cluster.order(Orders::abort));
+    }
+
+    @Test
+    void keepsAWaitingNodeThatStillHasRowsToHandOver() {
+        cluster.commit(change(Kind.LEAVE, "n1"));
+        while (cluster.held("n1") > 0) {
+            assertTrue(cluster.step("n2") || cluster.step("n3") || cluster.step("n4"));
+        }
+        cluster.order(Orders::abort);
+        assertEquals(State.WAITING, cluster.member("n1").state());
+        cluster.down.add("n1");
+        assertRefused("n1 cannot be reached", () -> cluster.draft(change(Kind.LEAVE, "n1")));
+    }
+
+    @Test
     void goesBackToTheOldNumberOfReplicasAfterAnAbort() {
         cluster.commit(cluster.replicas(4));
         IntStream.range(0, 3).forEach(_ -> cluster.step("n1"));

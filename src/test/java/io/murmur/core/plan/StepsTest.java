@@ -15,6 +15,7 @@ import io.murmur.core.ring.Moves;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,21 @@ final class StepsTest {
         assertEquals(
                 List.of("default", "r"),
                 SettingsText.namesIn(cluster.formed().rules().settings()));
+    }
+
+    /// The search asks replicas only, so it would miss a key that a substitute keeps for them.
+    @Test
+    void searchesForKeysOnlyWhenNoNodeKeepsSomeForOthers() {
+        // The first plan of a cluster reorders its lists, which would be a step as well.
+        cluster.carryOut(new Planning.Change(Planning.Kind.BALANCE, "", ""));
+        long before = cluster.formed().epoch();
+        cluster.commit(cluster.namespace("r"));
+        Map<Integer, Long> all = new TreeMap<>();
+        IntStream.range(0, cluster.map().partitions().count())
+                .forEach(partition -> all.put(partition, cluster.map().epochOf(partition)));
+        var done = new Moves.Done(all, all);
+        assertFalse(cluster.step("n1", new Steps.Facts(done, before, Steps.Prefix.UNKNOWN)));
+        assertTrue(cluster.step("n1", new Steps.Facts(done, cluster.formed().epoch(), Steps.Prefix.UNKNOWN)));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Output;
 import io.murmur.core.machine.RecordedOutputs;
+import io.murmur.core.machine.Safeguards;
 import io.murmur.core.machine.Value;
 import io.murmur.core.merkle.MerkleTree;
 import io.murmur.core.namespace.Namespaces;
@@ -75,7 +76,7 @@ public final class ModelNode implements Holdings {
     private final LaneState lane;
     private final LaneDecider decider;
     private final LaneSurveyor surveyor = new LaneSurveyor(
-            this::living, (partition, segment) -> segment(partition, segment).sum());
+            this::living, (partition, segment) -> segment(partition, segment).sum(), Safeguards.ALL);
     private final Responder responder;
     private final ClusterState cluster;
     private final ExchangeMachine machine;

@@ -1,5 +1,7 @@
 package io.murmur.core.sync.answer;
 
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
 import io.murmur.core.merkle.ItemList;
 import io.murmur.core.merkle.MerkleTree;
 import io.murmur.core.replica.LaneState;
@@ -25,6 +27,7 @@ public final class LaneSurveyor {
 
     private final DotTable dots;
     private final RowSums rows;
+    private final Safeguards safeguards;
 
     /// Finds live events in the dot index of the table.
     @FunctionalInterface
@@ -47,7 +50,8 @@ public final class LaneSurveyor {
         Long sumOf(int partition, int segment);
     }
 
-    public LaneSurveyor(DotTable dots, RowSums rows) {
+    public LaneSurveyor(DotTable dots, RowSums rows, Safeguards safeguards) {
+        this.safeguards = safeguards;
         this.dots = dots;
         this.rows = rows;
     }
@@ -135,9 +139,8 @@ public final class LaneSurveyor {
         Room room = new Room(survey.dotsMax());
         for (ReplicaClock known : survey.known()) {
             ReplicaState replica = lane.replica(known.partition());
-            // The clock of a node that is no replica covers events whose rows it has handed over.
-            boolean isSource =
-                    cluster.isReplica(known.partition()) && cluster.epochOf(known.partition()) == known.epoch();
+            boolean isSource = (cluster.isReplica(known.partition()) || !safeguards.has(Safeguard.FETCH_FROM_REPLICAS))
+                    && cluster.epochOf(known.partition()) == known.epoch();
             if (room.isLeft() && replica != null && isSource) {
                 SurveyAnswer.Missing missing = missing(replica, known.clock(), room);
                 if (missing != null) {
