@@ -87,8 +87,7 @@ public final class PartitionReplica {
 
     /// What the rows include now.
     public SettledState state() {
-        Membership membership = new Membership(
-                raft.isMember() || hasFetched(), raft.membership().suspensions());
+        Membership membership = hasFetched() ? raft.membership().regained() : raft.membership();
         return new SettledState(raft.ballot(), membership, applied, appliedTerm, wallMillis, results.copy());
     }
 
@@ -131,7 +130,7 @@ public final class PartitionReplica {
             if (fetch == null || (fetch.term != raft.term() && !hasFetched())) {
                 fetch = new RowFetch(raft.term(), random.nextLong(), rows, step);
             }
-            boolean isMember = raft.isMember() || raft.isRecovering();
+            boolean isMember = raft.asksForRows(step);
             fetch.tick(leader, isMember, isMember ? applied : 0, step);
         }
         react(step);

@@ -25,12 +25,15 @@ public record SettledState(
         long wallMillis,
         ResultMemory results) {
 
+    private static final int MEMBER = 1;
+    private static final int HAS_EARLY_TERM = 2;
+
     /// Of a replica without rows.
     ///
     /// @param isMember whether the partition is as new as the replica
     public static SettledState nothing(boolean isMember) {
         return new SettledState(
-                new RaftRecord.Ballot(0, null), new Membership(isMember, 0), 0, 0, 0, new ResultMemory());
+                new RaftRecord.Ballot(0, null), Membership.first(isMember), 0, 0, 0, new ResultMemory());
     }
 
     /// The log behind the rows, before the node's log is replayed.
@@ -40,7 +43,12 @@ public record SettledState(
 
     public void writeTo(BytesWriter out) {
         RaftFormat.write(ballot, out);
-        out.u8(membership.isMember() ? 1 : 0).varint(membership.suspensions());
+        boolean isEarly = membership.earlyTerm() > 0;
+        out.u8((membership.isMember() ? MEMBER : 0) | (isEarly ? HAS_EARLY_TERM : 0))
+                .varint(membership.suspensions());
+        if (isEarly) {
+            out.varint(membership.earlyTerm());
+        }
         out.varint(index).varint(indexTerm).i64(wallMillis);
         results.writeTo(out);
     }
@@ -49,7 +57,9 @@ public record SettledState(
         if (!(RaftFormat.readRecord(in) instanceof RaftRecord.Ballot ballot)) {
             throw new MalformedBytes("the state of a partition does not begin with its term");
         }
-        Membership membership = new Membership(in.u8() != 0, in.varint());
+        int flags = in.u8();
+        Membership membership =
+                new Membership((flags & MEMBER) != 0, in.varint(), (flags & HAS_EARLY_TERM) == 0 ? 0 : in.varint());
         return new SettledState(ballot, membership, in.varint(), in.varint(), in.i64(), ResultMemory.readFrom(in));
     }
 }

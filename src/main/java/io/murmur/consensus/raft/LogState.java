@@ -57,9 +57,12 @@ public final class LogState {
             }
             case RaftRecord.Suspended(var count) -> {
                 if (count > membership.suspensions()) {
-                    membership = new Membership(false, count);
+                    membership = new Membership(false, count, membership.earlyTerm());
                 }
             }
+            case RaftRecord.FetchesEarly(var early) ->
+                membership = new Membership(
+                        membership.isMember(), membership.suspensions(), Math.max(early, membership.earlyTerm()));
             case RaftRecord.Reinstated(var suspensions) -> {
                 if (suspensions >= membership.suspensions()) {
                     membership = membership.regained();

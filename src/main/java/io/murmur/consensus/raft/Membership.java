@@ -4,9 +4,16 @@ package io.murmur.consensus.raft;
 /// entry, and takes part again when it has fetched all rows.
 ///
 /// @param suspensions how often its disk was found to lack something
-public record Membership(boolean isMember, long suspensions) {
+/// @param earlyTerm the last term in which it asked for rows during a recovery, see [RaftRecord.FetchesEarly]; else 0
+public record Membership(boolean isMember, long suspensions, long earlyTerm) {
 
-    Membership regained() {
-        return new Membership(true, suspensions);
+    /// Of a replica that was never suspended.
+    public static Membership first(boolean isMember) {
+        return new Membership(isMember, 0, 0);
+    }
+
+    /// The same for a replica that takes part.
+    public Membership regained() {
+        return new Membership(true, suspensions, earlyTerm);
     }
 }

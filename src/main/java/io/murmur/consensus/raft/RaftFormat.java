@@ -27,6 +27,7 @@ public final class RaftFormat {
     private static final int FILLED = 4;
     private static final int SUSPENDED = 5;
     private static final int REINSTATED = 6;
+    private static final int FETCHES_EARLY = 7;
 
     private RaftFormat() {}
 
@@ -109,6 +110,7 @@ public final class RaftFormat {
                 out.u8(FILLED).varint(index).varint(term).varint(suspensions);
             case RaftRecord.Suspended(var count) -> out.u8(SUSPENDED).varint(count);
             case RaftRecord.Reinstated(var suspensions) -> out.u8(REINSTATED).varint(suspensions);
+            case RaftRecord.FetchesEarly(var term) -> out.u8(FETCHES_EARLY).varint(term);
         }
     }
 
@@ -120,6 +122,7 @@ public final class RaftFormat {
             case ENTRIES -> new RaftRecord.Entries(readEntries(in.varint(), in));
             case FILLED -> new RaftRecord.Filled(in.varint(), in.varint(), in.varint());
             case SUSPENDED -> new RaftRecord.Suspended(in.varint());
+            case FETCHES_EARLY -> new RaftRecord.FetchesEarly(in.varint());
             case REINSTATED -> new RaftRecord.Reinstated(in.varint());
             default -> throw new MalformedBytes("no record of a log has the number " + kind);
         };

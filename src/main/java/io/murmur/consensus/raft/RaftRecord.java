@@ -33,4 +33,8 @@ public sealed interface RaftRecord {
     ///
     /// @param suspensions as for [Filled]
     record Reinstated(long suspensions) implements RaftRecord {}
+
+    /// During a recovery a replica takes the rows of this term's leader before that has committed anything. They may
+    /// lack the end of the leader's log until an entry of the term follows them.
+    record FetchesEarly(long term) implements RaftRecord {}
 }

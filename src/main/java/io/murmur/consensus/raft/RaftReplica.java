@@ -46,8 +46,6 @@ public final class RaftReplica {
     /// The last epoch in which a leader has said that this replica has caught up.
     private long caughtUpEpoch;
 
-    /// The term in which it has fetched all rows after it was suspended; 0 if this process has not.
-    private long filledTerm;
     /// The replicas whose disks are all that is left, after an operator has said so; else empty.
     private Set<NodeId> left = Collections.emptySet();
 
@@ -78,11 +76,6 @@ public final class RaftReplica {
 
     public boolean isLeader() {
         return role instanceof Leading;
-    }
-
-    /// Whether it may get all rows from a leader at once, though its disk may have forgotten for whom it voted.
-    public boolean isRecovering() {
-        return !left.isEmpty() && !state.isMember();
     }
 
     /// Whether it leads and knows all that was committed before.
@@ -321,10 +314,21 @@ public final class RaftReplica {
         }
     }
 
+    /// It is about to ask its leader for rows.
+    ///
+    /// @return whether it may get them at once, though its disk may have forgotten for whom it voted
+    public boolean asksForRows(RaftStep step) {
+        boolean isRecovering = !left.isEmpty() && !state.isMember();
+        if (isRecovering && membership().earlyTerm() < state.term()) {
+            write(new RaftRecord.FetchesEarly(state.term()), step);
+        }
+        return isRecovering || state.isMember();
+    }
+
     /// All rows as of a committed entry were fetched from the leader, and are on disk.
     public void filled(long index, long indexTerm, RaftStep step) {
         boolean hasMore = state.isMember() && entries.has(index) && entries.termAt(index) == indexTerm;
-        filledTerm = state.isMember() ? filledTerm : state.term();
+
         if (!hasMore && (index > entries.baseIndex() || !state.isMember())) {
             write(new RaftRecord.Filled(index, indexTerm, membership().suspensions()), step);
             commitIndex = index;
@@ -455,7 +459,7 @@ public final class RaftReplica {
             case RaftRecord.Entries(var added) ->
                 disk.wroteEntries(added.getFirst().index(), added.getLast().index());
             case RaftRecord.Filled(var index, _, _) -> disk.wroteFilled(index);
-            case RaftRecord.Reinstated _ -> disk.wroteBallot();
+            case RaftRecord.Reinstated _, RaftRecord.FetchesEarly _ -> disk.wroteBallot();
             case RaftRecord.Suspended _ -> throw new InvariantViolation("only a start suspends a replica");
         }
         step.write(record);
@@ -591,13 +595,14 @@ public final class RaftReplica {
         }
     }
 
-    /// Whether a candidate has to wait for others that may hold more. After a recovery the rows come before anything
-    /// is committed, so they may lack the end of the leader's log until an entry of its term follows them.
+    /// Whether a candidate has to wait for others that may hold more, see [RaftRecord.FetchesEarly]. After a start it
+    /// may not know yet who they are.
     private boolean lacksVotes(Role.Campaigning campaign) {
-        boolean mayLackEnd =
-                entries.lastTerm() < filledTerm && settings.safeguards().has(Safeguard.FILLED_NEEDS_ALL_VOTES);
+        boolean mayLackEnd = entries.lastTerm() < membership().earlyTerm()
+                && settings.safeguards().has(Safeguard.FILLED_NEEDS_ALL_VOTES);
         return (!state.isMember() || mayLackEnd)
-                && left.stream().anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node));
+                && (left.isEmpty()
+                        || left.stream().anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node)));
     }
 
     // The leader's side.

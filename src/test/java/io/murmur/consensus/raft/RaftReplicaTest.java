@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RaftReplicaTest {
 
@@ -468,7 +470,7 @@ class RaftReplicaTest {
         TestReplica.settle(a, b, c);
         assertTrue(a.raft.isLeader() && a.raft.isMember());
         assertEquals(3, a.raft.lastIndex() - 1, "with an entry of its own term");
-        assertTrue(b.raft.isRecovering() && b.raft.needsRows());
+        assertTrue(b.raft.asksForRows(b) && b.raft.needsRows());
         b.raft.filled(0, 0, b);
         a.pass(1_000);
         TestReplica.settle(a, b, c);
@@ -476,13 +478,14 @@ class RaftReplicaTest {
     }
 
     /// Their rows lack what only the log of the leader has, and they have given up their own logs for them.
-    @Test
-    void replicasFilledInRecoveryDoNotElectEachOther() {
-        assertFalse(isElectedAfterFilling(Safeguards.ALL));
-        assertTrue(isElectedAfterFilling(Safeguards.without(Safeguard.FILLED_NEEDS_ALL_VOTES)));
+    @ParameterizedTest(name = "restarted: {0}")
+    @ValueSource(booleans = {false, true})
+    void replicasFilledInRecoveryDoNotElectEachOther(boolean restarts) {
+        assertFalse(isElectedAfterFilling(Safeguards.ALL, restarts));
+        assertTrue(isElectedAfterFilling(Safeguards.without(Safeguard.FILLED_NEEDS_ALL_VOTES), restarts));
     }
 
-    private static boolean isElectedAfterFilling(Safeguards safeguards) {
+    private static boolean isElectedAfterFilling(Safeguards safeguards, boolean restarts) {
         List<TestReplica> all = TestReplica.ofOneLog(3, safeguards);
         TestReplica a = all.get(0);
         TestReplica b = all.get(1);
@@ -497,7 +500,12 @@ class RaftReplicaTest {
         assertTrue(a.raft.isLeader());
 
         for (TestReplica filled : List.of(b, c)) {
+            assertTrue(filled.raft.asksForRows(filled));
             filled.raft.filled(0, 0, filled);
+            if (restarts) {
+                filled.sync();
+                filled.restart();
+            }
             filled.unreachable.add(a.node);
         }
         b.raft.want(false, b);

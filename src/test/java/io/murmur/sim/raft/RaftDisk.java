@@ -116,7 +116,7 @@ final class RaftDisk {
             case RaftRecord.Ballot _ -> true;
             case RaftRecord.Entries(var entries) -> entries.getLast().index() <= settled.index();
             case RaftRecord.Filled(var index, _, _) -> index <= settled.index();
-            case RaftRecord.Suspended _, RaftRecord.Reinstated _ -> true;
+            case RaftRecord.Suspended _, RaftRecord.Reinstated _, RaftRecord.FetchesEarly _ -> true;
         };
     }
 
