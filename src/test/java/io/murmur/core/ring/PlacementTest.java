@@ -8,9 +8,7 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.ring.Placement.Member;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -52,7 +50,9 @@ class PlacementTest {
                     default -> members.add(drawn(new NodeId(random.nextLong()), random));
                 }
                 PartitionMap next = Placement.after(map, members, replicas);
-                assertTrue(new Goals(members, 256, replicas).areMetBy(next), "seed " + seed + ", step " + step);
+                PlacementGoals goals = new PlacementGoals(members, 256, replicas);
+                assertTrue(goals.areMetBy(next), "seed " + seed + ", step " + step);
+                assertTrue(goals.isLeast(map, next), "another map copies less: seed " + seed + ", step " + step);
                 assertFirstInItsShare(next);
                 Collections.shuffle(members, random);
                 assertEquals(next, Placement.after(map, members, replicas), "the order of members");
@@ -94,7 +94,7 @@ class PlacementTest {
         }
     }
 
-    /// Tries all maps of four partitions with two replicas.
+    /// Tries all maps of four partitions with two replicas. That also checks how larger maps are judged.
     @Test
     void noOtherMapCopiesLess() {
         for (int seed = 0; seed < SEEDS; seed++) {
@@ -103,13 +103,13 @@ class PlacementTest {
             List<Member> members = IntStream.rangeClosed(2, 5)
                     .mapToObj(i -> drawn(new NodeId(i), random))
                     .toList();
-            Goals goals = new Goals(members, 4, 2);
-            int least = IntStream.range(0, 6 * 6 * 6 * 6)
+            PlacementGoals goals = new PlacementGoals(members, 4, 2);
+            List<PartitionMap> all = IntStream.range(0, 6 * 6 * 6 * 6)
                     .mapToObj(number -> numbered(number, members))
                     .filter(goals::areMetBy)
-                    .mapToInt(map -> copies(old, map))
-                    .min()
-                    .orElseThrow();
+                    .toList();
+            int least = all.stream().mapToInt(map -> copies(old, map)).min().orElseThrow();
+            all.forEach(map -> assertEquals(copies(old, map) == least, goals.isLeast(old, map)));
             assertEquals(least, copies(old, Placement.after(old, members, 2)), "seed " + seed);
         }
     }
@@ -142,7 +142,7 @@ class PlacementTest {
     void plansForHundredNodesAndManyPartitions() {
         List<Member> members = equal(100, 5);
         PartitionMap map = Placement.after(first(equal(50, 0), 4_096, 3), members, 3);
-        assertTrue(new Goals(members, 4_096, 3).areMetBy(map));
+        assertTrue(new PlacementGoals(members, 4_096, 3).areMetBy(map));
     }
 
     @Test
@@ -159,83 +159,5 @@ class PlacementTest {
             }
         }
         return copies;
-    }
-
-    /// Works shares out in another way than the planner: all grow by their weights, and stop when node or zone is full.
-    private static final class Goals {
-        private static final double ERROR = 1e-6;
-
-        private final Map<NodeId, String> zones = new HashMap<>();
-        private final Map<NodeId, Double> shares = new HashMap<>();
-        private final int partitions;
-        private int perZoneMax = 1;
-
-        Goals(List<Member> members, int partitions, int replicas) {
-            this.partitions = partitions;
-            members.forEach(one -> zones.put(one.node(), one.zone().isEmpty() ? "only " + one.node() : one.zone()));
-            while (zones.values().stream()
-                            .distinct()
-                            .mapToInt(zone -> Math.min(perZoneMax, Collections.frequency(zones.values(), zone)))
-                            .sum()
-                    < replicas) {
-                perZoneMax++;
-            }
-            members.forEach(one -> shares.put(one.node(), 0.0));
-            double left = (double) partitions * replicas;
-            while (left > ERROR / 10) {
-                List<Member> growing = members.stream()
-                        .filter(one -> Math.min(roomOf(one), roomOfZone(one)) > ERROR / 100)
-                        .toList();
-                left -= grow(growing, left);
-            }
-        }
-
-        private double grow(List<Member> growing, double left) {
-            double weights = growing.stream().mapToInt(Member::weight).sum();
-            double step = left / weights;
-            for (Member one : growing) {
-                double ofZone = growing.stream()
-                        .filter(other -> isInZoneOf(one.node(), other.node()))
-                        .mapToInt(Member::weight)
-                        .sum();
-                step = Math.min(step, Math.min(roomOf(one) / one.weight(), roomOfZone(one) / ofZone));
-            }
-            for (Member one : growing) {
-                shares.merge(one.node(), step * one.weight(), Double::sum);
-            }
-            return step * weights;
-        }
-
-        private boolean isInZoneOf(NodeId node, NodeId other) {
-            return zones.getOrDefault(node, "").equals(zones.get(other));
-        }
-
-        private double roomOf(Member one) {
-            return partitions - shares.getOrDefault(one.node(), 0.0);
-        }
-
-        private double roomOfZone(Member one) {
-            return (double) partitions * perZoneMax
-                    - shares.entrySet().stream()
-                            .filter(share -> isInZoneOf(one.node(), share.getKey()))
-                            .mapToDouble(Map.Entry::getValue)
-                            .sum();
-        }
-
-        boolean areMetBy(PartitionMap map) {
-            return zones.keySet().containsAll(map.nodes())
-                    && map.replicaSets().stream().allMatch(set -> isSpread(set.nodes()))
-                    && shares.entrySet().stream()
-                            .allMatch(share ->
-                                    Math.abs(map.partitionsOf(share.getKey()).size() - share.getValue()) < 1 - ERROR);
-        }
-
-        private boolean isSpread(List<NodeId> nodes) {
-            return nodes.stream()
-                    .allMatch(node -> nodes.stream()
-                                    .filter(other -> isInZoneOf(node, other))
-                                    .count()
-                            <= perZoneMax);
-        }
     }
 }
