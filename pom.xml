@@ -623,6 +623,7 @@
                   <arg>-XX:+UseCompactObjectHeaders</arg>
                   <arg>-XX:InlineSmallCode=1000</arg>
                   <arg>-XX:MaxInlineLevel=9</arg>
+                  <arg>-XX:SweeperThreshold=50</arg>
                   <arg>-XX:InitialRAMPercentage=50</arg>
                   <arg>-XX:MaxRAMPercentage=50</arg>
                   <arg>-jar</arg>
