@@ -4,6 +4,7 @@ import io.murmur.load.codec.Encrypted;
 import io.murmur.load.drill.Folders;
 import io.murmur.load.peer.CassandraTarget;
 import io.murmur.load.peer.PekkoDataTarget;
+import io.murmur.load.raft.Leader;
 import io.murmur.load.target.AttachedTarget;
 import io.murmur.load.target.EtcdTarget;
 import io.murmur.load.target.MurmurFleet;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Option;
 public final class Compare implements Callable<Integer> {
 
     private static final String TARGETS =
-            "murmur, raft, spread, tls, before, raft-before, spread-before, etcd, redis, cassandra, pekko-data,"
+            "murmur, raft, spread, direct, tls, before, raft-before, spread-before, etcd, redis, cassandra, pekko-data,"
                     + " attached";
 
     @Option(names = "--targets", split = ",", description = TARGETS + " (default: murmur,etcd).")
@@ -151,7 +152,7 @@ public final class Compare implements Callable<Integer> {
         return switch (name) {
             case "murmur" -> murmur(name, murmur, folder);
             case "tls" -> encrypted(name, murmur, folder);
-            case "raft", "spread" -> led(name, murmur, folder);
+            case "raft", "spread", "direct" -> led(name, murmur, folder);
             case "before" -> murmur(name, otherBuild(), folder);
             case "raft-before", "spread-before" -> led(name, otherBuild(), folder);
             case "etcd" -> new EtcdTarget(folder);
@@ -174,9 +175,11 @@ public final class Compare implements Callable<Integer> {
 
     /// The default namespace has leaders: one, or one for each partition.
     private static Target led(String name, Path script, Path folder) throws IOException {
-        String together = name.startsWith("spread") ? "off" : "on";
+        String together = name.startsWith("raft") ? "on" : "off";
         String settings = "murmur.namespaces.default { protocol = raft, together = " + together + " }\n";
-        return new MurmurTarget(name, new MurmurFleet(script.toAbsolutePath(), folder, Map.of(), settings));
+        MurmurFleet fleet = new MurmurFleet(script.toAbsolutePath(), folder, Map.of(), settings);
+        MurmurTarget target = new MurmurTarget(name, fleet);
+        return name.equals("direct") ? target.direct(Leader.ofSlots(fleet)) : target;
     }
 
     /// All connections of clients and between nodes are encrypted. `optional` lets the meters in without.

@@ -121,7 +121,9 @@ public final class Turns {
         long leadMillis = scenario.flood() ? FLOOD_LEAD_MILLIS : LEAD_MILLIS;
         return new Round(
                 target.addresses(),
-                address -> scenario.loose() ? target.looseCodec(address, space) : target.codec(address, space),
+                address -> aim == Round.Aim.FILL
+                        ? target.fillingCodec(address, space)
+                        : scenario.loose() ? target.looseCodec(address, space) : target.codec(address, space),
                 space,
                 Math.min(threads, scenario.connections()),
                 scenario.connections(),

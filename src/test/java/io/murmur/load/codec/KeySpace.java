@@ -1,5 +1,6 @@
 package io.murmur.load.codec;
 
+import io.murmur.bytes.SlotHash;
 import java.nio.ByteBuffer;
 import java.util.Random;
 
@@ -38,6 +39,13 @@ public final class KeySpace {
 
     public int valueBytes() {
         return valueBytes;
+    }
+
+    /// The slot of key number `key` in a Redis Cluster.
+    public int slotOf(long key) {
+        ByteBuffer bytes = ByteBuffer.allocate(KEY_BYTES);
+        putKey(key, bytes);
+        return SlotHash.slotOf(bytes.array());
     }
 
     /// Writes the bytes of key number `key`.

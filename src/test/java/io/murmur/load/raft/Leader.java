@@ -4,30 +4,53 @@ import io.murmur.load.target.Fleet;
 import io.murmur.load.target.RespClient;
 import io.murmur.resp.Reply;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
 
 /// Finds the node that leads the default namespace whenever it can.
 public final class Leader {
 
     private Leader() {}
 
+    private static final int SLOTS = 16_384;
+
+    /// The leader of the first slot, and so of a namespace that keeps its keys together.
     public static int of(Fleet fleet) throws IOException {
+        return ofSlots(fleet)[0];
+    }
+
+    /// The leader of each slot.
+    public static int[] ofSlots(Fleet fleet) throws IOException {
         Reply slots;
         try (RespClient client = new RespClient(fleet.address(0), RecordingClient.TIMEOUT_MILLIS)) {
             client.send("CLUSTER", "SLOTS");
             slots = client.answer();
         }
-        // A range of slots is its beginning, its end, and then the nodes, of which the first one leads.
-        if (slots instanceof Reply.Listing(var ranges)
-                && ranges.getFirst() instanceof Reply.Listing(var range)
-                && range.get(2) instanceof Reply.Listing(var node)) {
-            for (int i = 0; i < fleet.size(); i++) {
-                boolean hasHost =
-                        fleet.address(i).getHostString().equals(node.get(0).toString());
-                if (hasHost && Reply.number(fleet.address(i).getPort()).equals(node.get(1))) {
-                    return i;
-                }
+        if (!(slots instanceof Reply.Listing(var ranges))) {
+            throw new IOException("CLUSTER SLOTS was answered with " + slots);
+        }
+        int[] leaders = new int[SLOTS];
+        for (Reply one : ranges) {
+            // A range of slots is its beginning, its end, and then the nodes, of which the first one leads.
+            if (one instanceof Reply.Listing(var range) && range.get(2) instanceof Reply.Listing(var node)) {
+                Arrays.fill(leaders, numberOf(range.get(0)), numberOf(range.get(1)) + 1, placeOf(node, fleet));
             }
         }
-        throw new IOException("no node is named by CLUSTER SLOTS: " + slots);
+        return leaders;
+    }
+
+    private static int numberOf(Reply reply) {
+        return Math.toIntExact(((Reply.Whole) reply).value());
+    }
+
+    private static int placeOf(List<Reply> node, Fleet fleet) throws IOException {
+        for (int i = 0; i < fleet.size(); i++) {
+            boolean hasHost =
+                    fleet.address(i).getHostString().equals(node.get(0).toString());
+            if (hasHost && fleet.address(i).getPort() == numberOf(node.get(1))) {
+                return i;
+            }
+        }
+        throw new IOException("CLUSTER SLOTS names another node: " + node);
     }
 }

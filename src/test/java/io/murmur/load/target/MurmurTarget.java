@@ -4,13 +4,17 @@ import io.murmur.load.codec.Codec;
 import io.murmur.load.codec.KeySpace;
 import io.murmur.load.codec.LooseReads;
 import io.murmur.load.codec.RespCodec;
+import io.murmur.load.codec.SomeKeys;
 import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.meter.Gauges;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// Three Murmur nodes with their default configuration: N=3, W=R=2, durability fsync.
 public final class MurmurTarget implements Target {
@@ -23,6 +27,11 @@ public final class MurmurTarget implements Target {
     private final String name;
     private final MurmurFleet fleet;
     private final UnaryOperator<Codec> way;
+
+    /// The node that leads each slot, if clients send each key there; else empty.
+    private int[] leaders = {};
+
+    private final Map<InetSocketAddress, long[]> ledKeys = new HashMap<>();
 
     /// Uses the current build.
     public MurmurTarget(MurmurFleet fleet) throws IOException {
@@ -49,6 +58,12 @@ public final class MurmurTarget implements Target {
         }
     }
 
+    /// From now on each connection uses only keys that its node leads, as clients of Redis Cluster do.
+    public MurmurTarget direct(int[] leadersOfSlots) {
+        leaders = leadersOfSlots.clone();
+        return this;
+    }
+
     private static boolean canWrite(InetSocketAddress address) throws IOException {
         try (RespClient client = new RespClient(address, TIMEOUT_MILLIS)) {
             return "OK".equals(client.call("SET", PROBE, "yes"));
@@ -62,7 +77,8 @@ public final class MurmurTarget implements Target {
 
     @Override
     public String description() {
-        return "three nodes, N=3, W=R=2, durability fsync, connections to all three";
+        return "three nodes, N=3, W=R=2, durability fsync, connections to all three"
+                + (leaders.length == 0 ? "" : ", each key to its leader");
     }
 
     @Override
@@ -72,6 +88,21 @@ public final class MurmurTarget implements Target {
 
     @Override
     public Codec codec(InetSocketAddress address, KeySpace space) {
+        Codec codec = fillingCodec(address, space);
+        return leaders.length == 0
+                ? codec
+                : new SomeKeys(codec, ledKeys.computeIfAbsent(address, _ -> keysLedAt(address, space)));
+    }
+
+    private long[] keysLedAt(InetSocketAddress address, KeySpace space) {
+        int node = addresses().indexOf(address);
+        return LongStream.range(0, space.keys())
+                .filter(key -> leaders[space.slotOf(key)] == node)
+                .toArray();
+    }
+
+    @Override
+    public Codec fillingCodec(InetSocketAddress address, KeySpace space) {
         return way.apply(new RespCodec(space, 0, 0));
     }
 

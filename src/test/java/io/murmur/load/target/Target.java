@@ -26,6 +26,11 @@ public interface Target extends AutoCloseable {
         return codec(address, space);
     }
 
+    /// Creates a codec that writes the very keys it is given. By default it is the same.
+    default Codec fillingCodec(InetSocketAddress address, KeySpace space) {
+        return codec(address, space);
+    }
+
     /// Whether the store answers in the order of the requests, so that a connection may have several under way.
     default boolean answersInOrder() {
         return true;
