@@ -220,7 +220,8 @@ final class RaftPartitions implements AutoCloseable {
                 SETTLE_MILLIS,
                 Runtime.getRuntime().maxMemory() / UNSETTLED_PART,
                 settings.storage().cacheBytes() / 2,
-                ROW_BUFFER_BYTES);
+                ROW_BUFFER_BYTES,
+                settings.exchange().bytesPerSecond());
     }
 
     /// Before another node has confirmed this process, it may be the copy of a running one, or have an older state

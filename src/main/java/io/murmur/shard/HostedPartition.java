@@ -53,11 +53,22 @@ final class HostedPartition implements PartitionStep {
             case PartitionMessage.Submit submit -> replica.submit(submit, this);
             case PartitionMessage.Seek _ -> replica.seek(from, this);
             case PartitionMessage.AskRows ask -> replica.supply(from, ask, this);
-            case PartitionMessage.Page page -> replica.take(page, this);
+            case PartitionMessage.Page page -> {
+                shard.copying.spend(bytesOf(page));
+                replica.take(page, this);
+            }
             case PartitionMessage.AskDigests ask -> audited.answer(from, ask);
             case PartitionMessage.AskHeld ask -> audited.answer(from, ask);
             default -> throw new InvariantViolation("replicas do not take " + message);
         }
+    }
+
+    private static long bytesOf(PartitionMessage.Page page) {
+        return page.range() == null
+                ? 0
+                : page.range().rows().stream()
+                        .mapToLong(one -> one.row().item().weight())
+                        .sum();
     }
 
     boolean isLeader() {
@@ -200,6 +211,11 @@ final class HostedPartition implements PartitionStep {
     @Override
     public void grew(long bytes) {
         shard.grew(bytes);
+    }
+
+    @Override
+    public boolean mayCopy() {
+        return shard.copying.hasRoom(shard.now());
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
+import io.murmur.core.sync.Budget;
 import io.murmur.engine.Engine;
 import io.murmur.log.Log;
 import io.murmur.resp.Request;
@@ -88,6 +89,9 @@ public final class Shard implements AutoCloseable {
     private final long start;
     final Detours links;
     final DiskWatch disk;
+
+    /// Limits how fast partitions are copied to this node.
+    final Budget copying;
     /// Not complete while damaged files are being replaced.
     private CompletableFuture<StoredShard> files;
     private StoredRows stored;
@@ -147,6 +151,7 @@ public final class Shard implements AutoCloseable {
         this.now = currentTime();
         this.folder = folder;
         this.settings = settings;
+        this.copying = new Budget(settings.copyBytesPerSecond());
         this.engine = new Engine(settings.valueBytesMax(), supplies.context().extension());
         StoredShard found = openFiles(supplies.disk());
         this.files = CompletableFuture.completedFuture(found);

@@ -14,6 +14,7 @@ import io.murmur.log.LogSettings;
 /// @param cacheBytes memory for rows that were read: half for [RowCache], half for RocksDB
 /// @param bufferBytes memory for rows that are written. When half of it is used they go to the disk, and the log
 ///     forgets them
+/// @param copyBytesPerSecond how fast the rows of partitions that move to this node are fetched
 public record ShardSettings(
         RaftSettings raft,
         CallerSettings caller,
@@ -23,4 +24,5 @@ public record ShardSettings(
         int settleMillis,
         long unsettledBytesMax,
         long cacheBytes,
-        long bufferBytes) {}
+        long bufferBytes,
+        long copyBytesPerSecond) {}

@@ -171,7 +171,8 @@ final class ThreeShards implements AutoCloseable {
                 settleMillis,
                 1 << 16,
                 1 << 20,
-                1 << 19);
+                1 << 19,
+                1 << 24);
     }
 
     /// Gives a partition other replicas, at the running nodes and for the next starts.

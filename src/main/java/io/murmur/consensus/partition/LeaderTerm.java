@@ -8,6 +8,7 @@ import io.murmur.consensus.partition.PartitionMessage.Submit;
 import io.murmur.consensus.partition.PartitionMessage.Watched;
 import io.murmur.consensus.raft.LogEntry;
 import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.core.machine.Invariant;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.LookupTable;
 import io.murmur.core.machine.NodeId;
@@ -143,6 +144,9 @@ final class LeaderTerm {
     private List<Notice> notices = new ArrayList<>();
     private final List<Waiting> newReads = new ArrayList<>();
     private long batchBytes;
+
+    /// The place in the log on which its answers count.
+    private long batchIndex;
     /// The last entry that the command at work has seen.
     private long seenIndex;
 
@@ -399,6 +403,7 @@ final class LeaderTerm {
     }
 
     private void change(Workspace keys, long index) {
+        batchIndex = changes.isEmpty() && answers.isEmpty() ? index : batchIndex;
         keys.changes().forEach((key, item) -> {
             changes.put(key, item);
             newest.put(key, new Newest(item, index));
@@ -437,7 +442,9 @@ final class LeaderTerm {
             wallMillis = Math.max(wallMillis, step.now().wallMillis());
             Change change = new Change(wallMillis, changes, answers, notices);
             notices = new ArrayList<>();
-            uncommitted.put(raft.append(change.encoded(), step), change);
+            long index = raft.append(change.encoded(), step);
+            Invariant.check(index == batchIndex, "nothing is appended while a batch is open");
+            uncommitted.put(index, change);
             changes = new TreeMap<>();
             answers = new ArrayList<>();
             batchBytes = 0;

@@ -130,14 +130,18 @@ public final class PartitionReplica {
             if (fetch == null || (fetch.term != raft.term() && !hasFetched())) {
                 fetch = new RowFetch(raft.term(), random.nextLong(), rows, step);
             }
-            boolean isMember = raft.asksForRows(step);
-            fetch.tick(leader, isMember, isMember ? applied : 0, step);
+            if (!raft.isCopied() || step.mayCopy() || !fetch.mayRest(step)) {
+                boolean isMember = raft.asksForRows(step);
+                fetch.tick(leader, isMember, isMember ? applied : 0, step);
+            }
         }
         react(step);
     }
 
     /// See [RaftReplica#follow].
     public void follow(Replicas replicas, PartitionStep step) {
+        // A leader appends an entry in each epoch, and the open batch counts on the next place in the log.
+        endBatch(step);
         raft.follow(replicas, step);
         react(step);
     }

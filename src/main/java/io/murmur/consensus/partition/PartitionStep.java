@@ -14,6 +14,11 @@ public interface PartitionStep extends RaftStep {
     /// A command has added about so much to the open batch.
     default void grew(long bytes) {}
 
+    /// Whether the rate at which this node copies partitions allows another page of rows.
+    default boolean mayCopy() {
+        return true;
+    }
+
     /// Whether another command may run before the log is written.
     default boolean hasRoom() {
         return true;

@@ -16,6 +16,9 @@ final class RowFetch {
 
     private static final int RESEND_MILLIS = 300;
     private static final int RESEND_MILLIS_MAX = 5_000;
+    /// However low the rate is, it asks before its leader has forgotten it, see [RowSupply].
+    private static final int REST_MILLIS_MAX = 5_000;
+
     private static final int SCAN_ROWS_MAX = 500;
 
     final long term;
@@ -25,6 +28,9 @@ final class RowFetch {
     private long taken;
     private int resendMillis = RESEND_MILLIS;
     private long againNanos;
+    /// Until when it may wait before it asks for the next page.
+    private long restNanos;
+
     /// Set when all rows are here.
     private PartitionMessage.@Nullable End end;
     /// Whether the rows are all of one state.
@@ -36,6 +42,12 @@ final class RowFetch {
         this.id = id;
         this.rows = rows;
         this.againNanos = step.now().nanos();
+        this.restNanos = step.now().nanosAfterMillis(REST_MILLIS_MAX);
+    }
+
+    /// Whether it can wait before it asks for the next page. Not while it lags behind the writes of clients.
+    boolean mayRest(RaftStep step) {
+        return !step.now().hasReached(restNanos);
     }
 
     /// Asks for the next page; ever later for one that does not come, which may be large.
@@ -68,6 +80,7 @@ final class RowFetch {
         isWhole = end != null;
         resendMillis = RESEND_MILLIS;
         againNanos = step.now().nanos();
+        restNanos = step.now().nanosAfterMillis(page.range() == null ? 0 : REST_MILLIS_MAX);
     }
 
     private void replace(Range range) {

@@ -43,8 +43,9 @@ final class RowSupply {
         private final long fetch;
         /// The last page it had before the first one of this receiver.
         private final long before;
-        /// An entry that others have to hold first; 0 if none has to.
-        private final long neededIndex;
+        /// An entry that others have to hold first; 0 if none has to, or they have held it. In a later epoch there
+        /// may be no majority without the replica.
+        private long neededIndex;
         /// What was not answered yet.
         private @Nullable AskRows asked;
         /// Whether rows for the next page are being read from disk.
@@ -124,9 +125,10 @@ final class RowSupply {
                         || one.getValue().changed.size() > CHANGED_MAX);
         receivers.forEach((node, receiver) -> {
             AskRows ask = receiver.asked;
-            boolean isTime =
-                    receiver.neededIndex == 0 || Math.min(applied, raft.heldWithout(node)) >= receiver.neededIndex;
-            if (ask != null && isTime && !receiver.isLoading) {
+            if (receiver.neededIndex > 0 && Math.min(applied, raft.heldWithout(node)) >= receiver.neededIndex) {
+                receiver.neededIndex = 0;
+            }
+            if (ask != null && receiver.neededIndex == 0 && !receiver.isLoading) {
                 try {
                     Page page = receiver.sent;
                     if (page == null || page.number() == ask.taken()) {

@@ -122,6 +122,8 @@ final class Leading implements Role {
         for (NodeId node : next.all()) {
             if (!node.equals(self)) {
                 Follower one = Objects.requireNonNullElseGet(follower(node), () -> new Follower(node, index));
+                // A follower that was in this epoch first has dropped what was on its way.
+                one.next = one.matched == 0 ? one.next : one.matched + 1;
                 one.held = 0;
                 one.round = 0;
                 all.add(one);

@@ -5,6 +5,7 @@ import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Value;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -39,6 +40,12 @@ public final class RaftReplica {
     private final LogState state;
     private final RecentEntries entries;
     private final SyncMarks disk;
+    /// Messages of epochs that this replica does not know yet. Nodes adopt an epoch within milliseconds of each other,
+    /// and what is dropped meanwhile would be sent again much later.
+    private final List<Early> early = new ArrayList<>();
+
+    private record Early(NodeId from, RaftMessage message) {}
+
     private Role role = new Role.Following();
     private Replicas replicas;
     private long commitIndex;
@@ -99,6 +106,11 @@ public final class RaftReplica {
             case Role.Following following -> following.leader;
             case Role.Campaigning _ -> null;
         };
+    }
+
+    /// Whether it is being copied to this node, while the log does not depend on it yet.
+    public boolean isCopied() {
+        return self.equals(replicas.joining()) && !replicas.isJoint();
     }
 
     /// Whether it votes, acknowledges and may lead.
@@ -225,6 +237,9 @@ public final class RaftReplica {
         } else if (isNewEpoch) {
             role = new Role.Following();
         }
+        List<Early> kept = List.copyOf(early);
+        early.clear();
+        kept.forEach(one -> receive(one.from(), one.message(), step));
     }
 
     /// Whether a move may go to its next stage, as far as this replica is concerned. If that is not known yet, it asks.
@@ -421,8 +436,11 @@ public final class RaftReplica {
     public void receive(NodeId from, RaftMessage sent, RaftStep step) {
         long epoch = sent instanceof RaftMessage.InEpoch later ? later.epoch() : 1;
         RaftMessage message = sent instanceof RaftMessage.InEpoch later ? later.message() : sent;
-        if (!replicas.has(from)
-                || (epoch != replicas.epoch() && settings.safeguards().has(Safeguard.REFUSE_OTHER_EPOCH))) {
+        boolean isOther = epoch != replicas.epoch() && settings.safeguards().has(Safeguard.REFUSE_OTHER_EPOCH);
+        if (isOther && epoch > replicas.epoch() && early.size() < UNANSWERED_MESSAGES) {
+            early.add(new Early(from, sent));
+        }
+        if (isOther || !replicas.has(from)) {
             return;
         }
         if (message.term() > state.term() && !message.isOnTrial()) {
@@ -509,8 +527,12 @@ public final class RaftReplica {
                 || !settings.safeguards().has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
         boolean mayVote = remembers && hasAll;
         if (ask.isTrial()) {
-            boolean isGranted = !hasLeader(from, step) && mayVote && ask.term() > state.term();
+            boolean isLed = hasLeader(from, step);
+            boolean isGranted = !isLed && mayVote && ask.term() > state.term();
             tell(step, from, new RaftMessage.Vote(isGranted ? ask.term() : state.term(), isGranted, true));
+            if (!isLed && !hasAll) {
+                standInJointStage(step);
+            }
         } else if (ask.term() < state.term()) {
             tell(step, from, new RaftMessage.Vote(state.term(), false, false));
         } else if (mayVote && role instanceof Role.Following following) {
@@ -523,6 +545,18 @@ public final class RaftReplica {
             }
         } else if (role instanceof Role.Campaigning own && !own.isTrial && !(hasAll && goesFirst(from, ask))) {
             // Both have voted for themselves. One begins anew at once, or both would wait for their time to end.
+            campaign(true, step);
+        }
+    }
+
+    /// A joining replica leaves it to the others to lead. But where it holds more than they do and its vote counts,
+    /// none of them may be able to win.
+    private void standInJointStage(RaftStep step) {
+        if (replicas.isJoint()
+                && self.equals(replicas.joining())
+                && state.isMember()
+                && role instanceof Role.Following following
+                && following.candidate == null) {
             campaign(true, step);
         }
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.partition.PartitionMessage.Watched;
 import io.murmur.core.machine.Key;
+import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.machine.Value;
@@ -17,9 +18,12 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PartitionReplicaTest {
 
@@ -176,6 +180,33 @@ class PartitionReplicaTest {
         a.lead(b, c);
         a.askForRows(c);
         assertTrue(a.hasSentRowsTo(c));
+    }
+
+    @ParameterizedTest(name = "the rate allows it again: {0}")
+    @ValueSource(booleans = {true, false})
+    void copiesAtTheRateOfItsNodeButBeforeTheLeaderForgetsIt(boolean isAllowed) {
+        TestPartition joining = TestPartition.joining(new NodeId(4), List.of(a, b, c));
+        a.submit(1, 1, "SET", "k", "v");
+        TestPartition.settle(a, b, c, joining);
+        joining.mayCopy = false;
+        joining.tick();
+        assertFalse(joining.hasAskedForRows());
+
+        joining.mayCopy = isAllowed;
+        joining.nanos += isAllowed ? 0 : 5_000_000_000L;
+        joining.tick();
+        assertTrue(joining.hasAskedForRows());
+    }
+
+    /// Else its answers would be given when the entry of the epoch is committed, before their own is.
+    @Test
+    void openBatchGoesToTheLogBeforeTheEntryOfANewEpoch() {
+        a.lead(b, c);
+        long next = a.entries() + 1;
+        a.submitBeforeEpoch(2, List.of(a, b, c), "SET", "k", "v");
+        assertEquals(
+                Set.of(Key.of("k")),
+                Change.of(a.raft.entry(next).payload()).items().keySet());
     }
 
     @Test

@@ -48,14 +48,15 @@ final class TestPartition implements PartitionStep {
     private final List<Answered> answers = new ArrayList<>();
     final List<PartitionMessage.Announced> announced = new ArrayList<>();
     long roomBytes = Long.MAX_VALUE;
+    boolean mayCopy = true;
+    long nanos;
     private int unsynced;
 
-    private TestPartition(NodeId node, List<NodeId> members, Safeguards safeguards) {
+    private TestPartition(NodeId node, Replicas replicas, boolean isMember, Safeguards safeguards) {
         this.node = node;
-        SettledState state = SettledState.nothing(true);
+        SettledState state = SettledState.nothing(isMember);
         var settings = new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, safeguards);
-        this.raft = new RaftReplica(
-                node, Replicas.first(members), state.log(safeguards), settings, new SplittableRandom(node.bits()));
+        this.raft = new RaftReplica(node, replicas, state.log(safeguards), settings, new SplittableRandom(node.bits()));
         this.replica = new PartitionReplica(
                 raft,
                 new Engine(1 << 20),
@@ -69,7 +70,7 @@ final class TestPartition implements PartitionStep {
         List<NodeId> members =
                 LongStream.rangeClosed(1, 3).mapToObj(NodeId::new).toList();
         return members.stream()
-                .map(member -> new TestPartition(member, members, safeguards))
+                .map(member -> new TestPartition(member, Replicas.first(members), true, safeguards))
                 .toList();
     }
 
@@ -191,7 +192,7 @@ final class TestPartition implements PartitionStep {
 
     @Override
     public Now now() {
-        return new Now(0, wallMillis);
+        return new Now(nanos, wallMillis);
     }
 
     @Override
@@ -211,6 +212,38 @@ final class TestPartition implements PartitionStep {
         } else {
             sent.add(new Sent(to, message));
         }
+    }
+
+    /// It is being copied to this node, which has nothing yet.
+    static TestPartition joining(NodeId node, List<TestPartition> whole) {
+        var next = new Replicas(2, whole.stream().map(one -> one.node).toList(), node, null, false);
+        TestPartition joining = new TestPartition(node, next, false, Safeguards.ALL);
+        whole.forEach(one -> one.replica.follow(next, one));
+        return joining;
+    }
+
+    void tick() {
+        replica.tick(this);
+    }
+
+    /// A command arrives, and then an epoch with the same replicas, before the batch has ended.
+    void submitBeforeEpoch(long epoch, List<TestPartition> all, String... command) {
+        Name name = new Name(new Caller(node, 1), 1, 1);
+        replica.submit(
+                new Submit(name, 1, 0, false, Client.in(0), false, null, List.of(), List.of(Request.of(command))),
+                this);
+        var next = new Replicas(epoch, all.stream().map(one -> one.node).toList(), null, null, false);
+        all.forEach(one -> one.replica.follow(next, one));
+        replica.endBatch(this);
+    }
+
+    boolean hasAskedForRows() {
+        return sent.stream().anyMatch(one -> one.message() instanceof AskRows);
+    }
+
+    @Override
+    public boolean mayCopy() {
+        return mayCopy;
     }
 
     void expire() {
