@@ -109,6 +109,9 @@ public sealed interface Fact {
     /// How many live keys a node has counted in the end, and how many of its rows are live.
     record OwnCount(NodeId node, int partition, long counted, long rows) implements Fact {}
 
+    /// An operator has given up the data of a node, which may go on for a while without knowing it.
+    record DeclaredLost(NodeId node, long nanos) implements Fact {}
+
     /// Which of its own counters a replica knows to be applied or void in the end, and the last one it
     /// assigned.
     record OwnCounters(ActorId self, int partition, IntervalSet known, long last) implements Fact {}

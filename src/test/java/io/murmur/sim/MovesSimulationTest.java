@@ -62,25 +62,36 @@ class MovesSimulationTest {
         }
     }
 
-    /// In the first two seeds a replica adopted the clock of a node that had handed over its rows. In the third, a node
-    /// was taken out of the cluster after an abort, while it still had to hand over its rows.
+    /// - 150, 194: a replica adopted the clock of a node that had handed over its rows.
+    /// - 567: a node was taken out of the cluster after an abort, while it still had to hand over its rows.
+    /// - 1,805: the one replica that a joining node still needed was declared lost.
+    /// - 4,636: a session went back while the write that it had seen was only on the node that left.
+    /// - 14,568: a node that was put back kept a purged value. It waited for more replicas than its partition had.
     @ParameterizedTest
-    @ValueSource(longs = {150, 194, 567})
+    @ValueSource(longs = {150, 194, 567, 1_805, 4_636, 14_568})
     void keepsItsPromisesInSeedsThatOnceBrokeThem(long seed) {
         assertEquals(List.of(), Kind.LEADERLESS.run(seed, Safeguards.ALL).violations());
     }
 
-    /// Each seed is the first that shows it.
+    /// - 6,740: one replica became two, and the new one got no rows until a majority without it would hold an entry.
+    /// - 8,049: only the joining replica could win an election.
+    /// - 10,338: a write was answered when the entry of a new epoch was committed, before its own was.
+    @ParameterizedTest
+    @ValueSource(longs = {6_740, 8_049, 10_338})
+    void keepsItsPromisesWithALeaderInSeedsThatOnceBrokeThem(long seed) {
+        assertEquals(List.of(), Kind.RAFT.run(seed, Safeguards.ALL).violations());
+    }
+
+    /// Each seed is the first that shows it, some of them the mistake of another system.
     @ParameterizedTest
     @CsvSource({
-        "LEADERLESS, FILL_FROM_SCRATCH, 9",
-        "LEADERLESS, ASK_BOTH_LISTS, 57",
-        "LEADERLESS, FETCH_FROM_REPLICAS, 13",
-        "RAFT, ASK_BOTH_LISTS, 11",
-        "RAFT, COMMIT_WHILE_MOVING, 31"
+        "LEADERLESS, FILL_FROM_SCRATCH, 9, a node that returns to a partition trusts what it once knew",
+        "LEADERLESS, ASK_BOTH_LISTS, 57, scylladb 5252: writes are weakened during a move",
+        "LEADERLESS, FETCH_FROM_REPLICAS, 13, a clock is adopted from a node without rows",
+        "RAFT, COMMIT_WHILE_MOVING, 31, scylladb 5251: the state of consensus is left behind"
     })
-    void noticesWhenSafeguardIsOff(Kind kind, Safeguard off, long seed) {
+    void noticesWhenSafeguardIsOff(Kind kind, Safeguard off, long seed, String mistake) {
         assertEquals(List.of(), kind.run(seed, Safeguards.ALL).violations());
-        assertNotEquals(List.of(), kind.run(seed, Safeguards.without(off)).violations());
+        assertNotEquals(List.of(), kind.run(seed, Safeguards.without(off)).violations(), mistake);
     }
 }

@@ -21,6 +21,7 @@ import io.murmur.core.value.type.hyperloglog.RedisForm;
 import io.murmur.core.version.VersionVector;
 import io.murmur.sim.check.Conditions;
 import io.murmur.sim.check.part.AdditionsAreCounted;
+import io.murmur.sim.epochs.SimEpochs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -266,7 +267,10 @@ final class SimClient {
     }
 
     private void noteTold(History.Operation operation, ClientOperation.Put put, Outcome outcome) {
+        // While the first replica of a key changes, two may carry out its writes.
+        SimEpochs epochs = cluster.epochs();
         if (outcome instanceof Outcome.Written written
+                && (epochs == null || !epochs.hasChangedSince(operation.startNanos() - Conditions.SETTLE_NANOS))
                 && put.isAnsweredInTurn()
                 && cluster.options().isTimely()
                 && cluster.conditions()
@@ -379,7 +383,7 @@ final class SimClient {
         return cluster.options().isTimely()
                 && !cluster.options().sessions()
                 && operation instanceof ClientOperation.OfKey ofKey
-                && (cluster.epochs() == null || isOwedWhileMoving(began))
+                && isOwedWhileMoving(at, began)
                 && cluster.conditions()
                         .owes(new Conditions.Request(
                                 at,
@@ -391,9 +395,12 @@ final class SimClient {
     }
 
     /// The replicas of a key change, so all nodes have to be well. A node that joins while its clock is ahead takes
-    /// operations for forgotten until that time has come.
-    private boolean isOwedWhileMoving(long began) {
-        return !cluster.options().clocksWrong()
-                && cluster.conditions().areGood(began, cluster.world().nanos());
+    /// operations for forgotten until that time has come. One that was declared lost owes nothing.
+    private boolean isOwedWhileMoving(int at, long began) {
+        SimEpochs epochs = cluster.epochs();
+        return epochs == null
+                || (!cluster.options().clocksWrong()
+                        && !epochs.lostNanos().containsKey(cluster.ids().get(at))
+                        && cluster.conditions().areGood(began, cluster.world().nanos()));
     }
 }

@@ -309,9 +309,6 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     }
 
     private void handle(NodeId from, Message message, Deadline deadline) {
-        if (Boolean.getBoolean("msg"))
-            System.out.println("M " + cluster.world().nanos() / 1000000 + " " + from + ">" + self.node() + " e"
-                    + known().partitionMap().epoch() + " " + message); // DBG
         switch (message) {
             case ReplicaRequest.Change change -> laneOf(change).enqueue(from, change, deadline);
             case ReplicaRequest.Look _ when deadline.hasPassed(now()) -> {}

@@ -371,10 +371,17 @@ public final class Simulation {
     private List<Dot> lostEvents(int partition) {
         return cluster.history().creationsIn(partition).stream()
                 .filter(creating -> members().stream()
+                        .filter(node -> !isDeclaredLost(node))
                         .noneMatch(node -> writesAs(node, creating.dot().actor())
                                 || node.disk().object(creating.key()).context().covers(creating.dot())))
                 .map(History.Creating::dot)
                 .toList();
+    }
+
+    /// It may still run, and not know it.
+    private boolean isDeclaredLost(SimNode node) {
+        SimEpochs epochs = cluster.epochs();
+        return epochs != null && epochs.latest().lostNodes().contains(node.id());
     }
 
     private static boolean writesAs(SimNode node, ActorId actor) {
@@ -482,6 +489,10 @@ public final class Simulation {
                 history.violate("never answered: " + operation);
             }
         }
+        SimEpochs epochs = cluster.epochs();
+        if (epochs != null) {
+            epochs.lostNanos().forEach((node, nanos) -> history.note(new Fact.DeclaredLost(node, nanos)));
+        }
         noteDisks();
         scans.forEach(SimScan::judge);
         checkers().forEach(checker -> checker.check(history));
@@ -500,7 +511,9 @@ public final class Simulation {
                 new CountsAreExact()));
         if (options.exchanges()) {
             checkers.add(new ReplicasConverge());
-            if (!options.clocksWrong()) {
+            // The gaps of a lost incarnation stay if its node has left, see design-membership.md.
+            boolean mayKeepGaps = options.losesDataDirectory() && members().size() < nodes.size();
+            if (!options.clocksWrong() && !mayKeepGaps) {
                 checkers.add(new DeletesAreForgotten());
             }
         }
@@ -541,7 +554,8 @@ public final class Simulation {
                     new ElementsFollowTheirWriters(!options.clocksWrong()),
                     new AdditionsAreCounted(options.conflict(), !options.clocksWrong())));
         }
-        if (options.readsGoForward()) {
+        SimEpochs epochs = cluster.epochs();
+        if (options.readsGoForward() && (epochs == null || 2 * options.readQuorum() > epochs.replicasMax())) {
             checkers.addAll(List.of(new ReadsNeverGoBack(), new SupersededStaysSuperseded()));
         }
         return checkers;

@@ -177,6 +177,9 @@ final class ReadMachine implements RequestMachine {
             askUpTo(answers.asked() + 1, now, out);
             return;
         }
+        if (answers.areAllBehind() && target.awaitsRows()) {
+            return;
+        }
         List<NodeId> unlike = answers.merge();
         unlike.forEach(replica -> answers.ask(replica, true, ticket.waitsMillis(now), out));
         if (!unlike.isEmpty()) {

@@ -67,6 +67,12 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         private Progress(long since) {
             this.since = since;
         }
+
+        /// What was copied stays.
+        private void beginAnew() {
+            sources.clear();
+            denials = new PurgeEvidence();
+        }
     }
 
     private final ExchangeSettings settings;
@@ -159,8 +165,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         }
         if (progress.epoch != replicas.epoch()) {
             progress.epoch = replicas.epoch();
-            progress.sources.clear();
-            progress.denials = new PurgeEvidence();
+            progress.beginAnew();
             caughtUp.remove(partition);
         }
     }
@@ -214,6 +219,10 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         if (needed == 0) {
             caughtUp.put(partition, progress.epoch);
             return;
+        }
+        if (progress.sources.size() >= needed || progress.sources.stream().anyMatch(cluster::isLost)) {
+            // A replica was declared lost meanwhile, so those that are left count anew.
+            progress.beginAnew();
         }
         sources.removeIf(node -> progress.sources.contains(node) || !cluster.isReachable(node));
         if (sources.isEmpty()) {

@@ -191,7 +191,7 @@ final class PurgedKeyCleanup implements ExchangePhase {
         for (Sibling sibling : purged) {
             Dot dot = sibling.dot();
             kit.denials().note(kit.peer(), key.key(), dot);
-            if (kit.denials().count(key.key(), dot) >= kit.sourcesNeeded()) {
+            if (kit.denials().count(key.key(), dot) >= denialsNeeded(key.partition())) {
                 dropped.add(dot);
             }
         }
@@ -203,6 +203,14 @@ final class PurgedKeyCleanup implements ExchangePhase {
                             new FetchedObjects.PurgedEvents(key.partition(), epoch, key.key(), dropped), now, out);
         }
         advance(now, out);
+    }
+
+    /// A partition may have fewer replicas than others while their number changes, and lost ones say nothing.
+    private long denialsNeeded(int partition) {
+        long others = cluster.replicasOf(partition).nodes().stream()
+                .filter(node -> !node.equals(kit.self()) && !cluster.isLost(node))
+                .count();
+        return Math.min(others, kit.sourcesNeeded());
     }
 
     @Override

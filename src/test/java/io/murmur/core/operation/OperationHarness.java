@@ -57,7 +57,7 @@ final class OperationHarness {
 
     /// @param fallbacks which of the three only stand in for replicas
     OperationHarness(List<NodeId> fallbacks) {
-        target = new Target(A, 5, 7, Voters.of(List.of(A, B, C)), fallbacks, CORRELATION);
+        target = new Target(A, 5, 7, Voters.of(List.of(A, B, C)), fallbacks, false, CORRELATION);
     }
 
     /// A read at these replicas, none of which has a reason to go first, while one of them cannot be reached.

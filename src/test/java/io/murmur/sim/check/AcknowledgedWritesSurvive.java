@@ -77,7 +77,15 @@ public final class AcknowledgedWritesSurvive implements Checker {
                 return true;
             }
         }
-        return false;
+        // A node that stood in supersedes its own earlier write, though it has forgotten what that one knew.
+        return history.creationsOf(creating.key()).stream()
+                .filter(later -> later.tryNanos() > creating.tryNanos() && supersedes(later, creating))
+                .anyMatch(later -> seen.context().covers(later.dot()) && survives(history, later, seen));
+    }
+
+    private static boolean supersedes(History.Creating later, History.Creating creating) {
+        return later.object().context().covers(creating.dot())
+                && !later.object().holds(creating.dot());
     }
 
     /// Whether the operation that `sibling` shows knew the event, by this dot or by another dot of the same
@@ -87,7 +95,6 @@ public final class AcknowledgedWritesSurvive implements Checker {
         return history.creationsOf(creating.key()).stream()
                 .filter(later -> later.operation().equals(sibling.operation()))
                 .filter(later -> seen.context().covers(later.dot()))
-                .anyMatch(later -> later.object().context().covers(creating.dot())
-                        && !later.object().holds(creating.dot()));
+                .anyMatch(later -> supersedes(later, creating));
     }
 }

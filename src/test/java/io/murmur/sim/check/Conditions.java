@@ -16,7 +16,7 @@ public final class Conditions {
 
     /// For this long, nanoseconds, nodes may not notice a change. No answer that depends on the change is
     /// required before.
-    static final long SETTLE_NANOS = 1_000_000_000;
+    public static final long SETTLE_NANOS = 1_000_000_000;
 
     private static final long ONGOING = Long.MAX_VALUE;
 

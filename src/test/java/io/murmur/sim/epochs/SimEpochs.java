@@ -13,7 +13,10 @@ import io.murmur.core.ring.ClusterId;
 import io.murmur.core.ring.Move;
 import io.murmur.sim.World;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -48,7 +51,9 @@ public final class SimEpochs {
     private final List<NodeId> ids;
     private final List<SimSteward> stewards = new ArrayList<>();
     private final TreeMap<Long, FormedCluster> decided = new TreeMap<>();
+    private final Map<NodeId, Long> lostNanos = new TreeMap<>();
     private boolean hasLostNode;
+    private long changedNanos = Long.MIN_VALUE;
 
     /// Forms a cluster of all nodes.
     public SimEpochs(
@@ -93,6 +98,25 @@ public final class SimEpochs {
         return decided.lastEntry().getValue();
     }
 
+    /// Whether any list of replicas has changed since then.
+    public boolean hasChangedSince(long nanos) {
+        return changedNanos >= nanos;
+    }
+
+    /// When each node was declared lost.
+    public Map<NodeId, Long> lostNanos() {
+        return Collections.unmodifiableMap(lostNanos);
+    }
+
+    /// The most replicas that a plan has aimed at.
+    public int replicasMax() {
+        return decided.values().stream()
+                .mapToInt(formed -> Objects.requireNonNullElse(formed.nextRules(), formed.rules())
+                        .replicas())
+                .max()
+                .orElseThrow();
+    }
+
     World world() {
         return world;
     }
@@ -102,23 +126,15 @@ public final class SimEpochs {
     }
 
     void decided(FormedCluster formed) {
+        if (formed.epoch() > latest().epoch()
+                && !formed.partitionMap()
+                        .replicaSets()
+                        .equals(latest().partitionMap().replicaSets())) {
+            changedNanos = world.nanos();
+        }
+        formed.lostNodes().forEach(node -> lostNanos.putIfAbsent(node, world.nanos()));
         FormedCluster other = decided.putIfAbsent(formed.epoch(), formed);
         world.trace("epoch " + formed.epoch());
-        if (other == null && Boolean.getBoolean("dbg"))
-            System.out.println(world.nanos() / 1000000 + " e" + formed.epoch() + " "
-                    + formed.members().stream()
-                            .map(m -> m.node().toString().substring(12)
-                                    + m.state().name().charAt(0))
-                            .toList()
-                    + " st" + formed.stewards().nodes() + " "
-                    + formed.partitionMap()
-                            .replicaSets()
-                            .toString()
-                            .replaceAll("ReplicaSet|Move|stage=|nodes=|, move=null", "")
-                    + (formed.planning().plan() == null
-                            ? ""
-                            : " plan N" + formed.planning().plan().rules().replicas()
-                                    + formed.planning().plan().awaited())); // DBG
         if (other != null && !other.equals(formed)) {
             violations.accept("epoch " + formed.epoch() + " was decided twice");
         }

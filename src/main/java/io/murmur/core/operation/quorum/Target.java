@@ -10,8 +10,16 @@ import java.util.List;
 /// @param self this node
 /// @param voters the partition's replicas, preferred first; in a sloppy namespace, fallback nodes may replace some
 /// @param fallbacks those fallback nodes
+/// @param awaitsRows whether a former replica has still to hand over its rows, which may have unacknowledged writes
 /// @param correlation identifies the request; its lowest [#PHASE_BITS] bits are zero and count the request's phases
-public record Target(NodeId self, int partition, long epoch, Voters voters, List<NodeId> fallbacks, long correlation) {
+public record Target(
+        NodeId self,
+        int partition,
+        long epoch,
+        Voters voters,
+        List<NodeId> fallbacks,
+        boolean awaitsRows,
+        long correlation) {
 
     /// A request has at most 16 phases.
     public static final int PHASE_BITS = 4;

@@ -52,7 +52,9 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
     }
 
     private Target targetOf(int partition, Voters voters, List<NodeId> fallbacks, long correlation) {
-        return new Target(cluster.self(), partition, cluster.epochOf(partition), voters, fallbacks, correlation);
+        boolean awaitsRows = cluster.replicasOf(partition).isIn(Move.Stage.LEAVING);
+        return new Target(
+                cluster.self(), partition, cluster.epochOf(partition), voters, fallbacks, awaitsRows, correlation);
     }
 
     /// Whether the partition of a target has another epoch by now.

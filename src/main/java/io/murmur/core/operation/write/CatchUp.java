@@ -20,7 +20,7 @@ import java.util.List;
 ///
 /// 1. Ask the local replica. If it has applied everything, the write may start.
 /// 2. Otherwise ask all replicas, until one has applied everything or all have answered. What all of them lack is held
-///    by no replica any more.
+///    by no replica any more, unless a former one has yet to hand it over.
 /// 3. Merge their objects into the local replica. The write may start when that is durable.
 ///
 /// If the local replica refuses the merge because it has purged part of it, step 2 is repeated until anti-entropy has
@@ -110,7 +110,7 @@ public final class CatchUp implements WritePhase {
     private Progress hearBehind(NodeId from, StoredObject object) {
         merged = merge.merge(merged, object);
         behind.add(from);
-        number = behind.count() == target.replicas().size() ? MERGING : ASKING;
+        number = behind.count() == target.replicas().size() && !target.awaitsRows() ? MERGING : ASKING;
         boolean isNext = number == MERGING || !asksAll;
         asksAll = true;
         return isNext ? Progress.NEXT_ROUND : Progress.WAITING;

@@ -39,7 +39,7 @@ class StaleReplicasTest {
 
     /// `A` and `B` answer so many reads; what one of them lacks the other has.
     private void read(int times, StoredObject heldByA) {
-        Target target = new Target(A, 0, 1, Voters.of(REPLICAS), List.of(), 0);
+        Target target = new Target(A, 0, 1, Voters.of(REPLICAS), List.of(), false, 0);
         var request =
                 new ReadRequest(Key.of("k"), new Level(2, 2), ReadRepair.BLOCKING, REPLICAS, true, VersionVector.EMPTY);
         for (int i = 0; i < times; i++) {

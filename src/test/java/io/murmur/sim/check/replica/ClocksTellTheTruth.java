@@ -16,12 +16,18 @@ public final class ClocksTellTheTruth implements Checker {
             for (History.Creating creating : history.creationsIn(knew.partition())) {
                 Key key = creating.key();
                 VersionVector context = knew.contexts().getOrDefault(key, VersionVector.EMPTY);
-                boolean isLost = knew.nowhere().contains(creating.dot());
+                boolean isLost = knew.nowhere().contains(creating.dot()) || isAfterLoss(history, creating);
                 if (knew.clock().covers(creating.dot()) && !context.covers(creating.dot()) && !isLost) {
                     history.violate(knew.replica() + " counted " + creating.dot() + " of " + key
                             + " as applied and knew " + context);
                 }
             }
         }
+    }
+
+    private static boolean isAfterLoss(History history, History.Creating creating) {
+        return history.all(Fact.DeclaredLost.class).stream()
+                .anyMatch(lost ->
+                        lost.node().equals(creating.dot().actor().node()) && creating.tryNanos() >= lost.nanos());
     }
 }
