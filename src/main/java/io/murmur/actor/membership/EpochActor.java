@@ -35,9 +35,12 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private static final long ORDER_MILLIS = 5_000;
     private static final int ORDERS_MAX = 64;
 
-    /// Between two steps that this node proposes. Each epoch costs every member a sync and a look at all partitions,
-    /// so one should carry many moves.
-    private static final long STEP_MILLIS = 500;
+    /// Between two looks for steps that this node could propose.
+    private static final long STEP_MILLIS = 200;
+
+    /// The same while [Steps#awaitsMore]. Each epoch costs every member a sync and a look at all partitions, so one
+    /// should carry many moves.
+    private static final long GATHER_MILLIS = 3_000;
 
     public sealed interface Command {
 
@@ -101,6 +104,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
     private long proposedEpoch;
     private long stepNanos = NodeClock.SYSTEM.now().nanos();
+    private long gatherNanos = stepNanos;
     private boolean dozes;
 
     public static Behavior<Command> create(NodeId self, EpochAgreement agreement, Host host) {
@@ -237,15 +241,30 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     }
 
     private void proposeStep() {
-        FormedCluster last = agreement.formed();
-        FormedCluster next = agreement.needsEpoch(host.recovery())
-                ? Orders.renew(last, host.viewpoint())
-                : Steps.isDue(last) ? Steps.next(last, host.viewpoint(), self, host.facts()) : null;
-        if (next != null && step.now().hasReached(stepNanos)) {
-            stepNanos = step.now().nanosAfterMillis(STEP_MILLIS);
-            proposesOrder = false;
-            agreement.propose(next, step);
+        Now now = step.now();
+        if (now.hasReached(stepNanos)) {
+            stepNanos = now.nanosAfterMillis(STEP_MILLIS);
+            FormedCluster last = agreement.formed();
+            FormedCluster next =
+                    agreement.needsEpoch(host.recovery()) ? Orders.renew(last, host.viewpoint()) : nextStep(last, now);
+            if (next != null) {
+                proposesOrder = false;
+                agreement.propose(next, step);
+            }
         }
+    }
+
+    private @Nullable FormedCluster nextStep(FormedCluster last, Now now) {
+        if (!Steps.isDue(last)) {
+            return null;
+        }
+        Steps.Facts facts = host.facts();
+        if (!now.hasReached(gatherNanos) && Steps.awaitsMore(last, self, facts.done())) {
+            return null;
+        }
+        FormedCluster next = Steps.next(last, host.viewpoint(), self, facts);
+        gatherNanos = next == null ? gatherNanos : now.nanosAfterMillis(GATHER_MILLIS);
+        return next;
     }
 
     private final class Step implements EpochStep {

@@ -59,6 +59,25 @@ public final class Steps {
                 || formed.partitionMap().replicaSets().stream().anyMatch(set -> set.move() != null);
     }
 
+    /// Whether `self` will be able to take more steps in a moment, which one epoch could carry together: it has not
+    /// caught up in all partitions that come to it, or has none of those while other nodes do.
+    public static boolean awaitsMore(FormedCluster formed, NodeId self, Moves.Done done) {
+        boolean catchesUp = false;
+        boolean othersDo = false;
+        List<PartitionMap.ReplicaSet> sets = formed.partitionMap().replicaSets();
+        for (int partition = 0; partition < sets.size(); partition++) {
+            NodeId node = sets.get(partition).catchingUp();
+            if (self.equals(node)
+                    && !Objects.equals(
+                            sets.get(partition).epoch(), done.caughtUp().get(partition))) {
+                return true;
+            }
+            catchesUp |= self.equals(node);
+            othersDo |= node != null;
+        }
+        return othersDo && !catchesUp;
+    }
+
     /// The next epoch; null if `self` has nothing to propose.
     public static @Nullable FormedCluster next(FormedCluster last, Viewpoint viewpoint, NodeId self, Facts facts) {
         Planning.Plan plan = last.planning().plan();

@@ -112,6 +112,9 @@ public final class Moves {
     /// The first stage of the next move. Lost nodes are replaced first. If only the order differs nothing moves, and
     /// the epoch of the partition stays.
     private PartitionMap.ReplicaSet begun(PartitionMap.ReplicaSet set, List<NodeId> wanted) {
+        if (wanted.equals(set.nodes())) {
+            return set;
+        }
         NodeId joining = wanted.stream()
                 .filter(node -> !set.nodes().contains(node))
                 .findFirst()
@@ -143,7 +146,9 @@ public final class Moves {
             List<NodeId> wanted = target.replicasOf(partition);
             PartitionMap.ReplicaSet set = map.replicaSets().get(partition);
             List<NodeId> after = set.after();
-            long stay = after.stream().filter(wanted::contains).count();
+            long stay = after.equals(wanted)
+                    ? after.size()
+                    : after.stream().filter(wanted::contains).count();
             left += (set.move() == null ? 0 : 1) + (int) (Math.max(after.size(), wanted.size()) - stay);
         }
         return left;

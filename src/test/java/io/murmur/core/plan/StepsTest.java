@@ -41,6 +41,25 @@ final class StepsTest {
     }
 
     @Test
+    void awaitsMoreUntilANodeHasCaughtUpInAllThatComesToIt() {
+        cluster.admit(cluster.applicant("n5", true));
+        NodeId joining = cluster.member("n5").node();
+        assertFalse(Steps.awaitsMore(cluster.formed(), joining, NOTHING), "nothing moves yet");
+
+        cluster.step("n5", IDLE);
+        Map<Integer, Long> caughtUp = new TreeMap<>();
+        Moves.Done done = new Moves.Done(caughtUp, Map.of());
+        for (int partition = 0; partition < 64; partition++) {
+            if (joining.equals(cluster.map().replicaSets().get(partition).catchingUp())) {
+                assertTrue(Steps.awaitsMore(cluster.formed(), joining, done));
+                caughtUp.put(partition, cluster.map().epochOf(partition));
+            }
+        }
+        assertFalse(Steps.awaitsMore(cluster.formed(), joining, done));
+        assertTrue(Steps.awaitsMore(cluster.formed(), cluster.member("n1").node(), NOTHING), "more will leave it");
+    }
+
+    @Test
     void endsTheMovesUnderWayDuringAPauseAndBeginsNoOthers() {
         cluster.admit(cluster.applicant("n5", true));
         cluster.step("n5");

@@ -54,6 +54,11 @@ final class MovesDrill {
     /// Clients connect in this time, before a stage is measured.
     private static final long SETTLE_MILLIS = 1_000;
 
+    private static final long ACTS_NANOS = 500_000_000;
+
+    /// Between two looks at the plan, each of which costs a node some milliseconds.
+    private static final long LOOK_MILLIS = 200;
+
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double MIB = 1 << 20;
 
@@ -112,6 +117,7 @@ final class MovesDrill {
             questions.succeed(ASKED, "plan", "join");
         });
         carryOut("3 to 5 nodes", true, () -> {});
+        stage("5 nodes, nothing moves", false, () -> Pause.millis(plan.steadyMillis()));
     }
 
     private void exchange() throws IOException {
@@ -163,7 +169,13 @@ final class MovesDrill {
             questions.succeed(ASKED, "plan", "replace", name);
         });
         members.remove(Integer.valueOf(REPLACED));
-        carryOut("4 is replaced", true, () -> start(List.of(REPLACED)));
+        PlanDocument.Draft draft = Objects.requireNonNull(show().draft());
+        stage("4 starts", false, () -> {
+            questions.succeed(ASKED, "plan", "commit", "--no-watch");
+            questions.succeed(ASKED, "plan", "pause");
+            start(List.of(REPLACED));
+        });
+        carryOut("4 is replaced", true, draft, "resume", () -> {});
     }
 
     private void start(List<Integer> nodes) throws IOException {
@@ -180,9 +192,13 @@ final class MovesDrill {
     /// Commits the draft under load and waits for the end of the plan. Then it stops the nodes that have left, and
     /// compares all replicas.
     private void carryOut(String name, boolean isJudged, Course meanwhile) throws IOException {
-        PlanDocument.Draft draft = Objects.requireNonNull(show().draft());
-        double seconds = stage(name, isJudged, () -> {
-            questions.succeed(ASKED, "plan", "commit", "--no-watch");
+        carryOut(name, isJudged, Objects.requireNonNull(show().draft()), "commit", meanwhile);
+    }
+
+    /// @param action what sets the plan going
+    private void carryOut(String name, boolean isJudged, PlanDocument.Draft draft, String action, Course meanwhile)
+            throws IOException {
+        double seconds = stage(name, isJudged, () -> questions.succeed(ASKED, "plan", action, "--no-watch"), () -> {
             meanwhile.run();
             awaitPlan(name + ": the plan ends", now -> now.running() == null);
         });
@@ -216,12 +232,19 @@ final class MovesDrill {
     /// @param isJudged whether its p99 is limited. The first such stage is what the others are compared with
     /// @return how many seconds it took
     private double stage(String name, boolean isJudged, Course course) throws IOException {
+        return stage(name, isJudged, () -> {}, course);
+    }
+
+    /// @param command of an operator. The start of its JVM is not measured, only its last moment, in which it acts
+    private double stage(String name, boolean isJudged, Course command, Course course) throws IOException {
         progress.accept(name);
         traffics.forEach(traffic -> traffic.start(clients()));
         Pause.millis(SETTLE_MILLIS);
         long fromNanos = System.nanoTime();
         long untilNanos;
         try {
+            command.run();
+            fromNanos = Math.max(fromNanos, System.nanoTime() - ACTS_NANOS);
             course.run();
         } finally {
             untilNanos = System.nanoTime();
@@ -262,7 +285,10 @@ final class MovesDrill {
 
     private void awaitPlan(String what, Predicate<PlanDocument> condition) throws IOException {
         try {
-            questions.await(what, () -> condition.test(show()));
+            questions.await(what, () -> {
+                Pause.millis(LOOK_MILLIS);
+                return condition.test(show());
+            });
         } catch (IOException failed) {
             throw new IOException(
                     failed.getMessage() + "\n"

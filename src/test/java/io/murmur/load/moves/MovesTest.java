@@ -50,6 +50,11 @@ public final class MovesTest implements Callable<Integer> {
     @Option(names = "--partitions", description = "Partitions of the cluster (default: ${DEFAULT-VALUE}).")
     private int partitions = 256;
 
+    @Option(
+            names = "--rate",
+            description = "murmur.exchange.bytes-per-second of the nodes (default: ${DEFAULT-VALUE}).")
+    private String rate = "16 MiB";
+
     @Option(names = "--think", description = "Microseconds between operations of a client (default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 40_000;
 
@@ -115,7 +120,8 @@ public final class MovesTest implements Callable<Integer> {
                 options.program(),
                 data.resolve("murmur"),
                 MurmurFleet.SHORT_LIVED,
-                MovesDrill.SETTINGS + "murmur.cluster.partitions = " + partitions + "\n")) {
+                MovesDrill.SETTINGS + "murmur.cluster.partitions = " + partitions
+                        + "\nmurmur.exchange.bytes-per-second = " + rate + "\n")) {
             Questions questions = new Questions(fleet, options.program(), List.of(), List.of(), millis(limitSeconds));
             findings = new MovesDrill(questions, network, plan, System.err::println).run();
         }
