@@ -76,7 +76,7 @@ final class PlanText {
     /// The progress of a plan in one line.
     static String lineOf(PlanDocument.Progress progress) {
         int done = progress.moves() - progress.movesLeft();
-        int filled = progress.moves() == 0 ? BAR : BAR * done / progress.moves();
+        int filled = progress.moves() == 0 ? 0 : BAR * done / progress.moves();
         StringBuilder line = new StringBuilder("[" + "#".repeat(filled) + "-".repeat(BAR - filled) + "] " + done
                 + " of " + progress.moves() + " moves");
         Double secondsLeft = progress.secondsLeft();

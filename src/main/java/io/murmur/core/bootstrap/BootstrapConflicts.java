@@ -167,7 +167,10 @@ final class BootstrapConflicts {
 
     private void judgeCluster(String name, FormedCluster formed) {
         NodeId known = formed.idOf(self.name());
-        if (known == null) {
+        if (known == null && formed.lost().stream().anyMatch(lost -> lost.heir().equals(self.name()))) {
+            reasons.add("cluster " + formed.cluster() + " has still to admit node " + self.name()
+                    + " in place of a lost one; it asks by itself");
+        } else if (known == null) {
             reasons.add("node " + name + " belongs to cluster " + formed.cluster() + ", which does not know node "
                     + self.name()
                     + ". To let this node join, give it murmur.cluster.join-token; if it belongs to another cluster,"

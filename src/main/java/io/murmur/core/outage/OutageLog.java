@@ -95,23 +95,25 @@ public final class OutageLog {
     public OutageLog(Map<NodeId, Set<Integer>> shared, OutageHistory before, long nowMillis) {
         this.shared = Collections.unmodifiableMap(new TreeMap<>(shared));
         this.ended = new ArrayDeque<>(before.newestFirst());
+        ended.removeIf(outage -> !shared.containsKey(outage.peer()));
         for (NodeId peer : this.shared.keySet()) {
             running.put(peer, new Running(peer, true, nowMillis, 0, unsettled(peer)));
         }
     }
 
-    /// The partition map has changed. An outage of a node that is no member any more ends without agreement.
+    /// The partition map has changed. Outages of nodes that are no members any more are forgotten: they
+    /// could never heal.
     ///
     /// @param current the partitions that this node shares with each other member
     /// @param joined the members that are new; their absence until now is no outage
     public void follow(Map<NodeId, Set<Integer>> current, Set<NodeId> joined, long nowMillis) {
         shared = Collections.unmodifiableMap(new TreeMap<>(current));
+        ended.removeIf(outage -> !current.containsKey(outage.peer()));
         joined.forEach(peer -> running.put(peer, new Running(peer, true, nowMillis, 0, unsettled(peer))));
         for (Running cut : List.copyOf(running.values())) {
             cut.unsettled.retainAll(unsettled(cut.peer));
             if (!current.containsKey(cut.peer)) {
-                cut.untilMillis = cut.untilMillis == Outage.NOT_YET ? nowMillis : cut.untilMillis;
-                end(cut);
+                running.remove(cut.peer);
             } else if (cut.untilMillis != Outage.NOT_YET) {
                 settle(cut, nowMillis);
             }

@@ -72,7 +72,7 @@ final class Changes {
             throw new PlanRefused(name + " has not asked to join yet; start it with the address of a member in"
                     + " murmur.cluster.nodes, and with murmur.cluster.join-token");
         } else if (member.state() == State.ACTIVE) {
-            throw new PlanRefused(name + " holds data already");
+            throw new PlanRefused(name + " holds data already; if it lacks its share, plan balance");
         } else if (!isReachable(member)) {
             throw new PlanRefused(name + " cannot be reached, so it could not fetch its replicas");
         }

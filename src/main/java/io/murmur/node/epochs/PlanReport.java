@@ -47,7 +47,7 @@ final class PlanReport {
         try {
             if (!draft.isEmpty()) {
                 shown = Orders.preview(formed, viewpoint);
-                outlook = outlookOf(Objects.requireNonNull(shown.planning().plan()));
+                outlook = outlookOf(shown);
             }
         } catch (PlanRefused refused) {
             outlook = new PlanDocument.Draft(wordsOf(draft), refused.getMessage(), 0, 0, 0, 0, false, 0, 0, List.of());
@@ -101,7 +101,9 @@ final class PlanReport {
                 target.partitionsOf(node).size());
     }
 
-    private PlanDocument.Draft outlookOf(Planning.Plan plan) {
+    /// @param shown the epoch after a commit of the draft
+    private PlanDocument.Draft outlookOf(FormedCluster shown) {
+        Planning.Plan plan = Objects.requireNonNull(shown.planning().plan());
         PartitionMap map = formed.partitionMap();
         Map<NodeId, Integer> copies = new TreeMap<>();
         for (int partition = 0; partition < map.partitions().count(); partition++) {
@@ -129,7 +131,12 @@ final class PlanReport {
                 .filter(change -> Orders.isAnnounced(change) && formed.member(change.name()) == null)
                 .forEach(change -> notes.add(change.name() + " is not counted yet: start it, then commit"));
         if (!plan.rules().equals(formed.rules())) {
-            notes.add("until the plan ends, reads and writes need the greater one of the old and the new quorum");
+            if (shown.addedNamespace() == null) {
+                notes.add("until the plan ends, reads and writes need the greater one of the old and the new quorum");
+            }
+            if (plan.rules().replicas() == 1 && formed.rules().replicas() > 1) {
+                notes.add("with one replica, a disk that is lost takes its keys with it");
+            }
             notes.addAll(ClusterRules.warningsOf(plan.rules()));
         }
         return new PlanDocument.Draft(

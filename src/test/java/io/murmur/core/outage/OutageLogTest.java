@@ -243,4 +243,22 @@ final class OutageLogTest {
                 ConflictOutcome.DELETED, ConflictOutcome.of(object(sibling(PEER, 1, null)), ConflictRule.SIBLINGS));
         assertEquals(ConflictOutcome.PURGED, ConflictOutcome.of(StoredObject.ABSENT, ConflictRule.SIBLINGS));
     }
+
+    /// Else `murmur outages` would say for ever that not all nodes have come together again.
+    @Test
+    void forgetsANodeThatIsNoMemberAnyMore() {
+        settle();
+        log.lost(OTHER, 1_000, 0);
+        OutageHistory before = log.cuts(0);
+        Map<NodeId, Set<Integer>> left = Map.of(PEER, Set.of(1, 2, 3));
+        log.follow(left, Set.of(), 2_000);
+        for (OutageLog one : List.of(log, new OutageLog(left, before, 3_000))) {
+            assertEquals(
+                    List.of(PEER),
+                    one.cuts(0).newestFirst().stream()
+                            .map(Outage::peer)
+                            .distinct()
+                            .toList());
+        }
+    }
 }

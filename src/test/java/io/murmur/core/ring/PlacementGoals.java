@@ -95,7 +95,7 @@ final class PlacementGoals {
         int spare = nodes.size();
         List<Change> changes = new ArrayList<>();
         for (int place = 0; place < nodes.size(); place++) {
-            double more = shares.get(nodes.get(place))
+            double more = shares.getOrDefault(nodes.get(place), 0.0)
                     - next.partitionsOf(nodes.get(place)).size();
             if (Math.abs(more) > ERROR) {
                 // It may have one more, or one less.

@@ -37,6 +37,11 @@ public final class HeartbeatCheck {
                     peer,
                     "belongs to cluster " + heartbeat.cluster() + ", this node to cluster " + formed.cluster()
                             + "; correct murmur.cluster.nodes on one of them");
+        } else if (expected != null && formed.lostNodes().contains(peer.node())) {
+            return refused(
+                    HeartbeatVerdict.Reason.UNKNOWN_VOLUME,
+                    peer,
+                    "has the data directory that was replaced (murmur plan); stop it");
         } else if (member == null) {
             return refused(
                     expected == null ? HeartbeatVerdict.Reason.NOT_A_MEMBER : HeartbeatVerdict.Reason.UNKNOWN_VOLUME,
