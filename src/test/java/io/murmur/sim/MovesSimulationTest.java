@@ -76,8 +76,9 @@ class MovesSimulationTest {
     /// - 6,740: one replica became two, and the new one got no rows until a majority without it would hold an entry.
     /// - 8,049: only the joining replica could win an election.
     /// - 10,338: a write was answered when the entry of a new epoch was committed, before its own was.
+    /// - 22,042: a replica took a page of rows that was older than its log.
     @ParameterizedTest
-    @ValueSource(longs = {6_740, 8_049, 10_338})
+    @ValueSource(longs = {6_740, 8_049, 10_338, 22_042})
     void keepsItsPromisesWithALeaderInSeedsThatOnceBrokeThem(long seed) {
         assertEquals(List.of(), Kind.RAFT.run(seed, Safeguards.ALL).violations());
     }

@@ -33,7 +33,7 @@ final class RowFetch {
 
     /// Set when all rows are here.
     private PartitionMessage.@Nullable End end;
-    /// Whether the rows are all of one state.
+    /// Whether the rows are all of one state, and no further page was asked for.
     private boolean isWhole;
 
     /// @param id random
@@ -57,6 +57,8 @@ final class RowFetch {
         if (end == null && step.now().hasReached(againNanos)) {
             againNanos = step.now().nanosAfterMillis(resendMillis);
             resendMillis = Math.min(2 * resendMillis, RESEND_MILLIS_MAX);
+            // The leader keeps its answer, which would be older than entries that are applied meanwhile.
+            isWhole = false;
             step.send(leader, new AskRows(term, isMember, id, since, taken));
         }
     }
@@ -120,7 +122,7 @@ final class RowFetch {
         end = null;
     }
 
-    /// Whether log entries may follow the rows.
+    /// Whether the fetch can go on later, when log entries have followed the rows.
     boolean isWhole() {
         return isWhole;
     }

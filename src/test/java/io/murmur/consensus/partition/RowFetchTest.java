@@ -1,6 +1,7 @@
 package io.murmur.consensus.partition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.partition.PartitionMessage.AskRows;
@@ -115,5 +116,18 @@ class RowFetchTest {
         }
         assertEquals(leaders.rows(), held.rows());
         assertEquals(2, rowsSent);
+    }
+
+    /// The page may be dropped, and be sent again when the log has gone beyond it.
+    @Test
+    void cannotGoOnBehindTheLogOnceItHasAskedAgain() {
+        write(1);
+        while (fetch.end() == null) {
+            ask(0, true);
+        }
+        fetch.stored();
+        assertTrue(fetch.isWhole());
+        fetch.tick(step.node, true, 1, step);
+        assertFalse(fetch.isWhole());
     }
 }
