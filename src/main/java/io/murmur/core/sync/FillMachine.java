@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Brings the data of partitions to a node that has to catch up in them, one partition and one peer at a time. Nothing
-/// of it has to survive: after a restart the partitions that are on their way are copied again. Not thread-safe.
+/// Brings the data of partitions to a node that has to catch up in them, each from one peer at a time. Nothing of it
+/// has to survive: after a restart the partitions that are on their way are copied again. Not thread-safe.
 ///
 /// - In the first stage of a move one replica is enough, and everything is copied from it.
 /// - In the joint stage, and when quorums change, it takes N - min(W, R) + 1 replicas. They meet every earlier write,
@@ -38,6 +38,10 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
 
     /// Moves get at least the share of one among two clients: else a busy cluster could not grow.
     private static final int CLIENTS_MAX = 1;
+
+    /// One partition is copied at a time. Catching up takes many round trips and few bytes, and a partition bears one
+    /// failure less until it is done, so several do that together.
+    private static final int CATCHING_UP_MAX = 8;
 
     /// What the machine is told.
     public sealed interface Input {
@@ -83,7 +87,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     private final TreeMap<Integer, Long> caughtUp = new TreeMap<>();
     private @Nullable PartitionMap followed;
     private boolean catchesUpAll;
-    private @Nullable Fill running;
+    private final TreeMap<Integer, Fill> running = new TreeMap<>();
     private int nextPartition;
     private long restNanos;
     private boolean rests;
@@ -100,9 +104,9 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         return Collections.unmodifiableMap(caughtUp);
     }
 
-    /// From whom it fetches; null if from nobody.
+    /// One from whom it fetches; null if from nobody.
     public @Nullable NodeId peer() {
-        return running == null ? null : running.peer();
+        return running.isEmpty() ? null : running.firstEntry().getValue().peer();
     }
 
     /// Whether there is something to catch up with.
@@ -119,8 +123,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
             rests &= !now.hasReached(restNanos);
         }
         follow(cluster);
-        Fill fill = running;
-        if (fill != null) {
+        for (Fill fill : List.copyOf(running.values())) {
             switch (input) {
                 case Input.Answered(var from, var reply) -> fill.answered(from, reply, now, out);
                 case Input.Stored(var reply) -> fill.stored(reply, now, out);
@@ -130,7 +133,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
                 end(fill, now, out);
             }
         }
-        if (running == null && !rests && isBusy()) {
+        if (!rests && running.size() < Math.min(CATCHING_UP_MAX, open.size() - caughtUp.size())) {
             beginNext(cluster, now, out);
         }
     }
@@ -150,9 +153,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
                 caughtUp.remove(partition);
             }
         }
-        if (running != null && !isCurrent(running.task())) {
-            running = null;
-        }
+        running.values().removeIf(fill -> !isCurrent(fill.task()));
     }
 
     private void follow(int partition, PartitionMap.ReplicaSet replicas) {
@@ -176,8 +177,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     }
 
     private void end(Fill fill, Now now, Outputs<ExchangeNotice> out) {
-        running = null;
         Fill.Task task = fill.task();
+        running.remove(task.partition());
         Progress progress = Objects.requireNonNull(open.get(task.partition()));
         if (fill.hasFailed()) {
             progress.failures++;
@@ -199,11 +200,12 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     private void beginNext(ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
         List<Integer> inTurn = new ArrayList<>(open.tailMap(nextPartition).keySet());
         inTurn.addAll(open.headMap(nextPartition).keySet());
-        inTurn.removeIf(caughtUp::containsKey);
+        inTurn.removeIf(partition -> caughtUp.containsKey(partition) || running.containsKey(partition));
         inTurn.sort(
                 Comparator.comparing(partition -> !cluster.replicasOf(partition).isIn(Move.Stage.JOINT)));
         for (int partition : inTurn) {
-            if (running == null) {
+            boolean isCopied = cluster.replicasOf(partition).isIn(Move.Stage.COPYING);
+            if (running.size() < (isCopied ? 1 : CATCHING_UP_MAX)) {
                 begin(partition, Objects.requireNonNull(open.get(partition)), cluster, now, out);
             }
         }
@@ -246,8 +248,9 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
                 new SyncTimes(settings.compareAllMillis()),
                 progress.denials,
                 needed);
-        running = new Fill(kit, task, cluster);
-        running.begin(now, out);
+        Fill fill = new Fill(kit, task, cluster);
+        running.put(partition, fill);
+        fill.begin(now, out);
     }
 
     /// A replica is one of them itself.
