@@ -544,7 +544,8 @@ public final class Simulation {
             checkers.add(new PagesShowWhatReadsWould());
         }
         // A value that only one replica had shown may be lost with its data directory.
-        if (!options.losesDataDirectory()) {
+        if (!options.losesDataDirectory()
+                && cluster.history().all(Fact.DeclaredLost.class).isEmpty()) {
             checkers.add(new SessionsGoForward());
         }
         if (!options.passive()) {
