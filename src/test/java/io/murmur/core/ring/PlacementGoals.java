@@ -111,13 +111,14 @@ final class PlacementGoals {
     }
 
     private void addChanges(List<NodeId> nodes, NodeId from, List<NodeId> old, List<NodeId> next, List<Change> all) {
-        for (NodeId to : nodes) {
-            long inZone = next.stream()
-                    .filter(node -> !node.equals(from) && isInZoneOf(to, node))
-                    .count();
-            if (!next.contains(to) && inZone < perZoneMax) {
-                int copies = (old.contains(to) ? 0 : 1) - (old.contains(from) ? 0 : 1);
-                all.add(new Change(nodes.indexOf(from), nodes.indexOf(to), copies));
+        List<String> taken = new ArrayList<>();
+        next.stream().filter(node -> !node.equals(from)).forEach(node -> taken.add(zones.getOrDefault(node, "")));
+        int place = nodes.indexOf(from);
+        int saved = old.contains(from) ? 0 : 1;
+        for (int to = 0; to < nodes.size(); to++) {
+            NodeId node = nodes.get(to);
+            if (!next.contains(node) && Collections.frequency(taken, zones.get(node)) < perZoneMax) {
+                all.add(new Change(place, to, (old.contains(node) ? 0 : 1) - saved));
             }
         }
     }
