@@ -1,6 +1,7 @@
 package io.murmur.core.sync;
 
 import io.murmur.core.dialogue.DialogueTable;
+import io.murmur.core.machine.Budget;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Outputs;

@@ -1,5 +1,6 @@
 package io.murmur.core.sync;
 
+import io.murmur.core.machine.Budget;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Outputs;

@@ -1,13 +1,13 @@
 package io.murmur.core.repair.scrub;
 
 import io.murmur.core.dialogue.Correlations;
+import io.murmur.core.machine.Budget;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Outputs;
 import io.murmur.core.merkle.MerkleTree;
 import io.murmur.core.ring.ClusterMachine;
 import io.murmur.core.ring.ClusterState;
-import io.murmur.core.sync.Budget;
 import io.murmur.core.sync.RequestSender;
 import io.murmur.core.sync.message.Flaw;
 import io.murmur.core.sync.message.SyncReply;

@@ -1,10 +1,9 @@
-package io.murmur.core.sync;
+package io.murmur.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Now;
 import org.junit.jupiter.api.Test;
 
 /// How work in the background takes its turn among clients; what it may fetch in a second: [ExchangeTest].

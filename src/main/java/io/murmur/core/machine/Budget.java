@@ -1,6 +1,4 @@
-package io.murmur.core.sync;
-
-import io.murmur.core.machine.Now;
+package io.murmur.core.machine;
 
 /// Limits how much is fetched or read in the background. Mutable, owned by one machine or shared by several.
 ///
