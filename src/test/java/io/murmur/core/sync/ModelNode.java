@@ -78,7 +78,7 @@ public final class ModelNode implements Holdings {
     private final LaneSurveyor surveyor = new LaneSurveyor(
             this::living, (partition, segment) -> segment(partition, segment).sum(), Safeguards.ALL);
     private final Responder responder;
-    private final ClusterState cluster;
+    private ClusterState cluster;
     private final ExchangeMachine machine;
     private final NavigableMap<Place, Map.Entry<Key, StoredObject>> rows = new TreeMap<>();
     private final Map<Integer, NavigableMap<Dot, Key>> dots = new TreeMap<>();
@@ -103,6 +103,13 @@ public final class ModelNode implements Holdings {
         List<NodeId> nodes = Stream.of(id, peer).distinct().toList();
         this.cluster = TestCluster.of(id, Planner.first(nodes, partitions, nodes.size()), _ -> true);
         this.machine = new ExchangeMachine(cluster, settings, new DialogueTable(id.bits()));
+    }
+
+    /// Its partitions have one more replica, which cannot be reached.
+    void misses(NodeId third) {
+        List<NodeId> nodes = Stream.concat(cluster.partitionMap().nodes().stream(), Stream.of(third))
+                .toList();
+        cluster = TestCluster.of(id, Planner.first(nodes, partitions, nodes.size()), node -> !node.equals(third));
     }
 
     /// The same data directory under its next incarnation.

@@ -76,10 +76,19 @@ class PurgedKeyCleanupTest {
     /// It may be the only one that holds what one peer has lost.
     @Test
     void dropsNothingThatTooFewHaveSeenGo() {
+        oldCopy.misses(new NodeId(0xC));
         oldCopy.needs(2);
         StoredObject before = oldCopy.rowOf(PURGED);
         assertTrue(dialogue.runUntil(this::weeds, MINUTE));
         assertEquals(before, oldCopy.rowOf(PURGED));
+    }
+
+    /// Other partitions may have more replicas, while their number changes.
+    @Test
+    void waitsForNoMoreReplicasThanThePartitionHas() {
+        oldCopy.needs(2);
+        assertTrue(dialogue.runUntil(this::weeds, MINUTE));
+        assertEquals(StoredObject.ABSENT, oldCopy.rowOf(PURGED));
     }
 
     /// Another peer has purged it, and its clock, which was taken over, covers the delete; this one has not yet.
@@ -89,6 +98,7 @@ class PurgedKeyCleanupTest {
         oldCopy.write(WRITER, 5, KEPT, Value.of("newer"));
         oldCopy.lose(KEPT);
         oldCopy.write(WRITER, 3, KEPT, Value.of("v"));
+        oldCopy.misses(new NodeId(0xC));
         oldCopy.needs(2);
         assertTrue(dialogue.runUntil(this::weeds, MINUTE));
         assertEquals(peer.rowOf(KEPT), oldCopy.rowOf(KEPT));
