@@ -82,6 +82,14 @@ final class DevIT {
         Tools.await(log + " says " + part, 90, () -> text(log).contains(part));
     }
 
+    private boolean showsFailedNode(Path cli, int node) {
+        try {
+            return Tools.output(cli, "-p", port(node), "CLUSTER", "NODES").contains(",fail");
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     private String text(String log) {
         try {
             return Files.readString(log(log));
@@ -111,6 +119,8 @@ final class DevIT {
         awaitLine("dev", "murmur-2 ended with exit code 137 (killed)");
         assertEquals(
                 "OK", Tools.output(cli, "-p", port(3), "SET", "k", "without 2").strip());
+        // Until then a write may be forwarded to the killed node, and be answered UNKNOWN.
+        Tools.await("node 3 misses node 2", 90, () -> showsFailedNode(cli, 3));
         assertEquals(
                 "1",
                 Tools.output(cli, "-p", port(3), "SADD", "active:cart", "milk").strip());
