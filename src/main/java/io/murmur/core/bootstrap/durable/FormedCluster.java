@@ -173,10 +173,12 @@ public record FormedCluster(
 
     /// The member `node`; null if there is none.
     public @Nullable Member member(NodeId node) {
-        return members.stream()
-                .filter(member -> member.node().equals(node))
-                .findFirst()
-                .orElse(null);
+        for (Member member : members) {
+            if (member.node().equals(node)) {
+                return member;
+            }
+        }
+        return null;
     }
 
     /// The id of the member `name`; null if there is none.

@@ -16,8 +16,10 @@ public final class ClocksTellTheTruth implements Checker {
             for (History.Creating creating : history.creationsIn(knew.partition())) {
                 Key key = creating.key();
                 VersionVector context = knew.contexts().getOrDefault(key, VersionVector.EMPTY);
-                boolean isLost = knew.nowhere().contains(creating.dot()) || isAfterLoss(history, creating);
-                if (knew.clock().covers(creating.dot()) && !context.covers(creating.dot()) && !isLost) {
+                if (knew.clock().covers(creating.dot())
+                        && !context.covers(creating.dot())
+                        && !knew.nowhere().contains(creating.dot())
+                        && !isAfterLoss(history, creating)) {
                     history.violate(knew.replica() + " counted " + creating.dot() + " of " + key
                             + " as applied and knew " + context);
                 }
