@@ -99,6 +99,9 @@ final class SimExchange implements Holdings {
 
         Namespaces namespaces();
 
+        /// Changes whenever there is a reason to compare again soon.
+        long changes();
+
         /// Whether quorums change, so that this node has to catch up in all its partitions.
         boolean catchesUpAll();
     }
@@ -223,8 +226,7 @@ final class SimExchange implements Holdings {
         handOff(new HandoffInput.Ticked(shell.isSource()));
         pull(new PullInput.Ticked());
         int clients = ticks / CROWDED_TICKS % 2 == 0 ? 0 : CLIENTS;
-        step(new ExchangeInput.Ticked(
-                shell.sourcesNeeded(), clients, shell.disk().chain()));
+        step(new ExchangeInput.Ticked(shell.sourcesNeeded(), clients, shell.changes()));
         purge(new PurgeInput.Ticked(shell.isSource() && shell.now().nanos() < Simulation.LAST_PURGE_NANOS));
         fill(new FillMachine.Input.Ticked(clients, shell.catchesUpAll()));
     }

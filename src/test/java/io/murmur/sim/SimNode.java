@@ -192,6 +192,12 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return namespaces;
     }
 
+    /// A real node counts changes of the cluster, too. Without moves replicas converge in time even if it does not.
+    @Override
+    public long changes() {
+        return disk.chain() + (steward == null ? 0 : others.changes());
+    }
+
     @Override
     public boolean catchesUpAll() {
         return steward != null && Steps.catchesUpAll(steward.formed(), self.node());

@@ -42,6 +42,7 @@ final class SimPeers {
     /// How many of them have answered this process.
     private int answered;
     private long sinceNanos;
+    private long changes;
     private final TreeMap<NodeId, ClusterState.Member> members = new TreeMap<>();
     private ClusterState state;
 
@@ -57,6 +58,7 @@ final class SimPeers {
 
     /// Puts another epoch in force.
     void follow(FormedCluster formed) {
+        changes++;
         nodes.keySet().retainAll(formed.nodes());
         members.keySet().retainAll(formed.nodes());
         state = state.under(formed.partitionMap(), formed.lostNodes()).with(members);
@@ -134,9 +136,15 @@ final class SimPeers {
             isChanged |= note(known.peer, canCountOn(known));
         }
         if (isChanged) {
+            changes++;
             state = state.with(members);
         }
         return state;
+    }
+
+    /// How often the epoch or the state of a node has changed.
+    long changes() {
+        return changes;
     }
 
     /// Whether this is news of the node.

@@ -31,12 +31,16 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     /// So often a leaving node lets anti-entropy bring its last events to the others, before it pushes all its keys.
     private static final int WAITS_MAX = 5;
 
-    private final ActorId self;
+    /// Replicas were told that nothing is missing of this process's events up to `ceiling`. That counts for one epoch
+/// of the partition: those who were told may have left since, or have lost a disk while a new replica caught up.
+private record Account(long epoch, long ceiling) {}
+
+private final ActorId self;
     private final HandoffSettings settings;
     private final Correlations correlations;
     private final ArrayDeque<ReplicaClock> due = new ArrayDeque<>();
-    /// Up to which of its own events this process has had replicas told that nothing is missing.
-    private final TreeMap<Integer, Long> accountedFor = new TreeMap<>();
+    
+    private final TreeMap<Integer, Account> accountedFor = new TreeMap<>();
     /// The partitions that this node is leaving and holds nothing of any more, each with its epoch.
     private final TreeMap<Integer, Long> emptied = new TreeMap<>();
 
@@ -125,8 +129,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         due.clear();
         emptied.clear();
         for (ReplicaClock clock : clocks) {
-            long own = clock.clock().appliedOf(self).contiguousTo();
-            if (clock.root() != 0 || own > accountedFor.getOrDefault(clock.partition(), 0L)) {
+            if (clock.root() != 0 || !isAccountedFor(clock)) {
                 due.add(clock);
             } else if (isLeaving(clock.partition(), cluster)) {
                 emptied.put(clock.partition(), clock.epoch());
@@ -136,7 +139,13 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         emptyEpoch = due.isEmpty() ? lookedEpoch : emptyEpoch;
     }
 
-    private boolean isLeaving(int partition, ClusterState cluster) {
+    private boolean isAccountedFor(ReplicaClock clock) {
+Account account = accountedFor.get(clock.partition());
+long told = account != null && account.epoch() == clock.epoch() ? account.ceiling() : 0;
+return clock.clock().appliedOf(self).contiguousTo() <= told;
+}
+
+private boolean isLeaving(int partition, ClusterState cluster) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
         return replicas.isIn(Move.Stage.LEAVING) && self.node().equals(replicas.leaving());
     }
@@ -146,7 +155,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
             HandoffRound ended = round;
             round = null;
             if (ended.hasAccountedForAll()) {
-                accountedFor.put(ended.partition(), ended.ceiling());
+                accountedFor.put(ended.partition(), new Account(ended.epoch(), ended.ceiling()));
             }
             if (ended.hasDroppedAll()) {
                 lookNanos = now.nanos();

@@ -122,6 +122,10 @@ final class HandoffRound {
         return own.partition();
     }
 
+    long epoch() {
+        return own.epoch();
+    }
+
     void on(NodeId from, SyncReply reply, Now now, Outputs<HandoffNotice> out) {
         KeyHandoff key = keyOf(reply.correlation());
         if (key != null) {

@@ -42,6 +42,8 @@ class EpochAgreementTest {
     private final List<Node> nodes = new ArrayList<>();
     private final ArrayDeque<Runnable> underWay = new ArrayDeque<>();
     private Set<Integer> connected = Set.of();
+    private boolean losesDecisions;
+    private long millis;
     private Recovery recovery = Recovery.none(FIRST.cluster());
 
     private final class Node implements EpochStep {
@@ -73,7 +75,7 @@ class EpochAgreementTest {
         @Override
         public void send(FormedCluster.Member to, EpochMessage message) {
             Node receiver = nodes.get(FIRST.nodes().indexOf(to.node()));
-            if (connected.contains(receiver.place)) {
+            if (connected.contains(receiver.place) && !(losesDecisions && message instanceof EpochMessage.Decided)) {
                 underWay.add(() -> receiver.hear(idOf(place), message));
             }
         }
@@ -89,7 +91,7 @@ class EpochAgreementTest {
 
         @Override
         public Now now() {
-            return new Now(0, 0);
+            return new Now(millis * 1_000_000, millis);
         }
 
         @Override
@@ -164,5 +166,26 @@ class EpochAgreementTest {
 
         nodes.get(3).propose(2, 3);
         assertEquals(3, left.epoch());
+    }
+
+    @Test
+    void stewardFindsAnEpochThatOnlyItsProposerHasLearned() {
+        losesDecisions = true;
+        Node proposer = nodes.get(3);
+        proposer.propose(0, 1, 3);
+        losesDecisions = false;
+        Node steward = nodes.get(0);
+        steward.agreement.tick(steward);
+        assertFalse(steward.agreement.needsEpoch(recovery), "the decision may be on its way");
+
+        millis += 2_000;
+        steward.agreement.tick(steward);
+        assertTrue(steward.agreement.needsEpoch(recovery));
+        // Its first ballot is outdone by the one that it has accepted.
+        steward.propose(0, 2);
+        steward.propose(0, 2);
+        assertEquals(2, steward.epoch());
+        assertEquals(proposer.agreement.formed(), steward.agreement.formed());
+        assertFalse(steward.agreement.needsEpoch(recovery));
     }
 }

@@ -90,9 +90,13 @@ class HandoffMachineTest {
     private final HandoffMachine machine = new HandoffMachine(SELF, SETTINGS, new DialogueTable(7).keep());
     private Runnable whenListed = () -> {};
     private long millis;
+    private long epoch = 1;
 
     private ClusterState cluster() {
-        return TestCluster.of(A, PARTITION_MAP, reachable::contains);
+        var replicaSets = List.of(
+                new PartitionMap.ReplicaSet(epoch, List.of(A, B, C)),
+                PARTITION_MAP.replicaSets().get(1));
+        return TestCluster.of(A, new PartitionMap(epoch, PARTITION_MAP.partitions(), replicaSets), reachable::contains);
     }
 
     @BeforeEach
@@ -186,7 +190,7 @@ class HandoffMachineTest {
 
     private SyncReply told(NodeId to, SyncRequest request) {
         Replica replica = at(to);
-        ReplicaClock clock = new ReplicaClock(0, 1, replica.rows.isEmpty() ? 0 : 1, 0, replica.clock.copy());
+        ReplicaClock clock = new ReplicaClock(0, epoch, replica.rows.isEmpty() ? 0 : 1, 0, replica.clock.copy());
         return switch (request) {
             case SyncRequest.ShowClocks(var correlation, _) ->
                 new SyncReply.ClocksShown(correlation, List.of(clock));
@@ -222,6 +226,19 @@ class HandoffMachineTest {
         int told = filled.size();
         pass(SETTINGS.lookMillis());
         assertEquals(told, filled.size(), "it is told once");
+    }
+
+    /// Else a gap would stay in their clocks, and keep deleted keys from being purged.
+    @Test
+    void replicasOfALaterEpochAreToldAgainThatNothingIsMissing() {
+        at(D).clock.addRange(SELF, 1, 4);
+        pass(0);
+        List.of(A, B, C).forEach(node -> replicas.put(node, new Replica()));
+        epoch++;
+
+        pass(0);
+
+        assertEquals(4, at(A).clock.appliedOf(SELF).contiguousTo());
     }
 
     @Test
