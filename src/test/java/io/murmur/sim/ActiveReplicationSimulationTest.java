@@ -262,7 +262,12 @@ class ActiveReplicationSimulationTest {
                 "COMMIT_WHILE_MOVING",
                 "BLANK_STEWARD_IS_SILENT",
                 "FETCH_FROM_REPLICAS",
-                "FILLED_NEEDS_ALL_VOTES"
+                "FILLED_NEEDS_ALL_VOTES",
+                "WEED_WITH_ENOUGH",
+                "AGREE_WHEN_WEEDED",
+                "WAIT_FOR_LEAVING_REPLICA",
+                "END_BATCH_BEFORE_EPOCH",
+                "REFUSE_PAGE_BEHIND_LOG"
             })
     void noticesWhenSafeguardIsOff(Safeguard off) {
         int seeds = seedsToNotice(off);
@@ -361,6 +366,11 @@ class ActiveReplicationSimulationTest {
                     COMMIT_WHILE_MOVING,
                     BLANK_STEWARD_IS_SILENT,
                     FETCH_FROM_REPLICAS,
+                    WEED_WITH_ENOUGH,
+                    AGREE_WHEN_WEEDED,
+                    WAIT_FOR_LEAVING_REPLICA,
+                    END_BATCH_BEFORE_EPOCH,
+                    REFUSE_PAGE_BEHIND_LOG,
                     FILLED_NEEDS_ALL_VOTES -> 0;
         };
     }

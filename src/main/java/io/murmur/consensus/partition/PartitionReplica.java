@@ -12,6 +12,7 @@ import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Safeguard;
 import io.murmur.engine.Engine;
 import java.util.List;
 import java.util.Set;
@@ -128,7 +129,7 @@ public final class PartitionReplica {
         if (raft.needsRows() && leader != null) {
             // Rows that are all here stay, whoever leads by now: the log goes on behind them.
             if (fetch == null || (fetch.term != raft.term() && !hasFetched())) {
-                fetch = new RowFetch(raft.term(), random.nextLong(), rows, step);
+                fetch = new RowFetch(raft.term(), random.nextLong(), rows, settings.safeguards(), step);
             }
             if (!raft.isCopied() || step.mayCopy() || !fetch.mayRest(step)) {
                 boolean isMember = raft.asksForRows(step);
@@ -141,7 +142,9 @@ public final class PartitionReplica {
     /// See [RaftReplica#follow].
     public void follow(Replicas replicas, PartitionStep step) {
         // A leader appends an entry in each epoch, and the open batch counts on the next place in the log.
-        endBatch(step);
+        if (settings.safeguards().has(Safeguard.END_BATCH_BEFORE_EPOCH)) {
+            endBatch(step);
+        }
         raft.follow(replicas, step);
         react(step);
     }

@@ -6,6 +6,8 @@ import io.murmur.consensus.partition.PartitionMessage.Range;
 import io.murmur.consensus.raft.RaftStep;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,6 +26,7 @@ final class RowFetch {
     final long term;
     private final long id;
     private final Rows rows;
+    private final Safeguards safeguards;
     /// The number of the last page that was taken.
     private long taken;
     private int resendMillis = RESEND_MILLIS;
@@ -37,7 +40,8 @@ final class RowFetch {
     private boolean isWhole;
 
     /// @param id random
-    RowFetch(long term, long id, Rows rows, RaftStep step) {
+    RowFetch(long term, long id, Rows rows, Safeguards safeguards, RaftStep step) {
+        this.safeguards = safeguards;
         this.term = term;
         this.id = id;
         this.rows = rows;
@@ -58,7 +62,7 @@ final class RowFetch {
             againNanos = step.now().nanosAfterMillis(resendMillis);
             resendMillis = Math.min(2 * resendMillis, RESEND_MILLIS_MAX);
             // The leader keeps its answer, which would be older than entries that are applied meanwhile.
-            isWhole = false;
+            isWhole &= !safeguards.has(Safeguard.REFUSE_PAGE_BEHIND_LOG);
             step.send(leader, new AskRows(term, isMember, id, since, taken));
         }
     }

@@ -240,5 +240,22 @@ public enum Safeguard {
     FETCH_FROM_REPLICAS,
 
     /// A replica that a recovery has filled needs the votes of all that are left, until it has the leader's whole log.
-    FILLED_NEEDS_ALL_VOTES
+    FILLED_NEEDS_ALL_VOTES,
+
+    /// A data directory that lost data is whole only when as many replicas were asked as it took, at that time, to drop
+    /// what was purged. That number falls when N or a quorum changes. Keeps: deletes stay deleted.
+    WEED_WITH_ENOUGH,
+
+    /// A data directory that lost data takes no comparison of keys for agreement, unless what the peer has purged is
+    /// gone from it: keys that are written meanwhile pass as equal. Keeps: deletes stay deleted.
+    AGREE_WHEN_WEEDED,
+
+    /// A session does not go on without a write that it has seen, while a former replica may still hand that over.
+    WAIT_FOR_LEAVING_REPLICA,
+
+    /// A leader appends its open batch before the entry of a new epoch, since its answers count on the next place.
+    END_BATCH_BEFORE_EPOCH,
+
+    /// A replica that has asked for a further page of rows takes none once its log has gone on: it may be older.
+    REFUSE_PAGE_BEHIND_LOG
 }

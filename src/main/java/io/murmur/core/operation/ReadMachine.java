@@ -177,7 +177,7 @@ final class ReadMachine implements RequestMachine {
             askUpTo(answers.asked() + 1, now, out);
             return;
         }
-        if (answers.areAllBehind() && target.awaitsRows()) {
+        if (answers.areAllBehind() && target.awaitsRows() && safeguards.has(Safeguard.WAIT_FOR_LEAVING_REPLICA)) {
             return;
         }
         List<NodeId> unlike = answers.merge();

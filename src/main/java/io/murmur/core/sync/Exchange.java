@@ -12,6 +12,9 @@ import io.murmur.core.sync.message.Scope;
 import io.murmur.core.sync.message.SyncReply;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,6 +33,10 @@ final class Exchange {
     private boolean done;
     private int differing;
     private final TreeMap<Integer, FetchedObjects.Standing> suspects = new TreeMap<>();
+
+    /// The partitions in which this node may still hold what the peer has purged. If a key is written during a
+    /// [KeyCatchUp], that takes it for a write on its way, and so does not show the two nodes to agree.
+    private final Set<Integer> unweeded = new TreeSet<>();
 
     /// @param cluster the state of the cluster when the exchange begins
     Exchange(ExchangePhase.Kit kit, ClusterState cluster) {
@@ -90,13 +97,15 @@ final class Exchange {
         switch (phase) {
             case Comparison partitions -> afterPartitions(partitions, now, out);
             case ClockCatchUp clocks -> afterClocks(clocks, now, out);
-            case PurgedKeyCleanup cleanup -> {
-                out.publish(new ExchangeNotice.PurgedRemoved(kit.peer(), cleanup.partitions()));
-                catchUpByKeys(now, out);
-            }
+            case PurgedKeyCleanup cleanup -> afterCleanup(cleanup, now, out);
             case KeyCatchUp keys -> {
                 if (keys.isAlike()) {
-                    agree(keys.partitions(), now, out);
+                    agree(
+                            keys.partitions().stream()
+                                    .filter(partition -> !unweeded.contains(partition))
+                                    .toList(),
+                            now,
+                            out);
                 }
                 end(out);
             }
@@ -156,6 +165,16 @@ final class Exchange {
         } else {
             catchUpByKeys(now, out);
         }
+    }
+
+    private void afterCleanup(PurgedKeyCleanup cleanup, Now now, Outputs<ExchangeNotice> out) {
+        Map<Integer, Integer> denialsNeeded = cleanup.denialsNeeded();
+        out.publish(new ExchangeNotice.PurgedRemoved(kit.peer(), denialsNeeded));
+        if (kit.settings().safeguards().has(Safeguard.AGREE_WHEN_WEEDED)) {
+            unweeded.addAll(suspects.keySet());
+            unweeded.removeIf(partition -> Objects.equals(denialsNeeded.get(partition), 1));
+        }
+        catchUpByKeys(now, out);
     }
 
     private void suspect(Integer partition, ClockCatchUp clocks) {

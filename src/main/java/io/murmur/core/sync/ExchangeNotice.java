@@ -2,7 +2,10 @@ package io.murmur.core.sync;
 
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// What exchanges report to their own node.
 public sealed interface ExchangeNotice extends Message {
@@ -25,9 +28,11 @@ public sealed interface ExchangeNotice extends Message {
 
     /// This node lost data. In these partitions it has now removed everything that `peer` and enough other nodes know
     /// to be purged.
-    record PurgedRemoved(NodeId peer, List<Integer> partitions) implements ExchangeNotice {
+    ///
+    /// @param denialsNeeded for each partition: how many nodes were enough
+    record PurgedRemoved(NodeId peer, Map<Integer, Integer> denialsNeeded) implements ExchangeNotice {
         public PurgedRemoved {
-            partitions = List.copyOf(partitions);
+            denialsNeeded = Collections.unmodifiableMap(new TreeMap<>(denialsNeeded));
         }
     }
 

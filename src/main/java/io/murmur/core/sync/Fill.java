@@ -100,4 +100,8 @@ final class Fill {
     boolean isDone() {
         return failed || (isEnding && kit.stores().isDone());
     }
+
+    int sourcesNeeded() {
+        return kit.sourcesNeeded();
+    }
 }

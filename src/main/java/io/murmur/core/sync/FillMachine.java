@@ -190,7 +190,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         }
         progress.sources.add(fill.peer());
         if (task.weeds()) {
-            out.publish(new ExchangeNotice.PurgedRemoved(fill.peer(), List.of(task.partition())));
+            out.publish(new ExchangeNotice.PurgedRemoved(fill.peer(), Map.of(task.partition(), fill.sourcesNeeded())));
         }
         if (task.isLast()) {
             caughtUp.put(task.partition(), task.epoch());

@@ -18,6 +18,7 @@ import io.murmur.core.version.Dot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -206,11 +207,11 @@ final class PurgedKeyCleanup implements ExchangePhase {
     }
 
     /// A partition may have fewer replicas than others while their number changes, and lost ones say nothing.
-    private long denialsNeeded(int partition) {
+    private int denialsNeeded(int partition) {
         long others = cluster.replicasOf(partition).nodes().stream()
                 .filter(node -> !node.equals(kit.self()) && !cluster.isLost(node))
                 .count();
-        return Math.min(others, kit.sourcesNeeded());
+        return (int) Math.min(others, kit.sourcesNeeded());
     }
 
     @Override
@@ -225,6 +226,13 @@ final class PurgedKeyCleanup implements ExchangePhase {
         return partitions.stream()
                 .filter(partition -> !kit.stores().isLeftOut(partition))
                 .toList();
+    }
+
+    /// For each of [#partitions]: how many nodes had to say of something that they have seen it go.
+    Map<Integer, Integer> denialsNeeded() {
+        Map<Integer, Integer> needed = new TreeMap<>();
+        partitions().forEach(partition -> needed.put(partition, denialsNeeded(partition)));
+        return needed;
     }
 
     @Override

@@ -34,6 +34,9 @@ public final class Rebuild {
 
     /// With which other nodes each partition has caught up.
     private final Map<Integer, Set<NodeId>> caughtUp = new TreeMap<>();
+    /// The partitions in which what the others have purged is gone.
+    private final Set<Integer> weeded = new TreeSet<>();
+
     private final IntSupplier writeQuorumMin;
     /// The nodes whose data directories were there, when all others were declared lost; null if none was.
     private final @Nullable Set<NodeId> left;
@@ -79,9 +82,9 @@ public final class Rebuild {
                     note(peer, partitions);
                 }
             }
-            case ExchangeNotice.PurgedRemoved(var peer, var partitions) -> {
+            case ExchangeNotice.PurgedRemoved(var peer, var denialsNeeded) -> {
                 if (isWhole.test(peer)) {
-                    note(peer, partitions);
+                    denialsNeeded.forEach((partition, needed) -> note(peer, partition, needed));
                 }
             }
             case ExchangeNotice.Fetched _,
@@ -92,8 +95,15 @@ public final class Rebuild {
     }
 
     private void note(NodeId peer, List<Integer> partitions) {
-        partitions.forEach(partition ->
-                caughtUp.computeIfAbsent(partition, _ -> new TreeSet<>()).add(peer));
+        partitions.forEach(partition -> note(peer, partition, 1));
+    }
+
+    private void note(NodeId peer, int partition, int denialsNeeded) {
+        Set<NodeId> asked = caughtUp.computeIfAbsent(partition, _ -> new TreeSet<>());
+        asked.add(peer);
+        if (asked.size() >= denialsNeeded || !safeguards.has(Safeguard.WEED_WITH_ENOUGH)) {
+            weeded.add(partition);
+        }
     }
 
     /// How many others have to say of what this node holds that they have seen it go, before it is dropped.
@@ -113,7 +123,7 @@ public final class Rebuild {
         boolean needsAll = left != null && safeguards.has(Safeguard.RECOVER_FROM_ALL);
         int needed = needsAll ? sources.size() : Math.min(sources.size(), sourcesNeeded(cluster));
         sources.retainAll(caughtUp.getOrDefault(partition, Collections.emptySet()));
-        return sources.size() < needed;
+        return sources.size() < needed || (needed > 0 && !weeded.contains(partition));
     }
 
     /// Partitions count, too, in which this node is about to become a replica: it may have said that it has their

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.partition.PartitionMessage.Watched;
+import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguard;
@@ -207,6 +209,10 @@ class PartitionReplicaTest {
         assertEquals(
                 Set.of(Key.of("k")),
                 Change.of(a.raft.entry(next).payload()).items().keySet());
+
+        three(Safeguards.without(Safeguard.END_BATCH_BEFORE_EPOCH));
+        a.lead(b, c);
+        assertThrows(InvariantViolation.class, () -> a.submitBeforeEpoch(2, List.of(a, b, c), "SET", "k", "v"));
     }
 
     @Test

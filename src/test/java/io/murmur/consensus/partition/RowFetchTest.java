@@ -1,13 +1,13 @@
 package io.murmur.consensus.partition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.partition.PartitionMessage.AskRows;
 import io.murmur.consensus.partition.PartitionMessage.Page;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.keyspace.Item;
 import java.util.List;
@@ -31,7 +31,7 @@ class RowFetchTest {
     private final MemoryRows leaders = new MemoryRows(new TreeMap<>());
     private final MemoryRows held = new MemoryRows(new TreeMap<>());
     private final RowSupply supply = new RowSupply(step.raft, leaders, Safeguards.ALL);
-    private final RowFetch fetch = new RowFetch(1, FETCH, held, step);
+    private RowFetch fetch = new RowFetch(1, FETCH, held, Safeguards.ALL, step);
     private long index;
     /// The last page that was taken.
     private long taken;
@@ -119,8 +119,11 @@ class RowFetchTest {
     }
 
     /// The page may be dropped, and be sent again when the log has gone beyond it.
-    @Test
-    void cannotGoOnBehindTheLogOnceItHasAskedAgain() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void cannotGoOnBehindTheLogOnceItHasAskedAgain(boolean hasRule) {
+        Safeguards safeguards = hasRule ? Safeguards.ALL : Safeguards.without(Safeguard.REFUSE_PAGE_BEHIND_LOG);
+        fetch = new RowFetch(1, FETCH, held, safeguards, step);
         write(1);
         while (fetch.end() == null) {
             ask(0, true);
@@ -128,6 +131,6 @@ class RowFetchTest {
         fetch.stored();
         assertTrue(fetch.isWhole());
         fetch.tick(step.node, true, 1, step);
-        assertFalse(fetch.isWhole());
+        assertEquals(!hasRule, fetch.isWhole());
     }
 }

@@ -27,6 +27,7 @@ import io.murmur.core.namespace.ReadRepair;
 import io.murmur.core.operation.message.Failure;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.operation.quorum.Level;
+import io.murmur.core.operation.quorum.Target;
 import io.murmur.core.replica.message.ReplicaReply;
 import io.murmur.core.replica.message.ReplicaRequest;
 import io.murmur.core.value.ObjectDigest;
@@ -375,5 +376,29 @@ class ReadMachineTest {
         StoredObject deleted = StoredObject.of(VersionVector.of(dot(C, 3)), List.of());
         stand.reply(A, held(deleted));
         assertEquals(List.of(shown(deleted)), stand.reply(B, held(deleted)));
+    }
+
+    /// The write that the session has seen was not acknowledged, and is on the node that leaves alone.
+    @Test
+    void sessionWaitsWhileAFormerReplicaHandsOverItsRows() {
+        assertEquals(List.of(), outcomeWhileAllAreBehind(Safeguards.ALL));
+        assertEquals(
+                List.of(shown(OLD)), outcomeWhileAllAreBehind(Safeguards.without(Safeguard.WAIT_FOR_LEAVING_REPLICA)));
+    }
+
+    @Test
+    void sessionThatWaitsInVainIsToldToTryAgain() {
+        outcomeWhileAllAreBehind(Safeguards.ALL);
+        assertEquals(List.of(answered(new Outcome.Failed(Failure.TRY_AGAIN))), stand.afterMillis(1_000));
+    }
+
+    private List<Output<Outcome>> outcomeWhileAllAreBehind(Safeguards safeguards) {
+        Target leaving = new Target(A, 5, 7, stand.target().voters(), List.of(), true, CORRELATION);
+        var request = OperationHarness.read(new Level(1, 2), ReadRepair.BLOCKING, NEW.context());
+        var settings = new CoordinatorSettings(OperationHarness.LIMITS, safeguards);
+        stand.begin(new ReadMachine(leaving, OperationHarness.ticket(), request, settings));
+        stand.reply(A, new ReplicaReply.HeldBehind(CORRELATION, OLD));
+        stand.reply(B, new ReplicaReply.HeldBehind(CORRELATION, OLD));
+        return stand.reply(C, new ReplicaReply.HeldBehind(CORRELATION, OLD));
     }
 }

@@ -121,7 +121,7 @@ class PurgedKeyCleanupTest {
                 .map(ExchangeNotice.PurgedRemoved.class::cast)
                 .findFirst()
                 .orElseThrow();
-        assertTrue(weeded.partitions().isEmpty());
+        assertTrue(weeded.denialsNeeded().isEmpty());
         assertTrue(oldCopy.rowOf(PURGED).isAlive());
     }
 

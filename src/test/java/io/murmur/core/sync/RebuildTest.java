@@ -12,6 +12,8 @@ import io.murmur.core.ring.Partitions;
 import io.murmur.core.ring.Planner;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A data directory that lost data is whole when enough others have held the same, partition by partition.
@@ -26,6 +28,11 @@ class RebuildTest {
 
     private static ExchangeNotice.Agreed agreed(NodeId peer, Integer... partitions) {
         return new ExchangeNotice.Agreed(peer, List.of(partitions));
+    }
+
+    private static ExchangeNotice.PurgedRemoved weeded(NodeId peer, int denialsNeeded, Integer... partitions) {
+        return new ExchangeNotice.PurgedRemoved(
+                peer, Stream.of(partitions).collect(Collectors.toMap(partition -> partition, _ -> denialsNeeded)));
     }
 
     @Test
@@ -44,9 +51,9 @@ class RebuildTest {
     @Test
     void catchingUpAndCleanupIsEnough() {
         Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
-        bootstrap.note(new ExchangeNotice.PurgedRemoved(B, List.of(0, 1)));
+        bootstrap.note(weeded(B, 2, 0, 1));
         bootstrap.note(new ExchangeNotice.Ended(C, 2));
-        bootstrap.note(new ExchangeNotice.PurgedRemoved(C, List.of(0)));
+        bootstrap.note(weeded(C, 2, 0));
         bootstrap.note(agreed(C, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
@@ -62,6 +69,19 @@ class RebuildTest {
         }
         assertFalse(bootstrap.isDone(CLUSTER));
         assertTrue(careless.isDone(CLUSTER));
+    }
+
+    /// What B has seen go was kept, since C had to say so, too. Then W rises, and B alone would be enough.
+    @Test
+    void quorumThatChangesMeanwhileTakesAnotherCleanup() {
+        Rebuild careful = Rebuild.of(() -> 3, Safeguards.ALL);
+        Rebuild careless = Rebuild.of(() -> 3, Safeguards.without(Safeguard.WEED_WITH_ENOUGH));
+        List.of(careful, careless).forEach(each -> each.note(weeded(B, 2, 0, 1)));
+        assertFalse(careful.isDone(CLUSTER));
+        assertTrue(careless.isDone(CLUSTER));
+
+        careful.note(weeded(B, 1, 0, 1));
+        assertTrue(careful.isDone(CLUSTER));
     }
 
     @Test
@@ -99,8 +119,8 @@ class RebuildTest {
         Rebuild bootstrap = Rebuild.among(Set.of(SELF, B, C), C::equals, Safeguards.ALL);
         Rebuild careless = Rebuild.among(Set.of(B, C), C::equals, Safeguards.without(Safeguard.RECOVER_FROM_ALL));
         for (Rebuild each : List.of(bootstrap, careless)) {
-            each.note(new ExchangeNotice.PurgedRemoved(B, List.of(0, 1)));
-            each.note(new ExchangeNotice.PurgedRemoved(C, List.of(0, 1)));
+            each.note(weeded(B, 1, 0, 1));
+            each.note(weeded(C, 1, 0, 1));
         }
         assertFalse(bootstrap.isDone(CLUSTER));
         assertTrue(careless.isDone(CLUSTER));
