@@ -31,16 +31,12 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     /// So often a leaving node lets anti-entropy bring its last events to the others, before it pushes all its keys.
     private static final int WAITS_MAX = 5;
 
-    /// Replicas were told that nothing is missing of this process's events up to `ceiling`. That counts for one epoch
-/// of the partition: those who were told may have left since, or have lost a disk while a new replica caught up.
-private record Account(long epoch, long ceiling) {}
-
-private final ActorId self;
+    private final ActorId self;
     private final HandoffSettings settings;
     private final Correlations correlations;
     private final ArrayDeque<ReplicaClock> due = new ArrayDeque<>();
-    
-    private final TreeMap<Integer, Account> accountedFor = new TreeMap<>();
+    /// Up to which of its own events this process has had replicas told that nothing is missing.
+    private final TreeMap<Integer, Long> accountedFor = new TreeMap<>();
     /// The partitions that this node is leaving and holds nothing of any more, each with its epoch.
     private final TreeMap<Integer, Long> emptied = new TreeMap<>();
 
@@ -129,7 +125,8 @@ private final ActorId self;
         due.clear();
         emptied.clear();
         for (ReplicaClock clock : clocks) {
-            if (clock.root() != 0 || !isAccountedFor(clock)) {
+            long own = clock.clock().appliedOf(self).contiguousTo();
+            if (clock.root() != 0 || own > accountedFor.getOrDefault(clock.partition(), 0L)) {
                 due.add(clock);
             } else if (isLeaving(clock.partition(), cluster)) {
                 emptied.put(clock.partition(), clock.epoch());
@@ -139,13 +136,7 @@ private final ActorId self;
         emptyEpoch = due.isEmpty() ? lookedEpoch : emptyEpoch;
     }
 
-    private boolean isAccountedFor(ReplicaClock clock) {
-Account account = accountedFor.get(clock.partition());
-long told = account != null && account.epoch() == clock.epoch() ? account.ceiling() : 0;
-return clock.clock().appliedOf(self).contiguousTo() <= told;
-}
-
-private boolean isLeaving(int partition, ClusterState cluster) {
+    private boolean isLeaving(int partition, ClusterState cluster) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
         return replicas.isIn(Move.Stage.LEAVING) && self.node().equals(replicas.leaving());
     }
@@ -155,7 +146,7 @@ private boolean isLeaving(int partition, ClusterState cluster) {
             HandoffRound ended = round;
             round = null;
             if (ended.hasAccountedForAll()) {
-                accountedFor.put(ended.partition(), new Account(ended.epoch(), ended.ceiling()));
+                accountedFor.put(ended.partition(), ended.ceiling());
             }
             if (ended.hasDroppedAll()) {
                 lookNanos = now.nanos();
@@ -163,15 +154,23 @@ private boolean isLeaving(int partition, ClusterState cluster) {
         }
         while (round == null && !due.isEmpty()) {
             ReplicaClock clock = due.remove();
-            List<NodeId> owners =
-                    new ArrayList<>(cluster.replicasOf(clock.partition()).nodes());
-            owners.removeIf(owner -> !cluster.isReachable(owner));
+            List<NodeId> owners = ownersOf(clock.partition(), cluster);
             int replicas = cluster.replicasOf(clock.partition()).nodes().size();
             if (owners.size() >= settings.quorumOf(replicas) && clock.epoch() == cluster.epochOf(clock.partition())) {
                 round = new HandoffRound(self, replicas, settings, clock, correlations);
-                round.begin(owners, mannerOf(clock.partition(), cluster), now, out);
+                round.begin(
+                        owners, mannerOf(clock.partition(), cluster), accountedFor.get(clock.partition()), now, out);
             }
         }
+    }
+
+    /// In the joint stage the leaving replica does not count: the joining one may have caught up already.
+    private static List<NodeId> ownersOf(int partition, ClusterState cluster) {
+        PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
+        List<NodeId> owners = new ArrayList<>(replicas.nodes());
+        owners.removeIf(owner ->
+                !cluster.isReachable(owner) || (replicas.isIn(Move.Stage.JOINT) && owner.equals(replicas.leaving())));
+        return owners;
     }
 
     private HandoffRound.Manner mannerOf(int partition, ClusterState cluster) {

@@ -73,7 +73,13 @@ final class HandoffRound {
     private final RequestSender listing;
     private Phase phase = Phase.ASKING;
     private long correlation;
+    /// Up to which of this node's events replicas need not be told, or must not be, since rows are released.
     private long known;
+    /// What this process knows of that by itself; null if only the replicas can say.
+    private @Nullable Long accountedFor;
+    /// The replicas that have no gap in this node's events.
+    private final TreeSet<NodeId> knowing = new TreeSet<>();
+
     private int nextSegment;
     private Manner manner = Manner.PUSH;
 
@@ -98,7 +104,10 @@ final class HandoffRound {
         this.ceiling = own.clock().appliedOf(self).contiguousTo();
     }
 
-    void begin(List<NodeId> replicas, Manner how, Now now, Outputs<HandoffNotice> out) {
+    /// @param earlierCeiling that of the last round of this process that has accounted for all; null if there was none
+    void begin(List<NodeId> replicas, Manner how, @Nullable Long earlierCeiling, Now now, Outputs<HandoffNotice> out) {
+        boolean hasReleasedNothing = own.purgeEpoch() == 0;
+        accountedFor = hasReleasedNothing && earlierCeiling == null ? Long.valueOf(0) : earlierCeiling;
         manner = how;
         taking.addAll(replicas);
         correlation = correlations.next();
@@ -120,10 +129,6 @@ final class HandoffRound {
 
     int partition() {
         return own.partition();
-    }
-
-    long epoch() {
-        return own.epoch();
     }
 
     void on(NodeId from, SyncReply reply, Now now, Outputs<HandoffNotice> out) {
@@ -161,7 +166,11 @@ final class HandoffRound {
     private void heard(NodeId from, List<ReplicaClock> clocks) {
         for (ReplicaClock clock : clocks) {
             if (clock.partition() == partition() && clock.epoch() == own.epoch()) {
-                known = Math.max(known, clock.clock().appliedOf(self).contiguousTo());
+                long gapless = clock.clock().appliedOf(self).contiguousTo();
+                known = Math.max(known, gapless);
+                if (gapless >= ceiling) {
+                    knowing.add(from);
+                }
                 poll.agree(from);
                 if (clock.clock().coversAll(own.clock())) {
                     covering.add(from);
@@ -175,6 +184,11 @@ final class HandoffRound {
     private void goOnIfAsked(Now now, Outputs<HandoffNotice> out) {
         if (!isAnswered() || endsForWantOfReplicas(out)) {
             return;
+        }
+        // A single replica that knows may leave or lose its disk, and those that answer now may not know what is
+        // released.
+        if (accountedFor != null && knowing.size() < quorum) {
+            known = accountedFor;
         }
         boolean releasesAtOnce = !settings.safeguards().has(Safeguard.RELEASE_WHAT_IS_HOME);
         if (manner != Manner.PUSH && (covering.size() >= quorum || releasesAtOnce)) {

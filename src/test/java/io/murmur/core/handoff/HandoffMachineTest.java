@@ -90,13 +90,9 @@ class HandoffMachineTest {
     private final HandoffMachine machine = new HandoffMachine(SELF, SETTINGS, new DialogueTable(7).keep());
     private Runnable whenListed = () -> {};
     private long millis;
-    private long epoch = 1;
 
     private ClusterState cluster() {
-        var replicaSets = List.of(
-                new PartitionMap.ReplicaSet(epoch, List.of(A, B, C)),
-                PARTITION_MAP.replicaSets().get(1));
-        return TestCluster.of(A, new PartitionMap(epoch, PARTITION_MAP.partitions(), replicaSets), reachable::contains);
+        return TestCluster.of(A, PARTITION_MAP, reachable::contains);
     }
 
     @BeforeEach
@@ -190,7 +186,7 @@ class HandoffMachineTest {
 
     private SyncReply told(NodeId to, SyncRequest request) {
         Replica replica = at(to);
-        ReplicaClock clock = new ReplicaClock(0, epoch, replica.rows.isEmpty() ? 0 : 1, 0, replica.clock.copy());
+        ReplicaClock clock = new ReplicaClock(0, 1, replica.rows.isEmpty() ? 0 : 1, 0, replica.clock.copy());
         return switch (request) {
             case SyncRequest.ShowClocks(var correlation, _) ->
                 new SyncReply.ClocksShown(correlation, List.of(clock));
@@ -228,17 +224,32 @@ class HandoffMachineTest {
         assertEquals(told, filled.size(), "it is told once");
     }
 
-    /// Else a gap would stay in their clocks, and keep deleted keys from being purged.
+    /// That one may leave the partition or lose its disk. Then the gap would keep deleted keys from being purged.
     @Test
-    void replicasOfALaterEpochAreToldAgainThatNothingIsMissing() {
+    void oneReplicaWithoutAGapIsNotEnough() {
         at(D).clock.addRange(SELF, 1, 4);
-        pass(0);
-        List.of(A, B, C).forEach(node -> replicas.put(node, new Replica()));
-        epoch++;
+        at(A).clock.addRange(SELF, 1, 4);
 
         pass(0);
 
-        assertEquals(4, at(A).clock.appliedOf(SELF).contiguousTo());
+        assertEquals(4, at(B).clock.appliedOf(SELF).contiguousTo());
+    }
+
+    /// B was told of event 1 and has lost its disk, A is away, and C has never had the row.
+    @Test
+    void tellsNobodyOfAnEventWhoseRowItHasReleased() {
+        at(D).hold(KEY, object(dot(SELF, 1)));
+        reachable.remove(C);
+        pass(0);
+        replicas.put(B, new Replica());
+        reachable.add(C);
+        reachable.remove(A);
+        at(D).hold(OTHER, object(dot(SELF, 2)));
+
+        pass(SETTINGS.lookMillis());
+
+        assertTrue(at(C).clock.covers(dot(SELF, 2)));
+        assertFalse(at(C).clock.covers(dot(SELF, 1)));
     }
 
     @Test

@@ -5,13 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.core.machine.Key;
+import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.machine.Value;
 import io.murmur.core.ring.Partitions;
+import io.murmur.core.sync.message.Scope;
+import io.murmur.core.sync.message.SyncRequest;
 import io.murmur.core.value.StoredObject;
 import io.murmur.core.version.ActorId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -109,6 +115,28 @@ class PurgedKeyCleanupTest {
         StoredObject before = oldCopy.rowOf(PURGED);
         assertFalse(dialogue.runUntil(this::weeds, 5_000));
         assertEquals(before, oldCopy.rowOf(PURGED));
+    }
+
+    @Test
+    void takesNoKeyThatIsWrittenMeanwhileForEqual() {
+        assertFalse(agreesWhileKeyIsWritten(Safeguards.ALL));
+        assertTrue(agreesWhileKeyIsWritten(Safeguards.without(Safeguard.AGREE_WHEN_WEEDED)));
+    }
+
+    /// The only key that differs changes between the two comparisons of keys.
+    private boolean agreesWhileKeyIsWritten(Safeguards safeguards) {
+        begin(safeguards);
+        oldCopy.misses(new NodeId(0xC));
+        oldCopy.needs(2);
+        List<Message> sent = new ArrayList<>();
+        dialogue.loses(message -> !sent.add(message));
+        BooleanSupplier comparesKeys = () -> sent.stream()
+                .anyMatch(message -> message instanceof SyncRequest.DescribeHoldings(_, Scope.Keys _, _));
+        assertTrue(dialogue.runUntil(comparesKeys, 5 * MINUTE));
+        dialogue.runUntil(() -> false, 10);
+        oldCopy.write(new ActorId(B, 1), 1, PURGED, Value.of("newer"));
+        dialogue.runUntil(() -> false, 300);
+        return oldCopy.notices().stream().anyMatch(ExchangeNotice.Agreed.class::isInstance);
     }
 
     @Test
