@@ -34,8 +34,8 @@ public final class EpochAgreement {
 
     private static final long RESEND_MILLIS = 200;
     private static final int BACK_OFF_MILLIS_MAX = 80;
-/// How long a steward that has accepted an epoch waits to be told what was decided.
-private static final long DECISION_MILLIS = 2_000;
+    /// How long a steward that has accepted an epoch waits to be told what was decided.
+    private static final long DECISION_MILLIS = 2_000;
 
     /// A proposal on its way.
     private static final class Attempt {
@@ -60,9 +60,9 @@ private static final long DECISION_MILLIS = 2_000;
     private @Nullable Attempt attempt;
     private long mark;
     private long round;
-/// When a tick has first found an accepted epoch undecided; null if there is none.
-private @Nullable Now acceptedSince;
-private boolean isDecisionOverdue;
+    /// When a tick has first found an accepted epoch undecided; null if there is none.
+    private @Nullable Now acceptedSince;
+    private boolean isDecisionOverdue;
 
     /// @param formed the last epoch on its disk, as is `promise`
     public EpochAgreement(
@@ -85,17 +85,17 @@ private boolean isDecisionOverdue;
 
     /// Whether an epoch should be decided even if nothing changes: so that this node may speak again, or the
     /// stewards are among the nodes that a recovery has left. Once epochs change, any member may become a steward.
-///
-/// Also if this steward has accepted an epoch and heard no more of it: the only node that knows it to be chosen may
-/// be gone for good, since it has left with that epoch. A proposal finds what was chosen.
+    ///
+    /// Also if this steward has accepted an epoch and heard no more of it: the only node that knows it to be chosen
+    /// may be gone for good, since it has left with that epoch. A proposal finds what was chosen.
     public boolean needsEpoch(Recovery recovery) {
         if (isRecovering(recovery)) {
-return acceptorsAfter(recovery).contains(self.node());
-}
-boolean wantsToSpeak = formed.epoch() > 1
-? mayHaveForgotten()
-: formed.stewards().nodes().contains(self.node()) && isSilent();
-return wantsToSpeak || isDecisionOverdue;
+            return acceptorsAfter(recovery).contains(self.node());
+        }
+        boolean wantsToSpeak = formed.epoch() > 1
+                ? mayHaveForgotten()
+                : formed.stewards().nodes().contains(self.node()) && isSilent();
+        return wantsToSpeak || isDecisionOverdue;
     }
 
     private boolean mayHaveForgotten() {
@@ -146,10 +146,10 @@ return wantsToSpeak || isDecisionOverdue;
 
     /// Asks again what was not answered.
     public void tick(EpochStep step) {
-if (promise.epoch() > formed.epoch() && !promise.acceptor().accepted().equals(RegisterMessage.Accept.NOTHING)) {
-acceptedSince = acceptedSince == null ? step.now() : acceptedSince;
-isDecisionOverdue = step.now().hasReached(acceptedSince.nanosAfterMillis(DECISION_MILLIS));
-}
+        if (promise.epoch() > formed.epoch() && !promise.acceptor().accepted().equals(RegisterMessage.Accept.NOTHING)) {
+            acceptedSince = acceptedSince == null ? step.now() : acceptedSince;
+            isDecisionOverdue = step.now().hasReached(acceptedSince.nanosAfterMillis(DECISION_MILLIS));
+        }
         if (attempt != null && attempt.isRecovery != isRecovering(step.recovery())) {
             withdraw();
         } else if (attempt != null && step.now().hasReached(attempt.againNanos)) {
@@ -241,9 +241,9 @@ isDecisionOverdue = step.now().hasReached(acceptedSince.nanosAfterMillis(DECISIO
                         && decided.stewards().recovery() == recovery.number()
                         && recovery.has(self.node(), self.incarnation());
         attempt = null;
-acceptedSince = null;
-isDecisionOverdue = false;
-formed = decided;
+        acceptedSince = null;
+        isDecisionOverdue = false;
+        formed = decided;
         step.adopt(decided, isOwn);
         if (isOwn || isRecovered) {
             keep(new Promise(self.incarnation(), promise.epoch(), promise.acceptor()), step);

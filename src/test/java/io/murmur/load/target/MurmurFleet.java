@@ -18,9 +18,11 @@ import org.jspecify.annotations.Nullable;
 public final class MurmurFleet implements Fleet {
 
     /// The environment for nodes that run for seconds. The second JIT compiler would cost them more time than
-    /// it saves.
-    public static final Map<String, String> SHORT_LIVED =
-            Map.of("MURMUR_JVM_OPTS", "-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1");
+    /// it saves, and so would compiling all that the rehearsal has used.
+    public static final Map<String, String> SHORT_LIVED = Map.of(
+            "MURMUR_JVM_OPTS",
+            "-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions"
+                    + " -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
 
     /// Replicas of a key (N).
     private static final int COPIES = 3;

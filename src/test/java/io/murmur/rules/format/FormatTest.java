@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.palantir.javaformat.java.FormatterException;
-import io.murmur.rules.tree.SourceTrees;
+import io.murmur.rules.tree.ChangedSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +48,8 @@ final class FormatTest {
 
     /// Uses all cores, since it takes longest of the tests that only compute.
     @Test
-    void everySourceFileIsFormatted() throws IOException {
-        List<String> untidy = SourceTrees.files().parallelStream()
+    void everyChangedFileIsFormatted() throws IOException {
+        List<String> untidy = ChangedSources.files().parallelStream()
                 .map(FormatTest::complaintAbout)
                 .filter(complaint -> !complaint.isEmpty())
                 .toList();

@@ -3,6 +3,7 @@ package io.murmur.rules.lint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.source.util.Plugin;
+import io.murmur.rules.tree.ChangedSources;
 import io.murmur.rules.tree.SourceTrees;
 import java.io.BufferedReader;
 import java.io.File;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The linter finds nothing in any source file.
+/// The linter finds nothing in any file that has changed. The null checks find nothing in the whole program, since a
+/// change in one file can make another one wrong.
 ///
 /// It runs beside the other tests, in a process with C1 alone. As a part of each compilation it would take twice the
 /// processor time, and make every start of a single test wait.
@@ -26,14 +28,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(1)
 final class LinterTest {
 
-    /// What must be found, so that a linter that is switched off fails the test, too.
+    /// What must be found, so that a linter that is switched off fails the test, too. Only its compiled package says
+    /// that it is checked for nulls.
     private static final String FAULTY = """
         package io.murmur.rules;
 
-        import org.jspecify.annotations.NullMarked;
         import org.jspecify.annotations.Nullable;
 
-        @NullMarked
         final class Faulty {
             sealed interface Shape {}
             record Circle() implements Shape {}
@@ -63,12 +64,14 @@ final class LinterTest {
         }
         """;
 
-    private static final String FAULTS = """
-        15: warning: [SealedSwitch] default over a sealed type hides new subtypes
-        22: warning: [SealedSwitch] default over a sealed type hides new subtypes
-        27: warning: [NullAway] dereferenced expression text is @Nullable
-        31: warning: [StringSplitter] String.split(String) has surprising behavior\
+    private static final String FAULTS_OF_TYPES = """
+        13: warning: [SealedSwitch] default over a sealed type hides new subtypes
+        20: warning: [SealedSwitch] default over a sealed type hides new subtypes
+        25: warning: [NullAway] dereferenced expression text is @Nullable
         """;
+
+    private static final String OTHER_FAULTS =
+            "29: warning: [StringSplitter] String.split(String) has surprising behavior\n";
 
     private static final List<String> EXPORTED =
             List.of("api", "code", "comp", "file", "main", "model", "parser", "processing", "tree", "util");
@@ -80,25 +83,36 @@ final class LinterTest {
     private Path folder;
 
     @Test
-    void findsOnlyPlantedFaults() throws IOException {
+    void findsOnlyPlantedFaultsInChangedFiles() throws IOException {
+        assertFinds(FAULTS_OF_TYPES + OTHER_FAULTS, "", ChangedSources.files());
+    }
+
+    @Test
+    void nullChecksFindOnlyPlantedFaultsInTheProgram() throws IOException {
+        List<Path> program = SourceTrees.files().stream()
+                .filter(file -> file.startsWith(PROGRAM))
+                .toList();
+        assertFinds(FAULTS_OF_TYPES, "-XepDisableAllChecks ", program);
+    }
+
+    /// @param options of Error Prone, each followed by a space
+    private void assertFinds(String expected, String options, List<Path> files) throws IOException {
         Path faulty = folder.resolve("Faulty.java");
         Files.writeString(faulty, FAULTY);
         // Registered only here: on the class path every compiler would look for it, also before it is compiled.
         Path services = Files.createDirectories(folder.resolve("META-INF").resolve("services"));
         Files.writeString(services.resolve(Plugin.class.getName()), SealedSwitch.class.getName());
-        List<String> command = linter();
+        List<String> command = linter(options);
         command.add(faulty.toString());
-        SourceTrees.files().stream()
-                .filter(file -> !isSecondDescription(file))
-                .forEach(file -> command.add(file.toString()));
+        files.stream().filter(file -> !isSecondDescription(file)).forEach(file -> command.add(file.toString()));
         Process linter = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (BufferedReader reader = linter.inputReader()) {
             List<String> output = reader.readAllLines();
             String findings = output.stream()
                     .filter(line -> line.contains(": warning: ") || line.contains("error: "))
-                    .map(line -> line.replace(faulty + ":", ""))
-                    .collect(Collectors.joining("\n"));
-            assertEquals(FAULTS, findings, () -> String.join("\n", output));
+                    .map(line -> line.replace(faulty + ":", "") + "\n")
+                    .collect(Collectors.joining());
+            assertEquals(expected, findings, () -> String.join("\n", output));
         } finally {
             linter.destroyForcibly();
         }
@@ -111,8 +125,8 @@ final class LinterTest {
                 && Files.exists(PROGRAM.resolve(TESTS.relativize(file)));
     }
 
-    /// The compiler with all checks, stopping before it writes classes.
-    private List<String> linter() {
+    /// The compiler with its checks, stopping before it writes classes.
+    private List<String> linter(String options) {
         String classPath = System.getProperty("java.class.path");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
@@ -123,6 +137,7 @@ final class LinterTest {
                 "-J-XX:+IgnoreUnrecognizedVMOptions",
                 "-J-XX:+UseTransparentHugePages",
                 "-proc:none",
+                "-implicit:none",
                 "--class-path",
                 classPath,
                 "--processor-path",
@@ -133,7 +148,7 @@ final class LinterTest {
                 "-Xmaxwarns",
                 "1000",
                 "-Xplugin:SealedSwitch",
-                "-Xplugin:ErrorProne -Xep:NullAway:WARN -XepOpt:NullAway:OnlyNullMarked=true"));
+                "-Xplugin:ErrorProne " + options + "-Xep:NullAway:WARN -XepOpt:NullAway:OnlyNullMarked=true"));
         for (String name : EXPORTED) {
             String module = "jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED";
             command.add("-J--add-opens=" + module);
