@@ -71,6 +71,8 @@ final class MovesDrill {
     private final List<Traffic> traffics;
     private final List<Integer> members = new ArrayList<>();
     private final Map<String, Latency> before = new LinkedHashMap<>();
+    /// Of the last stage.
+    private final Map<String, Latency> last = new LinkedHashMap<>();
 
     /// What happens in a stage.
     private interface Course {
@@ -117,7 +119,6 @@ final class MovesDrill {
             questions.succeed(ASKED, "plan", "join");
         });
         carryOut("3 to 5 nodes", true, () -> {});
-        stage("5 nodes, nothing moves", false, () -> Pause.millis(plan.steadyMillis()));
     }
 
     private void exchange() throws IOException {
@@ -198,6 +199,10 @@ final class MovesDrill {
     /// @param action what sets the plan going
     private void carryOut(String name, boolean isJudged, PlanDocument.Draft draft, String action, Course meanwhile)
             throws IOException {
+        if (isJudged) {
+            // More nodes on the same cores raise p99 by themselves. This tells that from what the moves cost.
+            stage(name + ", nothing moves yet", false, () -> Pause.millis(plan.steadyMillis()));
+        }
         double seconds = stage(name, isJudged, () -> questions.succeed(ASKED, "plan", action, "--no-watch"), () -> {
             meanwhile.run();
             awaitPlan(name + ": the plan ends", now -> now.running() == null);
@@ -264,8 +269,15 @@ final class MovesDrill {
             before.putIfAbsent(traffic.name(), latency);
         }
         Latency first = before.get(traffic.name());
+        Latency justBefore = Objects.requireNonNullElse(last.put(traffic.name(), latency), latency);
         if (first != null) {
-            findings.say(name + ": " + latency.beside(first) + (isJudged ? "" : "; not judged"));
+            String remark = isJudged
+                    ? String.format(
+                            Locale.ROOT,
+                            "; p99 is %.2f times that just before",
+                            latency.p99Millis() / justBefore.p99Millis())
+                    : "; not judged";
+            findings.say(name + ": " + latency.beside(first) + (latency.equals(first) ? "" : remark));
             if (isJudged && !latency.isWithin(plan.ratio(), first)) {
                 findings.fault(name + ": p99 is more than " + plan.ratio() + " times that before");
             }
