@@ -167,7 +167,7 @@ final class HandoffRound {
         for (ReplicaClock clock : clocks) {
             if (clock.partition() == partition() && clock.epoch() == own.epoch()) {
                 long gapless = clock.clock().appliedOf(self).contiguousTo();
-                known = Math.max(known, gapless);
+                known = Math.max(known, Math.min(gapless, ceiling));
                 if (gapless >= ceiling) {
                     knowing.add(from);
                 }
@@ -182,7 +182,11 @@ final class HandoffRound {
     }
 
     private void goOnIfAsked(Now now, Outputs<HandoffNotice> out) {
-        if (!isAnswered() || endsForWantOfReplicas(out)) {
+        if (!isAnswered()) {
+            return;
+        }
+        if (endsForWantOfReplicas(out)) {
+            known = 0;
             return;
         }
         // A single replica that knows may leave or lose its disk, and those that answer now may not know what is

@@ -12,8 +12,6 @@ import io.murmur.core.sync.message.Scope;
 import io.murmur.core.sync.message.SyncReply;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -168,11 +166,13 @@ final class Exchange {
     }
 
     private void afterCleanup(PurgedKeyCleanup cleanup, Now now, Outputs<ExchangeNotice> out) {
-        Map<Integer, Integer> denialsNeeded = cleanup.denialsNeeded();
-        out.publish(new ExchangeNotice.PurgedRemoved(kit.peer(), denialsNeeded));
+        List<Integer> compared = cleanup.partitions();
+        compared.forEach(partition -> kit.denials().noteAsked(kit.peer(), partition));
+        List<Integer> weeded = compared.stream().filter(cleanup::hasAskedEnough).toList();
+        out.publish(new ExchangeNotice.PurgedRemoved(kit.peer(), compared, weeded));
         if (kit.settings().safeguards().has(Safeguard.AGREE_WHEN_WEEDED)) {
             unweeded.addAll(suspects.keySet());
-            unweeded.removeIf(partition -> Objects.equals(denialsNeeded.get(partition), 1));
+            weeded.forEach(unweeded::remove);
         }
         catchUpByKeys(now, out);
     }

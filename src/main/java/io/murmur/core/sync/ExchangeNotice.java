@@ -2,10 +2,7 @@ package io.murmur.core.sync;
 
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /// What exchanges report to their own node.
 public sealed interface ExchangeNotice extends Message {
@@ -29,10 +26,11 @@ public sealed interface ExchangeNotice extends Message {
     /// This node lost data. In these partitions it has now removed everything that `peer` and enough other nodes know
     /// to be purged.
     ///
-    /// @param denialsNeeded for each partition: how many nodes were enough
-    record PurgedRemoved(NodeId peer, Map<Integer, Integer> denialsNeeded) implements ExchangeNotice {
+    /// @param weeded those in which enough nodes have been asked by now
+    record PurgedRemoved(NodeId peer, List<Integer> partitions, List<Integer> weeded) implements ExchangeNotice {
         public PurgedRemoved {
-            denialsNeeded = Collections.unmodifiableMap(new TreeMap<>(denialsNeeded));
+            partitions = List.copyOf(partitions);
+            weeded = List.copyOf(weeded);
         }
     }
 

@@ -100,8 +100,4 @@ final class Fill {
     boolean isDone() {
         return failed || (isEnding && kit.stores().isDone());
     }
-
-    int sourcesNeeded() {
-        return kit.sourcesNeeded();
-    }
 }

@@ -190,7 +190,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         }
         progress.sources.add(fill.peer());
         if (task.weeds()) {
-            out.publish(new ExchangeNotice.PurgedRemoved(fill.peer(), Map.of(task.partition(), fill.sourcesNeeded())));
+            List<Integer> one = List.of(task.partition());
+            out.publish(new ExchangeNotice.PurgedRemoved(fill.peer(), one, task.isLast() ? one : List.of()));
         }
         if (task.isLast()) {
             caughtUp.put(task.partition(), task.epoch());

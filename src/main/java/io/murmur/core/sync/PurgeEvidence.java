@@ -11,6 +11,17 @@ import java.util.TreeSet;
 final class PurgeEvidence {
 
     private final TreeMap<Key, TreeMap<Dot, TreeSet<NodeId>>> peers = new TreeMap<>();
+    private final TreeMap<Integer, TreeSet<NodeId>> asked = new TreeMap<>();
+
+    /// A peer has been asked about all keys of a partition.
+    void noteAsked(NodeId peer, int partition) {
+        asked.computeIfAbsent(partition, _ -> new TreeSet<>()).add(peer);
+    }
+
+    /// Number of peers that have been asked about all keys of a partition.
+    int asked(int partition) {
+        return asked.getOrDefault(partition, new TreeSet<>()).size();
+    }
 
     void note(NodeId peer, Key key, Dot dot) {
         peers.computeIfAbsent(key, _ -> new TreeMap<>())
@@ -28,5 +39,6 @@ final class PurgeEvidence {
     /// Removes all records.
     void forget() {
         peers.clear();
+        asked.clear();
     }
 }

@@ -18,7 +18,6 @@ import io.murmur.core.version.Dot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -207,11 +206,11 @@ final class PurgedKeyCleanup implements ExchangePhase {
     }
 
     /// A partition may have fewer replicas than others while their number changes, and lost ones say nothing.
-    private int denialsNeeded(int partition) {
+    private long denialsNeeded(int partition) {
         long others = cluster.replicasOf(partition).nodes().stream()
                 .filter(node -> !node.equals(kit.self()) && !cluster.isLost(node))
                 .count();
-        return (int) Math.min(others, kit.sourcesNeeded());
+        return Math.min(others, kit.sourcesNeeded());
     }
 
     @Override
@@ -228,11 +227,9 @@ final class PurgedKeyCleanup implements ExchangePhase {
                 .toList();
     }
 
-    /// For each of [#partitions]: how many nodes had to say of something that they have seen it go.
-    Map<Integer, Integer> denialsNeeded() {
-        Map<Integer, Integer> needed = new TreeMap<>();
-        partitions().forEach(partition -> needed.put(partition, denialsNeeded(partition)));
-        return needed;
+    /// Whether so many peers have been asked that all is dropped which they have purged.
+    boolean hasAskedEnough(int partition) {
+        return kit.denials().asked(partition) >= denialsNeeded(partition);
     }
 
     @Override

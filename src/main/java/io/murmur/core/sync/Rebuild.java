@@ -76,15 +76,16 @@ public final class Rebuild {
     /// Takes in what an exchange came to.
     public void note(ExchangeNotice notice) {
         switch (notice) {
-            case ExchangeNotice.Agreed(var peer, var partitions) -> note(peer, partitions);
+            case ExchangeNotice.Agreed(var peer, var partitions) -> note(peer, partitions, partitions);
             case ExchangeNotice.CaughtUp(var peer, var partitions) -> {
                 if (!safeguards.has(Safeguard.WEED_AFTER_LOSS)) {
-                    note(peer, partitions);
+                    note(peer, partitions, partitions);
                 }
             }
-            case ExchangeNotice.PurgedRemoved(var peer, var denialsNeeded) -> {
+            case ExchangeNotice.PurgedRemoved(var peer, var partitions, var enough) -> {
+                boolean oneIsEnough = left != null || !safeguards.has(Safeguard.WEED_WITH_ENOUGH);
                 if (isWhole.test(peer)) {
-                    denialsNeeded.forEach((partition, needed) -> note(peer, partition, needed));
+                    note(peer, partitions, oneIsEnough ? partitions : enough);
                 }
             }
             case ExchangeNotice.Fetched _,
@@ -94,16 +95,10 @@ public final class Rebuild {
         }
     }
 
-    private void note(NodeId peer, List<Integer> partitions) {
-        partitions.forEach(partition -> note(peer, partition, 1));
-    }
-
-    private void note(NodeId peer, int partition, int denialsNeeded) {
-        Set<NodeId> asked = caughtUp.computeIfAbsent(partition, _ -> new TreeSet<>());
-        asked.add(peer);
-        if (asked.size() >= denialsNeeded || !safeguards.has(Safeguard.WEED_WITH_ENOUGH)) {
-            weeded.add(partition);
-        }
+    private void note(NodeId peer, List<Integer> partitions, List<Integer> clean) {
+        weeded.addAll(clean);
+        partitions.forEach(partition ->
+                caughtUp.computeIfAbsent(partition, _ -> new TreeSet<>()).add(peer));
     }
 
     /// How many others have to say of what this node holds that they have seen it go, before it is dropped.

@@ -229,8 +229,12 @@ class HandoffMachineTest {
     void oneReplicaWithoutAGapIsNotEnough() {
         at(D).clock.addRange(SELF, 1, 4);
         at(A).clock.addRange(SELF, 1, 4);
-
+        silent.addAll(List.of(B, C));
         pass(0);
+        pass(SETTINGS.answerMillis());
+        silent.clear();
+
+        pass(SETTINGS.lookMillis());
 
         assertEquals(4, at(B).clock.appliedOf(SELF).contiguousTo());
     }
@@ -250,6 +254,22 @@ class HandoffMachineTest {
 
         assertTrue(at(C).clock.covers(dot(SELF, 2)));
         assertFalse(at(C).clock.covers(dot(SELF, 1)));
+    }
+
+    /// A later round would tell replicas of that event without pushing its row.
+    @Test
+    void releasesNoEventThatIsNewerThanTheRound() {
+        at(D).hold(KEY, object(dot(SELF, 1)));
+        for (NodeId node : List.of(A, B)) {
+            at(node).hold(KEY, object(dot(SELF, 1)));
+            at(node).hold(OTHER, object(dot(SELF, 2)));
+        }
+        at(D).rows.put(OTHER, object(dot(SELF, 2)));
+
+        pass(0);
+
+        assertEquals(StoredObject.ABSENT, at(D).row(KEY));
+        assertEquals(object(dot(SELF, 2)), at(D).row(OTHER));
     }
 
     @Test

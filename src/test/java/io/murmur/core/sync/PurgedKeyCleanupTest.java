@@ -149,7 +149,7 @@ class PurgedKeyCleanupTest {
                 .map(ExchangeNotice.PurgedRemoved.class::cast)
                 .findFirst()
                 .orElseThrow();
-        assertTrue(weeded.denialsNeeded().isEmpty());
+        assertTrue(weeded.partitions().isEmpty());
         assertTrue(oldCopy.rowOf(PURGED).isAlive());
     }
 

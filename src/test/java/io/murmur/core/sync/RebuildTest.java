@@ -12,8 +12,6 @@ import io.murmur.core.ring.Partitions;
 import io.murmur.core.ring.Planner;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A data directory that lost data is whole when enough others have held the same, partition by partition.
@@ -30,9 +28,9 @@ class RebuildTest {
         return new ExchangeNotice.Agreed(peer, List.of(partitions));
     }
 
-    private static ExchangeNotice.PurgedRemoved weeded(NodeId peer, int denialsNeeded, Integer... partitions) {
-        return new ExchangeNotice.PurgedRemoved(
-                peer, Stream.of(partitions).collect(Collectors.toMap(partition -> partition, _ -> denialsNeeded)));
+    /// @param isEnough whether no further peer has to be asked
+    private static ExchangeNotice.PurgedRemoved weeded(NodeId peer, boolean isEnough, Integer... partitions) {
+        return new ExchangeNotice.PurgedRemoved(peer, List.of(partitions), isEnough ? List.of(partitions) : List.of());
     }
 
     @Test
@@ -51,9 +49,9 @@ class RebuildTest {
     @Test
     void catchingUpAndCleanupIsEnough() {
         Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
-        bootstrap.note(weeded(B, 2, 0, 1));
+        bootstrap.note(weeded(B, false, 0, 1));
         bootstrap.note(new ExchangeNotice.Ended(C, 2));
-        bootstrap.note(weeded(C, 2, 0));
+        bootstrap.note(weeded(C, true, 0));
         bootstrap.note(agreed(C, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
@@ -76,11 +74,11 @@ class RebuildTest {
     void quorumThatChangesMeanwhileTakesAnotherCleanup() {
         Rebuild careful = Rebuild.of(() -> 3, Safeguards.ALL);
         Rebuild careless = Rebuild.of(() -> 3, Safeguards.without(Safeguard.WEED_WITH_ENOUGH));
-        List.of(careful, careless).forEach(each -> each.note(weeded(B, 2, 0, 1)));
+        List.of(careful, careless).forEach(each -> each.note(weeded(B, false, 0, 1)));
         assertFalse(careful.isDone(CLUSTER));
         assertTrue(careless.isDone(CLUSTER));
 
-        careful.note(weeded(B, 1, 0, 1));
+        careful.note(weeded(B, true, 0, 1));
         assertTrue(careful.isDone(CLUSTER));
     }
 
@@ -119,8 +117,8 @@ class RebuildTest {
         Rebuild bootstrap = Rebuild.among(Set.of(SELF, B, C), C::equals, Safeguards.ALL);
         Rebuild careless = Rebuild.among(Set.of(B, C), C::equals, Safeguards.without(Safeguard.RECOVER_FROM_ALL));
         for (Rebuild each : List.of(bootstrap, careless)) {
-            each.note(weeded(B, 1, 0, 1));
-            each.note(weeded(C, 1, 0, 1));
+            each.note(weeded(B, true, 0, 1));
+            each.note(weeded(C, true, 0, 1));
         }
         assertFalse(bootstrap.isDone(CLUSTER));
         assertTrue(careless.isDone(CLUSTER));

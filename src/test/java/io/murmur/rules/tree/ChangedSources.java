@@ -14,20 +14,20 @@ import java.util.stream.Collectors;
 public final class ChangedSources {
 
     /// A commit in which all files have passed. Move it when builds become slow, after `-Dmurmur.all=true` has passed.
-    private static final String PASSED = "2f132ffa84094966c541bc5b4575916b098495e3";
+    private static final String PASSED = "fbca5c0b706aeee49f01b4e1f9f00a97345b5995";
 
     private static final String VERSIONS_OF_TOOLS = "(errorprone|nullaway|palantir-java-format)\\.version>";
 
+    private static final String RULES = "src/test/java/io/murmur/rules/";
+
     private ChangedSources() {}
 
-    /// The files that differ from that commit, committed or not. All files if git cannot tell, if a tool has another
-    /// version now, or with `-Dmurmur.all=true`.
+    /// The files that differ from that commit, committed or not. All files if git cannot tell, if the tools or their
+    /// rules have changed, or with `-Dmurmur.all=true`.
     public static List<Path> files() {
         List<Path> all = SourceTrees.files();
         try {
-            if (Boolean.getBoolean("murmur.all")
-                    || !git("diff", "--name-only", "-G" + VERSIONS_OF_TOOLS, PASSED, "--", "pom.xml")
-                            .isEmpty()) {
+            if (Boolean.getBoolean("murmur.all") || haveRulesChanged()) {
                 return all;
             }
             Set<Path> unchanged = git("ls-tree", "-r", "--name-only", PASSED, "src");
@@ -36,6 +36,13 @@ public final class ChangedSources {
         } catch (IOException noHistory) {
             return all;
         }
+    }
+
+    private static boolean haveRulesChanged() throws IOException {
+        return !git("diff", "--name-only", "-G" + VERSIONS_OF_TOOLS, PASSED, "--", "pom.xml")
+                        .isEmpty()
+                || !git("diff", "--name-only", PASSED, "--", RULES + "format", RULES + "lint")
+                        .isEmpty();
     }
 
     private static Set<Path> git(String... arguments) throws IOException {
