@@ -23,6 +23,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -77,8 +79,8 @@ final class HandoffRound {
     private long known;
     /// What this process knows of that by itself; null if only the replicas can say.
     private @Nullable Long accountedFor;
-    /// The replicas that have no gap in this node's events.
-    private final TreeSet<NodeId> knowing = new TreeSet<>();
+    /// Up to which of this node's events each replica has no gap; `ceiling` at most.
+    private final TreeMap<NodeId, Long> gapless = new TreeMap<>();
 
     private int nextSegment;
     private Manner manner = Manner.PUSH;
@@ -166,11 +168,8 @@ final class HandoffRound {
     private void heard(NodeId from, List<ReplicaClock> clocks) {
         for (ReplicaClock clock : clocks) {
             if (clock.partition() == partition() && clock.epoch() == own.epoch()) {
-                long gapless = clock.clock().appliedOf(self).contiguousTo();
-                known = Math.max(known, Math.min(gapless, ceiling));
-                if (gapless >= ceiling) {
-                    knowing.add(from);
-                }
+                gapless.put(
+                        from, Math.min(ceiling, clock.clock().appliedOf(self).contiguousTo()));
                 poll.agree(from);
                 if (clock.clock().coversAll(own.clock())) {
                     covering.add(from);
@@ -182,22 +181,22 @@ final class HandoffRound {
     }
 
     private void goOnIfAsked(Now now, Outputs<HandoffNotice> out) {
-        if (!isAnswered()) {
+        if (!isAnswered() || endsForWantOfReplicas(out)) {
             return;
         }
-        if (endsForWantOfReplicas(out)) {
-            known = 0;
-            return;
-        }
-        // A single replica that knows may leave or lose its disk, and those that answer now may not know what is
-        // released.
-        if (accountedFor != null && knowing.size() < quorum) {
-            known = accountedFor;
+        List<Long> ascending = gapless.values().stream().sorted().toList();
+        long ofQuorum = ascending.get(ascending.size() - quorum);
+        // Fewer replicas that know may leave or lose a disk. But they may be the only ones to tell what is released.
+        boolean waitsForQuorum = accountedFor == null && manner != Manner.PUSH && ofQuorum < ascending.getLast();
+        if (ofQuorum == ceiling || waitsForQuorum) {
+            known = ofQuorum;
+        } else {
+            known = Objects.requireNonNullElse(accountedFor, ascending.getLast());
         }
         boolean releasesAtOnce = !settings.safeguards().has(Safeguard.RELEASE_WHAT_IS_HOME);
         if (manner != Manner.PUSH && (covering.size() >= quorum || releasesAtOnce)) {
             walk(Phase.DROPPING, now, out);
-        } else if (manner == Manner.DROP_OR_WAIT) {
+        } else if (manner == Manner.DROP_OR_WAIT || waitsForQuorum) {
             end(out);
         } else if (known >= ceiling || releasesAtOnce) {
             walk(Phase.RELEASING, now, out);

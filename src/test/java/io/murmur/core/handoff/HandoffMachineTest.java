@@ -20,6 +20,7 @@ import io.murmur.core.replica.PurgeRule;
 import io.murmur.core.replica.message.ReplicaReply;
 import io.murmur.core.replica.message.ReplicaRequest;
 import io.murmur.core.ring.ClusterState;
+import io.murmur.core.ring.Move;
 import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.ring.Partitions;
 import io.murmur.core.ring.TestCluster;
@@ -39,6 +40,7 @@ import io.murmur.core.version.PartitionClock;
 import io.murmur.core.version.VersionVector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -90,9 +92,11 @@ class HandoffMachineTest {
     private final HandoffMachine machine = new HandoffMachine(SELF, SETTINGS, new DialogueTable(7).keep());
     private Runnable whenListed = () -> {};
     private long millis;
+    private long purgeEpoch;
+    private PartitionMap map = PARTITION_MAP;
 
     private ClusterState cluster() {
-        return TestCluster.of(A, PARTITION_MAP, reachable::contains);
+        return TestCluster.of(A, map, reachable::contains);
     }
 
     @BeforeEach
@@ -186,7 +190,7 @@ class HandoffMachineTest {
 
     private SyncReply told(NodeId to, SyncRequest request) {
         Replica replica = at(to);
-        ReplicaClock clock = new ReplicaClock(0, 1, replica.rows.isEmpty() ? 0 : 1, 0, replica.clock.copy());
+        ReplicaClock clock = new ReplicaClock(0, 1, replica.rows.isEmpty() ? 0 : 1, purgeEpoch, replica.clock.copy());
         return switch (request) {
             case SyncRequest.ShowClocks(var correlation, _) ->
                 new SyncReply.ClocksShown(correlation, List.of(clock));
@@ -270,6 +274,29 @@ class HandoffMachineTest {
 
         assertEquals(StoredObject.ABSENT, at(D).row(KEY));
         assertEquals(object(dot(SELF, 2)), at(D).row(OTHER));
+    }
+
+    /// D cannot tell what it has released before its start. So it must not tell B and C, and leaves that to A.
+    @Test
+    void leavingReplicaWaitsUntilAQuorumHasNoGap() {
+        var leaving = new PartitionMap.ReplicaSet(1, List.of(A, B, C), new Move(Move.Stage.LEAVING, 1, null, D));
+        map = new PartitionMap(
+                2,
+                new Partitions(2),
+                List.of(leaving, PARTITION_MAP.replicaSets().getLast()));
+        purgeEpoch = 1;
+        at(D).clock.addRange(SELF, 1, 4);
+        at(A).clock.addRange(SELF, 1, 4);
+        for (int round = 0; round < 10; round++) {
+            pass(SETTINGS.lookMillis());
+        }
+        assertEquals(Map.of(), machine.emptied());
+        assertEquals(List.of(), filled);
+
+        at(B).clock.addRange(SELF, 1, 4);
+        pass(SETTINGS.lookMillis());
+        pass(SETTINGS.lookMillis());
+        assertEquals(Map.of(0, 1L), machine.emptied());
     }
 
     @Test
