@@ -67,8 +67,11 @@ class MovesSimulationTest {
     /// - 1,805: the one replica that a joining node still needed was declared lost.
     /// - 4,636: a session went back while the write that it had seen was only on the node that left.
     /// - 14,568: a node that was put back kept a purged value. It waited for more replicas than its partition had.
+    /// - 21,136, 31,399: a gap stayed in the clocks, since only one replica knew that nothing was missing.
+    /// - 32,941: a node that was put back waited for an announcement.
+    /// - 37,319: an increment counted a later one, because its key had expired.
     @ParameterizedTest
-    @ValueSource(longs = {150, 194, 567, 1_805, 4_636, 14_568})
+    @ValueSource(longs = {150, 194, 567, 1_805, 4_636, 14_568, 21_136, 31_399, 32_941, 37_319})
     void keepsItsPromisesInSeedsThatOnceBrokeThem(long seed) {
         assertEquals(List.of(), Kind.LEADERLESS.run(seed, Safeguards.ALL).violations());
     }
@@ -77,8 +80,9 @@ class MovesSimulationTest {
     /// - 8,049: only the joining replica could win an election.
     /// - 10,338: a write was answered when the entry of a new epoch was committed, before its own was.
     /// - 22,042: a replica took a page of rows that was older than its log.
+    /// - 30,747: a node left with an epoch that it alone had learned.
     @ParameterizedTest
-    @ValueSource(longs = {6_740, 8_049, 10_338, 22_042})
+    @ValueSource(longs = {6_740, 8_049, 10_338, 22_042, 30_747})
     void keepsItsPromisesWithALeaderInSeedsThatOnceBrokeThem(long seed) {
         assertEquals(List.of(), Kind.RAFT.run(seed, Safeguards.ALL).violations());
     }

@@ -20,6 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.core.machine.Output;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
+import io.murmur.core.machine.Value;
 import io.murmur.core.operation.message.AttemptCount;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Failure;
@@ -27,12 +28,17 @@ import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.operation.quorum.Level;
 import io.murmur.core.replica.message.ReplicaReply;
 import io.murmur.core.replica.message.ReplicaRequest;
+import io.murmur.core.value.Element;
 import io.murmur.core.value.Expiry;
+import io.murmur.core.value.KeyType;
 import io.murmur.core.value.OperationId;
 import io.murmur.core.value.Sibling;
 import io.murmur.core.value.StoredObject;
 import io.murmur.core.value.change.Attempt;
+import io.murmur.core.value.change.Mutation;
 import io.murmur.core.value.change.Refusal;
+import io.murmur.core.value.type.collection.AddToElement;
+import io.murmur.core.value.type.collection.CountedElement;
 import io.murmur.core.value.type.counter.Amount;
 import io.murmur.core.value.type.counter.CounterAdd;
 import io.murmur.core.version.Dot;
@@ -67,14 +73,18 @@ class IncrementTest {
     }
 
     private void begin(Safeguards safeguards) {
-        var put = new ClientOperation.Put(KEY, new CounterAdd(5), null, OPERATION, AttemptCount.ONLY, 0);
+        begin(new CounterAdd(5), ADDED, safeguards);
+    }
+
+    private void begin(Mutation increment, StoredObject created, Safeguards safeguards) {
+        var put = new ClientOperation.Put(KEY, increment, null, OPERATION, AttemptCount.ONLY, 0);
         stand.begin(new WriteMachine(
                 stand.target(),
                 OperationHarness.ticket(),
                 put,
                 new Level(2, 2),
                 new CoordinatorSettings(OperationHarness.LIMITS, safeguards)));
-        stand.reply(A, created(FIRST, ADDED));
+        stand.reply(A, created(FIRST, created));
     }
 
     private static ReplicaReply created(int phase, StoredObject object) {
@@ -132,6 +142,35 @@ class IncrementTest {
         stand.reply(A, stored(SECOND));
         assertEquals(List.of(answered(new Outcome.Written(anew.past(), true, 5))), stand.reply(C, stored(SECOND)));
         assertTrue(stand.isDone());
+    }
+
+    /// A second round takes away a field that has expired. Meanwhile another client has added 8.
+    @Test
+    void keepsItsNumberThroughASecondRoundThatAddsNothing() {
+        var add = new AddToElement(KeyType.HASH, Value.of("x"), 16);
+        Sibling expired = new Sibling(
+                dot(B, 1),
+                1,
+                OperationHarness.operation(8),
+                null,
+                new Expiry(0, 0, null),
+                new CountedElement(new Element(KeyType.HASH, Value.of("y")), new Amount(2, 1, -9)));
+        Sibling added = new Sibling(
+                dot(A, 1), 2, OPERATION, null, null, new CountedElement(add.element(), new Amount(16, 1, 0)));
+        Sibling again = new Sibling(
+                dot(A, 3), 3, OPERATION, null, null, new CountedElement(add.element(), new Amount(24, 1, 0)));
+        StoredObject after = StoredObject.of(VersionVector.of(again.dot()).with(expired.dot()), List.of(again));
+        begin(
+                add,
+                StoredObject.of(VersionVector.of(added.dot()).with(expired.dot()), List.of(added, expired)),
+                Safeguards.ALL);
+        stand.reply(A, stored(FIRST));
+        assertEquals(List.of(A), receivers(stand.reply(B, stored(FIRST))));
+        stand.reply(A, created(SECOND, after));
+        stand.reply(A, stored(SECOND));
+
+        var written = new Outcome.Written(add.told(after), true, 16);
+        assertEquals(List.of(answered(written)), stand.reply(B, stored(SECOND)));
     }
 
     /// A client is told that it added, and it did not.

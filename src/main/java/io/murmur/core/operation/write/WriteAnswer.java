@@ -8,6 +8,7 @@ import io.murmur.core.value.ConflictRule;
 import io.murmur.core.value.change.Effect;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Collects the reply to the client of a write. Mutable.
 public final class WriteAnswer {
@@ -15,6 +16,7 @@ public final class WriteAnswer {
     private final Set<Value> found = new TreeSet<>();
     private long number;
     private boolean existed;
+    private @Nullable Effect first;
 
     /// The local replica has created an event.
     public void created(ReplicaReply.EventCreated event) {
@@ -31,7 +33,12 @@ public final class WriteAnswer {
     ///
     /// @param isFirst whether `effect` is that of the write's first event
     public void count(Effect effect, ConflictRule rule, boolean isFirst) {
-        number = isFirst ? effect.number(rule, found) : effect.numberAgain(number, rule, found);
+        if (isFirst) {
+            first = effect;
+            number = effect.number(rule, found);
+        } else if (first == null || !first.isStillCountedIn(effect)) {
+            number = effect.numberAgain(number, rule, found);
+        }
     }
 
     /// The reply to the client.

@@ -120,6 +120,14 @@ public final class Effect {
         return !applied.isEmpty() && sibling.includes(applied.getFirst());
     }
 
+    /// Whether this is an increment to which its second round has added nothing. It then keeps its number: others may
+    /// have been added between the rounds.
+    public boolean isStillCountedIn(Effect second) {
+        return change.isIncrement()
+                && !isOver()
+                && second.object.siblings().stream().anyMatch(this::isOfThis);
+    }
+
     /// Whether the coordinator's replica wrote this sibling after the change.
     public boolean isLater(Sibling sibling) {
         return !applied.isEmpty()
