@@ -18,6 +18,7 @@ import io.murmur.core.version.Dot;
 import io.murmur.core.version.VersionVector;
 import io.murmur.sim.check.AcknowledgedWritesSurvive;
 import io.murmur.sim.check.Checker;
+import io.murmur.sim.check.Conditions;
 import io.murmur.sim.check.DeletedStaysDeleted;
 import io.murmur.sim.check.LastWriterIsShown;
 import io.murmur.sim.check.OperationsTakeEffectOnce;
@@ -538,7 +539,7 @@ public final class Simulation {
         if (options.sloppy()) {
             return checkers;
         }
-        checkers.add(new AnswersAreInTurn());
+        checkers.add(new AnswersAreInTurn(options.passive() ? Conditions.SETTLE_NANOS : 0));
         checkers.add(new OperationsTakeEffectOnce());
         if (options.readsMeetWrites()) {
             checkers.add(new PagesShowWhatReadsWould());

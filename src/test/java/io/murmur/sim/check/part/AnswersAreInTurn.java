@@ -26,6 +26,15 @@ import org.jspecify.annotations.Nullable;
 /// names a single element.
 public final class AnswersAreInTurn implements Checker {
 
+    private final long lagNanos;
+
+    /// @param lagNanos how long after its answer a write may reach the replica that carries out these commands; 0
+    /// unless
+    ///     the namespace is passive
+    public AnswersAreInTurn(long lagNanos) {
+        this.lagNanos = lagNanos;
+    }
+
     @Override
     public void check(History history) {
         List<Fact.Sent> sent = history.all(Fact.Sent.class);
@@ -37,7 +46,7 @@ public final class AnswersAreInTurn implements Checker {
         }
     }
 
-    private static void check(History history, List<Fact.Sent> sent, Fact.Told one, Fact.Told other) {
+    private void check(History history, List<Fact.Sent> sent, Fact.Told one, Fact.Told other) {
         if (!one.put().key().equals(other.put().key())) {
             return;
         }
@@ -53,7 +62,7 @@ public final class AnswersAreInTurn implements Checker {
         }
     }
 
-    private static void checkIncrements(History history, List<Fact.Sent> sent, Fact.Told one, Fact.Told other) {
+    private void checkIncrements(History history, List<Fact.Sent> sent, Fact.Told one, Fact.Told other) {
         boolean counts = (one.outcome().number() & amountOf(other)) != 0;
         boolean isCounted = (other.outcome().number() & amountOf(one)) != 0;
         boolean isAlone = sent.stream()
@@ -111,7 +120,7 @@ public final class AnswersAreInTurn implements Checker {
     }
 
     /// Whether a write may have taken effect between the two.
-    private static boolean isBetween(Fact.Sent write, Fact.Told one, Fact.Told other) {
+    private boolean isBetween(Fact.Sent write, Fact.Told one, Fact.Told other) {
         History.Operation operation = write.operation();
         return operation != one.operation()
                 && operation != other.operation()
@@ -128,8 +137,8 @@ public final class AnswersAreInTurn implements Checker {
     }
 
     /// A write with an unknown result, or one that was retried, may take effect at any later time.
-    private static boolean mayEndAfter(History.Operation operation, long nanos) {
-        return operation.acknowledged() == null || operation.isRepeated() || operation.endNanos() >= nanos;
+    private boolean mayEndAfter(History.Operation operation, long nanos) {
+        return operation.acknowledged() == null || operation.isRepeated() || operation.endNanos() + lagNanos >= nanos;
     }
 
     /// The expiry that it set may have passed at any later time.

@@ -54,7 +54,7 @@ class AnswersAreInTurnTest {
     }
 
     private int violations() {
-        new AnswersAreInTurn().check(history);
+        new AnswersAreInTurn(0).check(history);
         return history.violations().size();
     }
 
@@ -106,6 +106,16 @@ class AnswersAreInTurnTest {
         told(PUT, 8, 9, true, 1);
         told(REMOVE, 9, 15, true, 1);
         assertEquals(0, violations());
+    }
+
+    @Test
+    void acceptsSecondDeleteOfAValueThatArrivedLateOnlyInAPassiveNamespace() {
+        told(Mutation.set(Value.of("v")), 0, 5, true, 0);
+        told(DELETE, 10, 20, true, 0);
+        told(DELETE, 30, 40, true, 0);
+        new AnswersAreInTurn(100).check(history);
+        assertEquals(List.of(), history.violations());
+        assertEquals(1, violations());
     }
 
     @Test
