@@ -23,9 +23,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
 /// Changes a cluster of nodes in this process by `murmur plan`, as an operator would.
+@Execution(ExecutionMode.CONCURRENT)
 final class MembershipPathTest {
 
     private static final int FOUNDERS = 3;

@@ -20,8 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Three nodes with real rows, which are compared.
+@Execution(ExecutionMode.CONCURRENT)
 final class AuditsTest {
 
     private static final int KEYS = 2_500;

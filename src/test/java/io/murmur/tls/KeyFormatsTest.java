@@ -13,10 +13,13 @@ import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Private keys and certificates as `openssl` writes them.
+@Execution(ExecutionMode.CONCURRENT)
 final class KeyFormatsTest {
 
     private static final KeyPassword PASSWORD = new KeyPassword("päss word", null);

@@ -13,8 +13,11 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Plans after random histories of joins, leaves, and changes of weights, zones and N. `-Dmurmur.seeds` makes more.
+@Execution(ExecutionMode.CONCURRENT)
 class PlacementTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 60);

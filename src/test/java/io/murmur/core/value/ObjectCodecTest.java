@@ -20,8 +20,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// The binary format of stored objects, which must never change, and their digests.
+@Execution(ExecutionMode.CONCURRENT)
 class ObjectCodecTest {
 
     private static final ActorId A = new ActorId(new NodeId(0xA1), 0xA2);

@@ -27,11 +27,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.params.ScanParams;
 
 /// Runs real clients against three servers that share one store in memory.
+@Execution(ExecutionMode.CONCURRENT)
 class ClientLibrariesTest {
 
     private static final int KEYS = 500;
