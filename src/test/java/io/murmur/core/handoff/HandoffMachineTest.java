@@ -299,6 +299,23 @@ class HandoffMachineTest {
         assertEquals(Map.of(0, 1L), machine.emptied());
     }
 
+    /// The joining replica may have caught up already, so the key would be left on A alone.
+    @Test
+    void leavingReplicaDoesNotCountInTheJointStage() {
+        var joint = new PartitionMap.ReplicaSet(1, List.of(A, B, C), new Move(Move.Stage.JOINT, 1, new NodeId(0xE), C));
+        map = new PartitionMap(
+                2, new Partitions(2), List.of(joint, PARTITION_MAP.replicaSets().getLast()));
+        at(D).hold(KEY, object(dot(SELF, 1)));
+        reachable.remove(B);
+        pass(0);
+        assertEquals(object(dot(SELF, 1)), at(D).row(KEY));
+
+        reachable.add(B);
+        pass(SETTINGS.lookMillis());
+        assertEquals(object(dot(SELF, 1)), at(B).row(KEY));
+        assertTrue(at(D).rows.isEmpty());
+    }
+
     @Test
     void waitsUntilEnoughReplicasCanBeReached() {
         at(D).hold(KEY, object(dot(SELF, 1)));
