@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The linter finds nothing in any file that has changed. The null checks find nothing in the whole program, since a
+/// The linter finds nothing in any file that has changed. The null checks find nothing in any file, since a
 /// change in one file can make another one wrong.
 ///
 /// It runs beside the other tests, in a process with C1 alone. As a part of each compilation it would take twice the
@@ -88,11 +88,8 @@ final class LinterTest {
     }
 
     @Test
-    void nullChecksFindOnlyPlantedFaultsInTheProgram() throws IOException {
-        List<Path> program = SourceTrees.files().stream()
-                .filter(file -> file.startsWith(PROGRAM))
-                .toList();
-        assertFinds(FAULTS_OF_TYPES, "-XepDisableAllChecks ", program);
+    void nullChecksFindOnlyPlantedFaultsInAllFiles() throws IOException {
+        assertFinds(FAULTS_OF_TYPES, "-XepDisableAllChecks ", SourceTrees.files());
     }
 
     /// @param options of Error Prone, each followed by a space
