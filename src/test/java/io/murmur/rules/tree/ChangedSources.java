@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public final class ChangedSources {
 
     /// A commit in which all files have passed. Move it when builds become slow, after `-Dmurmur.all=true` has passed.
-    private static final String PASSED = "fbca5c0b706aeee49f01b4e1f9f00a97345b5995";
+    private static final String PASSED = "d11cd040904f5f93a9191d8f38a3645a8f5c51da";
 
     private static final String VERSIONS_OF_TOOLS = "(errorprone|nullaway|palantir-java-format)\\.version>";
 
