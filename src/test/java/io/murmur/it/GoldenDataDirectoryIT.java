@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class GoldenDataDirectoryIT {
 
     private static final Path GOLDEN = Path.of("src/test/resources/golden/volume");
+    private static final int START_SECONDS = 120;
 
     @TempDir
     private Path folder;
@@ -46,9 +48,57 @@ final class GoldenDataDirectoryIT {
                             + plainPort);
             Process process = nodes.startServing("node", configuration, node);
             String dialogue = Files.readString(GOLDEN.resolve(name + ".txt"), StandardCharsets.ISO_8859_1);
-            assertEquals(dialogue, dialogueWith(cli, node, questionsOf(dialogue)));
+            assertEquals(dialogue, dialogueWith(cli, List.of(node.redisPort()), questionsOf(dialogue)));
             switchDatabasesOn(cli, node, plainPort);
             nodes.assertStopsCleanly(process, "node");
+        }
+    }
+
+    @Test
+    void raftNodeAnswersAsVersionThatWroteIt() throws Exception {
+        assertRaftDialogue("2-raft", List.of(unpack(GOLDEN.resolve("2-raft.zip"))));
+    }
+
+    /// The third node was killed before the others, so it has to catch up from their logs.
+    @Test
+    void raftClusterAnswersAsVersionThatWroteIt() throws Exception {
+        Path all = unpack(GOLDEN.resolve("2-raft-cluster.zip"));
+        assertRaftDialogue("2-raft-cluster", List.of(all.resolve("n0"), all.resolve("n1"), all.resolve("n2")));
+    }
+
+    /// Starts a node on each directory, asks them in turn, and compares their replicas.
+    private void assertRaftDialogue(String name, List<Path> dataDirectories) throws Exception {
+        Path cli = Tools.installed("redis-cli");
+        int count = dataDirectories.size();
+        List<SingleNode> members = new ArrayList<>();
+        List<String> addresses = new ArrayList<>();
+        for (int index = 0; index < count; index++) {
+            members.add(SingleNode.on(dataDirectories.get(index)));
+            addresses.add("\"n%d=127.0.0.1:%d\""
+                    .formatted(index, members.getLast().ports().getLast()));
+        }
+        List<String> plainPorts =
+                Ports.free(count).stream().map(String::valueOf).toList();
+        try (NodeRuns nodes = new NodeRuns(folder, MurmurFleet.SHORT_LIVED)) {
+            for (int index = 0; index < count; index++) {
+                String own = """
+                    murmur { node.name = n%d, ports.single = %s, cluster { nodes = %s, replicas = %d } }
+                    """.formatted(index, plainPorts.get(index), addresses, count);
+                String configuration = Files.readString(GOLDEN.resolve("raft.conf"))
+                        + members.get(index).configuration()
+                        + own;
+                nodes.start("n" + index, nodes.configure("n" + index, configuration));
+            }
+            for (int index = 0; index < count; index++) {
+                assertTrue(Tools.isReached(START_SECONDS, members.get(index)::isReady), nodes.log("n" + index));
+            }
+            String dialogue = Files.readString(GOLDEN.resolve(name + ".txt"), StandardCharsets.ISO_8859_1);
+            assertEquals(dialogue, dialogueWith(cli, plainPorts, questionsOf(dialogue)));
+            Tools.output(
+                    Tools.MURMUR,
+                    "verify",
+                    "--address",
+                    "127.0.0.1:" + members.getFirst().httpPort());
         }
     }
 
@@ -92,12 +142,13 @@ final class GoldenDataDirectoryIT {
                 .toList();
     }
 
-    /// Asks `node` the same questions and returns the dialogue.
-    private static String dialogueWith(Path cli, SingleNode node, List<String> questions)
+    /// Asks the same questions, at each of `ports` in turn, and returns the dialogue.
+    private static String dialogueWith(Path cli, List<String> ports, List<String> questions)
             throws IOException, InterruptedException {
         StringBuilder dialogue = new StringBuilder();
-        for (String question : questions) {
-            List<String> arguments = new ArrayList<>(List.of("-p", node.redisPort()));
+        for (int index = 0; index < questions.size(); index++) {
+            String question = questions.get(index);
+            List<String> arguments = new ArrayList<>(List.of("-p", ports.get(index % ports.size())));
             arguments.addAll(List.of(question.split(" ")));
             dialogue.append("> ")
                     .append(question)
