@@ -12,6 +12,7 @@ import io.murmur.node.access.SharedUsers;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.recovery.NodeReplacement;
 import io.murmur.node.recovery.RecoveryState;
+import io.murmur.node.recovery.SecondClusterMark;
 import io.murmur.node.settings.NodePlace;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.settings.OpenFiles;
@@ -267,6 +268,15 @@ public final class MurmurNode implements AutoCloseable {
     private void bootstrapChanged(BootstrapStatus status) {
         isOutside = status instanceof BootstrapStatus.Refused;
         switch (status) {
+            case BootstrapStatus.SecondCluster(var finding) ->
+                lost(SecondClusterMark.set(opened.dataDirectory(), finding));
+            case BootstrapStatus.WaitingFor _
+            when settings.cluster().terms().members().size() == 1 ->
+                waiting.waitFor(
+                        "listening for members of an existing cluster; a new one is formed when none has called for"
+                                + " murmur.formation.founder-wait. A call that TLS refuses counts, too: then name the"
+                                + " other members in murmur.cluster.nodes",
+                        List.of());
             case BootstrapStatus.WaitingFor(var names) ->
                 waiting.waitFor(
                         "waiting for " + String.join(", ", names)

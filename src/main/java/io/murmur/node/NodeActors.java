@@ -132,8 +132,8 @@ final class NodeActors {
                 Thread.ofPlatform().name("murmur-lookup").daemon(true)::start);
         this.greeter = new FrameGreeter(system, localIdentity, settings.frames(), statistics, answering);
         this.transport = new PekkoTransport(system, answering);
-        this.addresses = new AddressBook(settings.cluster(), answering, tls);
-        this.epochs = new EpochMail(settings, localIdentity, greeter, recoveries);
+        this.addresses = new AddressBook(settings.cluster(), settings.place().address(), answering, tls);
+        this.epochs = new EpochMail(settings, localIdentity, greeter, addresses, recoveries);
         this.ways = new Outbox.Ways(localIdentity, exchange, peers, TransferActor.mailOf(transfers), statistics);
     }
 
@@ -207,6 +207,10 @@ final class NodeActors {
                 NodeGuardian.start(system, BootstrapActor.create(plan, surroundings), "formation", Props.empty());
         bootstrapActor = bootstrap;
         epochs.whenAdmitted(formed -> bootstrap.tell(new BootstrapActor.Command.HearEpoch(formed)));
+        epochs.whenCalled((cluster, address) -> bootstrap.tell(new BootstrapActor.Command.HearCall(cluster, address)));
+        if (tls != null) {
+            tls.whenUnknownHostCalls(() -> bootstrap.tell(new BootstrapActor.Command.NoteRefusedCall()));
+        }
         HeartbeatDispatcher greetings = new HeartbeatDispatcher(bootstrap, answering, recoveries, epochs::receive);
         heartbeats = greetings;
         listen(() -> new FrameIntake(

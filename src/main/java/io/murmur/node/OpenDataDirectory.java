@@ -1,6 +1,7 @@
 package io.murmur.node;
 
 import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.recovery.SecondClusterMark;
 import io.murmur.node.settings.DataLocation;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.storage.AcceptLossFile;
@@ -62,6 +63,10 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
         DataDirectory dataDirectory = opened.dataDirectory();
         int lanes;
         try {
+            String second = SecondClusterMark.refusal(dataDirectory);
+            if (second != null) {
+                throw new StartRefused(second);
+            }
             lanes = lanesOf(dataDirectory, configuredLanes);
             AcceptLossFile.delete(dataDirectory.folder());
         } catch (IOException | StartRefused failed) {

@@ -39,6 +39,7 @@ record SingleNode(Path data, List<Integer> ports, int nodes) {
               node { name = n0, host = "127.0.0.1", data = "%s" }
               ports { redis = %d, http = %d, internal = %d }
               cluster { nodes = [%s], replicas = %d }
+              formation.founder-wait = 0 s
             }
             """.formatted(data.toAbsolutePath(), ports.get(0), ports.get(1), ports.get(2), members, nodes);
     }

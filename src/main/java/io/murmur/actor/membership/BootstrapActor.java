@@ -7,6 +7,7 @@ import io.murmur.core.bootstrap.BootstrapEvent;
 import io.murmur.core.bootstrap.BootstrapLimits;
 import io.murmur.core.bootstrap.BootstrapState;
 import io.murmur.core.bootstrap.BootstrapStatus;
+import io.murmur.core.bootstrap.CallBack;
 import io.murmur.core.bootstrap.QuestionSender;
 import io.murmur.core.bootstrap.durable.BootstrapPhase;
 import io.murmur.core.bootstrap.durable.BootstrapRecord;
@@ -21,6 +22,7 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Outputs;
 import io.murmur.core.machine.Safeguards;
+import io.murmur.core.ring.ClusterId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -49,6 +51,12 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
 
         /// The node has stored a later epoch. From its first one on it writes the record by itself.
         record FollowEpoch(FormedCluster formed) implements Command {}
+
+        /// A member of a cluster that is not known to be this node's has sent a message from `address`.
+        record HearCall(ClusterId cluster, String address) implements Command {}
+
+        /// A node with a valid certificate was refused because of its host.
+        record NoteRefusedCall() implements Command {}
     }
 
     /// Parameters of the bootstrap.
@@ -124,6 +132,9 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
                 decide(new BootstrapCommand.Asked(question.round(), question), question.replyTo());
             case Command.HearAnswer(var answer) -> decide(new BootstrapCommand.Answered(answer), Port.NOBODY);
             case Command.HearEpoch(var formed) -> decide(new BootstrapCommand.Admitted(formed), Port.NOBODY);
+            case Command.HearCall(var cluster, var address) ->
+                decide(new BootstrapCommand.Called(cluster, address), Port.NOBODY);
+            case Command.NoteRefusedCall() -> decide(new BootstrapCommand.CallRefused(), Port.NOBODY);
             case Command.FollowEpoch(var formed) -> {
                 state = state.with(new BootstrapPhase.Member(formed));
                 yield this;
@@ -181,6 +192,10 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
 
         @Override
         public void publish(Message event) {
+            if (event instanceof CallBack(var address, var question)) {
+                surroundings.greeter().greet(address, question);
+                return;
+            }
             Invariant.check(event instanceof BootstrapStatus, () -> "formation does not publish " + event);
             surroundings.listener().accept((BootstrapStatus) event);
         }

@@ -81,6 +81,12 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
         EpochMessage.Known known();
 
+        /// Sends what protects a founder that loses its disk. Called at least once a second.
+        void guardFounder();
+
+        /// The same epoch with the addresses at which this node reaches the members.
+        FormedCluster withAddressesInUse(FormedCluster formed);
+
         void store(Promise promise);
 
         /// Stores an epoch, and then puts it in force.
@@ -173,7 +179,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
                 }
             }
             case EpochMessage.Join join -> admit(from, join);
-            case EpochMessage.Rejected _ -> {}
+            case EpochMessage.Rejected _, EpochMessage.NamesOnlyItself _ -> {}
         }
     }
 
@@ -206,7 +212,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private void proposeOrder() {
         while (!agreement.isProposing() && !orders.isEmpty()) {
             try {
-                FormedCluster next = orders.getFirst().order().change().apply(agreement.formed(), host.viewpoint());
+                FormedCluster next = orders.getFirst().order().change().apply(base(), host.viewpoint());
                 proposesOrder = true;
                 proposedEpoch = next.epoch();
                 agreement.propose(next, step);
@@ -217,11 +223,20 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         }
     }
 
+    /// The epoch from which the next one is computed. The first one after a recovery records where the nodes are now:
+    /// backups may have been restored on other machines. So does each epoch of a single node, whose address is changed
+    /// in its file before others join it.
+    private FormedCluster base() {
+        FormedCluster last = agreement.formed();
+        return host.recovery().number() > last.stewards().recovery() || last.members().size() == 1 ? host.withAddressesInUse(last) : last;
+    }
+
     private void tick() {
         while (!orders.isEmpty() && step.now().hasReached(orders.getFirst().untilNanos())) {
             giveUp(orders.removeFirst().order());
         }
         agreement.tick(step);
+        host.guardFounder();
         if (!agreement.isProposing() && orders.isEmpty() && isMember() && host.obstacle() == null) {
             proposeStep();
         }
@@ -244,9 +259,10 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         Now now = step.now();
         if (now.hasReached(stepNanos)) {
             stepNanos = now.nanosAfterMillis(STEP_MILLIS);
-            FormedCluster last = agreement.formed();
-            FormedCluster next =
-                    agreement.needsEpoch(host.recovery()) ? Orders.renew(last, host.viewpoint()) : nextStep(last, now);
+            FormedCluster last = base();
+            FormedCluster next = agreement.needsEpoch(host.recovery()) || Orders.lacksStewards(last, host.viewpoint())
+                    ? Orders.renew(last, host.viewpoint())
+                    : nextStep(last, now);
             if (next != null) {
                 proposesOrder = false;
                 agreement.propose(next, step);
@@ -281,7 +297,9 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
         @Override
         public void send(FormedCluster.Member to, EpochMessage message) {
-            String address = Objects.requireNonNullElse(host.addressOf(to.name()), to.address());
+            // Only a node that has just been admitted is not in the address book yet.
+            String address = Objects.requireNonNullElse(
+                    host.addressOf(to.name()), agreement.formed().member(to.node()) == null ? to.address() : "");
             if (to.node().equals(self)) {
                 context.getSelf().tell(new Command.Hear(self, message));
             } else if (!address.isEmpty()) {

@@ -31,6 +31,10 @@ final class PlanText {
                 && plan.nodes().stream().anyMatch(node -> node.state().equals("waiting"))) {
             text.append("Nodes that wait hold no data; murmur plan join gives them their share.\n");
         }
+        if (plan.warnings() != null) {
+            plan.warnings()
+                    .forEach(warning -> text.append("\n! ").append(warning).append('\n'));
+        }
         return text.toString();
     }
 

@@ -54,6 +54,7 @@ public final class TrainingCommand implements Callable<Integer> {
               node { name = rehearsal, host = "127.0.0.1", data = %s }
               ports { redis = %d, single = 0, http = %d, internal = %d }
               cluster { nodes = ["rehearsal=127.0.0.1:%d"], replicas = 1 }
+              formation.founder-wait = 0 s
               namespaces.raft { protocol = raft }
               access.users.trainee { password = "for the JVM to see how it is checked", rules = "+@all" }
             }

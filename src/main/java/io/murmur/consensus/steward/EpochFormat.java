@@ -21,6 +21,7 @@ public final class EpochFormat {
     private static final int KNOWN = 4;
     private static final int JOIN = 5;
     private static final int REJECTED = 6;
+    private static final int NAMES_ONLY_ITSELF = 7;
     private static final int PREPARE = 1;
     private static final int ACCEPT = 2;
     private static final int PROMISED = 3;
@@ -43,6 +44,7 @@ public final class EpochFormat {
             case EpochMessage.Join(var name, var address, var token, var atOnce) ->
                 write(token, write(address, write(name, out.u8(JOIN)))).u8(atOnce ? 1 : 0);
             case EpochMessage.Rejected(var reason) -> write(reason, out.u8(REJECTED));
+            case EpochMessage.NamesOnlyItself() -> out.u8(NAMES_ONLY_ITSELF);
         }
         return out.toByteArray();
     }
@@ -60,6 +62,7 @@ public final class EpochFormat {
             case KNOWN -> new EpochMessage.Known(in.varint(), readLine(in), in.varint());
             case JOIN -> new EpochMessage.Join(readLine(in), readLine(in), readLine(in), in.count(1) == 1);
             case REJECTED -> new EpochMessage.Rejected(readLine(in));
+            case NAMES_ONLY_ITSELF -> new EpochMessage.NamesOnlyItself();
             default -> throw new MalformedBytes("no message about epochs has the number " + kind);
         };
         in.expectEnd();

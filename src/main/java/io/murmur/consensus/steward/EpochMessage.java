@@ -31,4 +31,7 @@ public sealed interface EpochMessage extends Message {
 
     /// Why a node is not admitted.
     record Rejected(String reason) implements EpochMessage {}
+
+    /// The configuration of the sender names no other member, so that `murmur plan` warns of it on all nodes.
+    record NamesOnlyItself() implements EpochMessage {}
 }

@@ -2,6 +2,7 @@ package io.murmur.core.bootstrap;
 
 import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.message.BootstrapMessage;
+import io.murmur.core.ring.ClusterId;
 
 /// The commands of [BootstrapDecider].
 public sealed interface BootstrapCommand {
@@ -20,4 +21,10 @@ public sealed interface BootstrapCommand {
 
     /// A member tells an epoch of its cluster, which this node has asked to join.
     record Admitted(FormedCluster formed) implements BootstrapCommand {}
+
+    /// A member of `cluster` has sent a message from `address`, although this node may not belong to that cluster.
+    record Called(ClusterId cluster, String address) implements BootstrapCommand {}
+
+    /// A node with a valid certificate was refused because the configuration does not name its host.
+    record CallRefused() implements BootstrapCommand {}
 }

@@ -170,6 +170,11 @@ final class BootstrapConflicts {
         if (known == null && formed.lost().stream().anyMatch(lost -> lost.heir().equals(self.name()))) {
             reasons.add("cluster " + formed.cluster() + " has still to admit node " + self.name()
                     + " in place of a lost one; it asks by itself");
+        } else if (known == null && !terms.nodes().contains(name)) {
+            reasons.add("node " + self.name() + " was removed from cluster " + formed.cluster() + " as lost. To let it"
+                    + " join again, name a member in murmur.cluster.nodes instead of this node, and set"
+                    + " murmur.cluster.join-token. To start a new cluster, use another murmur.node.name and an empty"
+                    + " data directory");
         } else if (known == null) {
             reasons.add("node " + name + " belongs to cluster " + formed.cluster() + ", which does not know node "
                     + self.name()

@@ -30,10 +30,17 @@ import org.jspecify.annotations.Nullable;
 /// - Blank, Proposed -> Barred ([BootstrapEvent.ClusterSeen]): a node answered whose cluster has another data
 ///   directory under this node's name.
 ///
+/// A node whose configuration names no other one has nobody to ask. It waits for calls first, and asks each caller
+/// for its cluster ([Founders]). Such an answer counts like that of a configured node. If it comes only after the node
+/// has formed a cluster, [BootstrapStatus.SecondCluster] is published.
+///
 /// Node ids are not known yet. So the receiver of a `Send` is the *position* of a configured name
 /// ([ClusterTerms#placeOf]). Its message is always a [BootstrapMessage.Question], which contains the name, too.
 public final class BootstrapDecider
         implements Decider<BootstrapState, BootstrapCommand, BootstrapEvent, BootstrapMessage.Answer> {
+
+    /// The name in a question to a caller. No node has it.
+    private static final String CALLER = "";
 
     private final Introduction self;
     private final String replyTo;
@@ -64,14 +71,30 @@ public final class BootstrapDecider
             BootstrapState state, BootstrapCommand command, Now now) {
         BootstrapDraft draft = new BootstrapDraft(this, state);
         switch (command) {
-            case BootstrapCommand.Start() -> beginRound(draft, now, true);
+            case BootstrapCommand.Start() -> {
+                awaitCallers(draft, now);
+                beginRound(draft, now, true);
+            }
+            case BootstrapCommand.Called(var cluster, var address) -> callBack(draft, cluster, address, now);
+            case BootstrapCommand.CallRefused() -> awaitCallers(draft, now);
             case BootstrapCommand.Tick() -> {
+                if (state.callers().isAwaited()
+                        && now.hasReached(state.callers().untilNanos())) {
+                    draft.record(
+                            new BootstrapEvent.CallersChanged(state.callers().notAwaited()));
+                }
                 if (now.hasReached(state.answers().endsNanos())) {
                     beginRound(draft, now, false);
                 }
             }
             case BootstrapCommand.Asked(var correlation, var question) -> answer(draft, correlation, question);
-            case BootstrapCommand.Answered(var answer) -> hear(draft, answer);
+            case BootstrapCommand.Answered(var answer) -> {
+                if (answer.asked().equals(CALLER)) {
+                    hearCaller(draft, answer);
+                } else {
+                    hear(draft, answer);
+                }
+            }
             case BootstrapCommand.Admitted(var formed) -> {
                 if (outlookOn(state).mayEnter(formed)) {
                     draft.record(new BootstrapEvent.ClusterJoined(formed));
@@ -96,6 +119,7 @@ public final class BootstrapDecider
                 state.with(new BootstrapPhase.Barred(cluster, missing));
             case BootstrapEvent.ClusterFormed(var formed) -> state.with(new BootstrapPhase.Member(formed));
             case BootstrapEvent.ClusterJoined(var formed) -> state.with(new BootstrapPhase.Member(formed));
+            case BootstrapEvent.CallersChanged(var callers) -> state.with(callers);
             case BootstrapEvent.RoundBegun begun -> state.with(state.answers().begin(begun));
             case BootstrapEvent.PeerHeard(var name, var heard) ->
                 state.with(state.answers().with(name, heard));
@@ -189,6 +213,57 @@ public final class BootstrapDecider
         }
     }
 
+    /// Begins or prolongs the wait of a node that would form a cluster by itself.
+    private void awaitCallers(BootstrapDraft draft, Now now) {
+        if (terms.members().size() == 1
+                && draft.state().phase() instanceof BootstrapPhase.Blank
+                && limits.founderWaitMillis() > 0
+                && safeguards.has(Safeguard.FOUNDER_HEEDS_MEMBERS)) {
+            draft.record(new BootstrapEvent.CallersChanged(
+                    draft.state().callers().awaitedUntil(now.nanosAfterMillis(limits.founderWaitMillis()))));
+        }
+    }
+
+    private void callBack(BootstrapDraft draft, ClusterId cluster, String address, Now now) {
+        BootstrapState state = draft.state();
+        boolean needsAnswer = state.phase() instanceof BootstrapPhase.Member(var own)
+                ? !own.cluster().equals(cluster) && Founders.areAllMembers(own)
+                : isForming(state) && !state.answers().hasHeardOf(cluster);
+        if (needsAnswer
+                && !state.callers().unrelated().contains(cluster)
+                && safeguards.has(Safeguard.FOUNDER_HEEDS_MEMBERS)) {
+            awaitCallers(draft, now);
+            draft.publishAfterDurable(new CallBack(
+                    address,
+                    new BootstrapMessage.Question(CALLER, self, state.answers().round(), false, replyTo)));
+        }
+    }
+
+    private void hearCaller(BootstrapDraft draft, BootstrapMessage.Answer answer) {
+        BootstrapState state = draft.state();
+        if (!(answer.phase() instanceof BootstrapPhase.Member(var other))) {
+            return;
+        }
+        String caller = answer.from().name();
+        boolean hasClaim = !terms.nodes().contains(caller) && Founders.namesake(other, self.name()) != null;
+        if (state.phase() instanceof BootstrapPhase.Member(var own)) {
+            hasClaim &= !own.cluster().equals(other.cluster())
+                    && Founders.areAllMembers(own)
+                    && Founders.isRepetition(own, other, self.name(), replyTo);
+            if (hasClaim) {
+                draft.publishAfterDurable(new BootstrapStatus.SecondCluster("this node has formed the new cluster "
+                        + own.cluster() + " on an empty data directory, but node " + caller + " knows "
+                        + self.name() + " at this address as a founder of cluster " + other.cluster()));
+            }
+        } else if (hasClaim && answer.round() == state.answers().round()) {
+            draft.record(new BootstrapEvent.PeerHeard(
+                    caller, new PeerAnswers.Heard(answer.round(), answer.from(), answer.terms(), answer.phase())));
+        }
+        if (!hasClaim) {
+            draft.record(new BootstrapEvent.CallersChanged(state.callers().withUnrelated(other.cluster())));
+        }
+    }
+
     /// Takes all steps that are possible now; a cluster of one node takes two at once. After a step, the other nodes
     /// are told.
     private void advance(BootstrapDraft draft) {
@@ -232,10 +307,10 @@ public final class BootstrapDecider
 
     private BootstrapEvent.@Nullable Kept bar(BootstrapView outlook) {
         FormedCluster cluster = outlook.clusterThatMissesUs();
-        var missing = cluster == null ? null : cluster.idOf(self.name());
+        var missing = cluster == null ? null : Founders.namesake(cluster, self.name());
         return cluster == null || missing == null || !safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED)
                 ? null
-                : new BootstrapEvent.ClusterSeen(cluster.cluster(), missing);
+                : new BootstrapEvent.ClusterSeen(cluster.cluster(), missing.node());
     }
 
     private BootstrapEvent.@Nullable Kept proposeOrVote(BootstrapState state) {
@@ -245,7 +320,7 @@ public final class BootstrapDecider
     private BootstrapEvent.@Nullable Kept propose(BootstrapState state) {
         boolean strict = safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED);
         VoteCount ballot = new VoteCount(self, terms, safeguards);
-        return ballot.hasAll(ballot.blank(state.answers(), strict))
+        return !state.callers().isAwaited() && ballot.hasAll(ballot.blank(state.answers(), strict))
                 ? new BootstrapEvent.ClusterProposed(
                         new Proposal(new ClusterId(random.nextLong(), random.nextLong() | 1), self.name(), self.node()),
                         terms)

@@ -39,4 +39,7 @@ public sealed interface BootstrapEvent extends Message {
 
     /// A data directory claims a name for which another one answers.
     record RivalHeard(String name, NodeId node) implements Noticed {}
+
+    /// The node has learned something about the members of other clusters that call it.
+    record CallersChanged(Callers callers) implements Noticed {}
 }

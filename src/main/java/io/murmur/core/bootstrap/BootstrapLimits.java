@@ -8,7 +8,13 @@ import io.murmur.core.machine.Invariant;
 ///
 /// @param roundMillisMin length of the first round
 /// @param roundMillisMax maximum length; must be much longer than any round trip
-public record BootstrapLimits(long roundMillisMin, long roundMillisMax) {
+/// @param founderWaitMillis how long a node that forms a cluster by itself first listens for members of an existing one
+public record BootstrapLimits(long roundMillisMin, long roundMillisMax, long founderWaitMillis) {
+
+    /// Limits with which a single node forms its cluster at once.
+    public BootstrapLimits(long roundMillisMin, long roundMillisMax) {
+        this(roundMillisMin, roundMillisMax, 0);
+    }
 
     public BootstrapLimits {
         Invariant.check(roundMillisMin > 0 && roundMillisMin <= roundMillisMax, "rounds last a while");

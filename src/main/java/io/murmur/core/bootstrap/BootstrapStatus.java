@@ -41,6 +41,11 @@ public sealed interface BootstrapStatus extends Message {
         }
     }
 
+    /// This node has formed a cluster although one with its name existed. It must stop, and stay stopped.
+    ///
+    /// @param sentence which cluster that is
+    record SecondCluster(String sentence) implements BootstrapStatus {}
+
     /// Why a node does not serve that was a member in an earlier epoch than this one.
     static String outside(NodeId node, FormedCluster formed) {
         return formed.lostNodes().contains(node)

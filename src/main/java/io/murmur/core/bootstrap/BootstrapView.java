@@ -5,6 +5,7 @@ import io.murmur.core.bootstrap.durable.BootstrapRecord;
 import io.murmur.core.bootstrap.durable.ClusterTerms;
 import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.message.Introduction;
+import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -115,13 +116,14 @@ final class BootstrapView {
     }
 
     /// A cluster from the answers of this round in which another data directory has this node's name; null if there is
-    /// none.
+    /// none. With a caller it may be a lost one: callers are not asked at each start, so the node must remember.
     @Nullable
     FormedCluster clusterThatMissesUs() {
         for (PeerAnswers.Heard heard : state.answers().heard().values()) {
             if (heard.round() == state.answers().round()
                     && heard.phase() instanceof BootstrapPhase.Member(var formed)
-                    && formed.idOf(self.name()) != null
+                    && (formed.idOf(self.name()) != null
+                            || !terms.nodes().contains(heard.peer().name()))
                     && !self.node().equals(formed.idOf(self.name()))) {
                 return formed;
             }
@@ -136,7 +138,7 @@ final class BootstrapView {
         return switch (state.phase()) {
             case BootstrapPhase.Member(var formed) -> new BootstrapStatus.Member(formed);
             case BootstrapPhase.Barred(var cluster, var missing) ->
-                refused(BootstrapConflicts.missing(self, cluster, missing));
+                refused(isKnownAsLost(missing) ? null : BootstrapConflicts.missing(self, cluster, missing));
             case BootstrapPhase.Proposed(var proposal, _) ->
                 objections.isEmpty()
                         ? new BootstrapStatus.Voting(proposal.cluster(), self.name(), withoutVote(proposal))
@@ -149,6 +151,14 @@ final class BootstrapView {
             case BootstrapPhase.Blank _ ->
                 objections.isEmpty() ? new BootstrapStatus.WaitingFor(silent()) : refused(null);
         };
+    }
+
+    /// Whether an operator has already given up that data directory. The objections then say what comes next.
+    private boolean isKnownAsLost(NodeId node) {
+        return !objections.isEmpty()
+                && state.answers().heard().values().stream()
+                        .anyMatch(heard -> heard.phase() instanceof BootstrapPhase.Member(var formed)
+                                && formed.lostNodes().contains(node));
     }
 
     /// Several nodes may give the same reason, which is told once.

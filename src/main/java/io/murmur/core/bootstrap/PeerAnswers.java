@@ -4,6 +4,7 @@ import io.murmur.core.bootstrap.durable.BootstrapPhase;
 import io.murmur.core.bootstrap.durable.ClusterTerms;
 import io.murmur.core.bootstrap.message.Introduction;
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.ring.ClusterId;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +40,14 @@ public record PeerAnswers(
     Heard now(String name) {
         Heard last = heard.get(name);
         return last != null && last.round() == round ? last : null;
+    }
+
+    /// Whether a member of `cluster` has answered in the current round.
+    boolean hasHeardOf(ClusterId cluster) {
+        return heard.values().stream()
+                .anyMatch(one -> one.round() == round
+                        && one.phase() instanceof BootstrapPhase.Member(var formed)
+                        && formed.cluster().equals(cluster));
     }
 
     PeerAnswers begin(BootstrapEvent.RoundBegun begun) {

@@ -157,6 +157,9 @@ public enum Safeguard {
     /// A data directory votes once: having voted, or having seen a cluster that counts another data directory
     /// in its place, it does not help to form a second one. Keeps: identity.
     BLANK_DOES_NOT_VOTE_IN_FORMED,
+    /// A node that could form a cluster by itself first listens for members of a cluster that already has its name, and
+    /// stops if one reaches it later. Keeps: identity.
+    FOUNDER_HEEDS_MEMBERS,
     /// What gossip brings of a node is taken over only if it is newer than what is known of it.
     NEWEST_REPORT_WINS,
     /// A node that hears what an earlier process of it said goes on beyond that: else nobody believes the new

@@ -171,4 +171,11 @@ public final class Orders {
     public static FormedCluster renew(FormedCluster last, Viewpoint viewpoint) {
         return new NextEpoch(last, viewpoint).finish();
     }
+
+    /// Whether [#renew] would name more stewards. A recovery leaves as few as there are nodes at that moment.
+    public static boolean lacksStewards(FormedCluster last, Viewpoint viewpoint) {
+        int stewards = last.stewards().nodes().size();
+        return stewards < FormedCluster.Stewards.countAmong(last.members().size())
+                && stewards < renew(last, viewpoint).stewards().nodes().size();
+    }
 }

@@ -7,6 +7,7 @@ import io.murmur.consensus.steward.EpochAgreement;
 import io.murmur.consensus.steward.EpochFormat;
 import io.murmur.consensus.steward.EpochMessage;
 import io.murmur.consensus.steward.Promise;
+import io.murmur.core.bootstrap.Founders;
 import io.murmur.core.bootstrap.durable.BootstrapPhase;
 import io.murmur.core.bootstrap.durable.BootstrapRecord;
 import io.murmur.core.bootstrap.durable.FormedCluster;
@@ -32,6 +33,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +52,7 @@ public final class EpochHost implements EpochActor.Host {
 
     private static final Logger LOG = LoggerFactory.getLogger(EpochHost.class);
     private static final long MEASURE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long GUARD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /// The node that serves in the epochs.
     public interface Member {
@@ -81,6 +84,7 @@ public final class EpochHost implements EpochActor.Host {
     private final MoveRate rate = new MoveRate();
     private volatile FormedCluster formed;
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
+    private long guardedNanos = System.nanoTime() - GUARD_NANOS;
     private long measuredBytes;
     private long measuredNanos = System.nanoTime() - MEASURE_NANOS;
 
@@ -213,6 +217,43 @@ public final class EpochHost implements EpochActor.Host {
     @Override
     public EpochMessage.Known known() {
         return new EpochMessage.Known(formed.epoch(), settings.place().address().target(), ownBytes());
+    }
+
+    @Override
+    public void guardFounder() {
+        if (System.nanoTime() - guardedNanos < GUARD_NANOS || !isMember()) {
+            return;
+        }
+        guardedNanos = System.nanoTime();
+        String lost = Founders.addressOfLost(formed);
+        if (lost != null && !addresses.isRelocated()) {
+            mail.sendToFormerMember(lost, known());
+        }
+        if (wouldFormAlone()) {
+            addresses.current().addresses().stream()
+                    .filter(other -> !other.equals(settings.place().address()))
+                    .forEach(other -> mail.send(other.target(), new EpochMessage.NamesOnlyItself()));
+        }
+    }
+
+    private boolean wouldFormAlone() {
+        return Founders.wouldFormAlone(
+                settings.cluster().terms(), settings.place().name(), formed);
+    }
+
+    /// What operators should change in the configuration files of the members.
+    List<String> warnings() {
+        FormedCluster known = formed;
+        return known.members().stream()
+                .filter(one ->
+                        one.node().equals(data.identity().node()) ? wouldFormAlone() : mail.namesOnlyItself(one.node()))
+                .map(one -> Founders.advice(one.name(), known))
+                .toList();
+    }
+
+    @Override
+    public FormedCluster withAddressesInUse(FormedCluster epoch) {
+        return addresses.recordedIn(epoch);
     }
 
     /// What goes with each heartbeat.

@@ -1,7 +1,6 @@
 package io.murmur.node.epochs;
 
 import io.murmur.actor.LocalIdentity;
-import io.murmur.actor.membership.AddressSender;
 import io.murmur.actor.membership.EpochActor;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.consensus.steward.EpochFormat;
@@ -10,13 +9,18 @@ import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.message.EpochFrame;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Value;
+import io.murmur.core.operation.message.Envelope.Peer;
+import io.murmur.core.ring.ClusterId;
 import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.settings.ClusterSettings;
 import io.murmur.node.settings.NodeAddress;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.transport.AddressBook;
+import io.murmur.node.transport.FrameGreeter;
 import io.murmur.wire.FrameHeader;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +35,28 @@ public final class EpochMail {
 
     private final NodeSettings settings;
     private final LocalIdentity identity;
-    private final AddressSender sender;
+    private final FrameGreeter sender;
+    private final AddressBook addresses;
     private final RecoveryState recoveries;
     private final Map<NodeId, Long> storedBytes = new ConcurrentHashMap<>();
     private volatile Consumer<FormedCluster> admitted = _ -> {};
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
     private volatile String rejection = "";
+    private volatile BiConsumer<ClusterId, String> called = (_, _) -> {};
 
-    public EpochMail(NodeSettings settings, LocalIdentity identity, AddressSender sender, RecoveryState recoveries) {
+    /// The address of the last member of another cluster that has called this node; null if none has.
+    private volatile @Nullable String caller;
+
+    /// The members whose configuration names no other one, each with the boot number of the process that said so.
+    private final Map<NodeId, Long> namingOnlyThemselves = new ConcurrentHashMap<>();
+
+    public EpochMail(
+            NodeSettings settings,
+            LocalIdentity identity,
+            FrameGreeter sender,
+            AddressBook addresses,
+            RecoveryState recoveries) {
+        this.addresses = addresses;
         this.settings = settings;
         this.identity = identity;
         this.sender = sender;
@@ -48,6 +66,11 @@ public final class EpochMail {
     /// Passes epochs that are told before this node is a member to `listener`.
     public void whenAdmitted(Consumer<FormedCluster> listener) {
         admitted = listener;
+    }
+
+    /// Tells `listener` the cluster and the address of each caller that is not known to belong to this node's cluster.
+    public void whenCalled(BiConsumer<ClusterId, String> listener) {
+        called = listener;
     }
 
     /// The node is a member now.
@@ -61,6 +84,11 @@ public final class EpochMail {
         ClusterSettings cluster = settings.cluster();
         var join = new EpochMessage.Join(own.name(), own.target(), cluster.joinToken(), cluster.joinsAtOnce());
         cluster.addresses().stream().filter(other -> !other.equals(own)).forEach(other -> send(other.target(), join));
+        String address = caller;
+        if (address != null && !cluster.targets().containsValue(address)) {
+            // Without the token: a cluster that the configuration does not name may admit this node as an heir only.
+            send(address, new EpochMessage.Join(own.name(), own.target(), "", false));
+        }
     }
 
     /// Why a member has last refused to admit this node; empty if none has.
@@ -70,6 +98,15 @@ public final class EpochMail {
 
     void send(String address, EpochMessage message) {
         sender.greet(address, frameOf(message));
+    }
+
+    void sendToFormerMember(String address, EpochMessage message) {
+        sender.callFormerMember(address, frameOf(message));
+    }
+
+    /// Whether the last process of a member has said that its configuration names no other member.
+    boolean namesOnlyItself(NodeId node) {
+        return namingOnlyThemselves.containsKey(node);
     }
 
     static EpochFrame frameOf(EpochMessage message) {
@@ -91,6 +128,10 @@ public final class EpochMail {
     }
 
     private void receive(FrameHeader header, EpochMessage message) {
+        if (message instanceof EpochMessage.Known known && isCallOfOtherCluster(header, known)) {
+            caller = known.address();
+            called.accept(header.cluster(), known.address());
+        }
         ActorRef<EpochActor.Command> epochs = actor;
         if (epochs == null) {
             if (message instanceof EpochMessage.Decided(var formed)) {
@@ -99,8 +140,13 @@ public final class EpochMail {
                 rejection = reason;
             }
         } else if (isHeeded(header, message)) {
+            Peer from = header.sender();
             if (message instanceof EpochMessage.Known known) {
-                storedBytes.put(header.sender().node(), known.bytes());
+                storedBytes.put(from.node(), known.bytes());
+                namingOnlyThemselves.computeIfPresent(from.node(), (_, boot) -> boot == from.boot() ? boot : null);
+                addresses.heardFrom(from.node(), known.address(), System.nanoTime());
+            } else if (message instanceof EpochMessage.NamesOnlyItself) {
+                namingOnlyThemselves.put(from.node(), from.boot());
             }
             boolean isNews =
                     !(message instanceof EpochMessage.Known known) || known.epoch() != identity.settingsVersion();
@@ -110,12 +156,19 @@ public final class EpochMail {
         }
     }
 
+    private boolean isCallOfOtherCluster(FrameHeader header, EpochMessage.Known known) {
+        return !header.cluster().equals(identity.cluster())
+                && !header.cluster().isNone()
+                && NodeAddress.parse("any=" + known.address()) != null;
+    }
+
     /// A data directory that a recovery has given up decides nothing, but may learn what was decided.
     private boolean isHeeded(FrameHeader header, EpochMessage message) {
         boolean isOurs = header.cluster().equals(identity.cluster());
         return switch (message) {
             case EpochMessage.Join join -> NodeAddress.parse(join.name() + "=" + join.address()) != null;
             case EpochMessage.Known known -> isOurs && NodeAddress.parse("any=" + known.address()) != null;
+            case EpochMessage.NamesOnlyItself _ -> isOurs;
             case EpochMessage.Ask _, EpochMessage.Said _, EpochMessage.Decided _, EpochMessage.Rejected _ ->
                 isOurs
                         && recoveries.admits(

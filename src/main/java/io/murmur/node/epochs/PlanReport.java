@@ -63,7 +63,8 @@ final class PlanReport {
                 outlook,
                 running == null ? null : progressOf(running),
                 formed.planning().outcome(),
-                formed.planning().outcome().startsWith(Steps.DONE));
+                formed.planning().outcome().startsWith(Steps.DONE),
+                host.warnings());
     }
 
     private static List<String> wordsOf(List<Planning.Change> changes) {

@@ -1,5 +1,6 @@
 package io.murmur.node.settings;
 
+import io.murmur.core.bootstrap.Founders;
 import io.murmur.core.bootstrap.durable.ClusterTerms;
 import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.durable.TermsDifference;
@@ -29,6 +30,8 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
         List<String> overruled = new ArrayList<>();
         if (formed.epoch() == 1) {
             compareNodes(configured, formed, overruled);
+        } else if (Founders.wouldFormAlone(configured, self, formed)) {
+            overruled.add(Founders.advice(self, formed));
         }
         // A file may stay as it was when the cluster was formed, and that of a node that has joined needs no rules.
         List<String> edited = TermsDifference.inSettings(configured, formed.terms()).stream()

@@ -160,7 +160,7 @@ final class LimitReader {
         if (max < min) {
             bootstrap.refuse("round-max", "at least murmur.formation.round-min");
         }
-        return new BootstrapLimits(Math.min(min, max), max);
+        return new BootstrapLimits(Math.min(min, max), max, bootstrap.millis("founder-wait", 0, 10 * MINUTE));
     }
 
     LogSettings log() {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.ActorSelection;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -34,6 +35,7 @@ public final class FrameGreeter implements AddressSender {
     private final FrameStatistics statistics;
     private final ActorRefResolver resolver;
     private final String system;
+    private final org.apache.pekko.actor.ActorSystem classic;
     private final PeerAddresses peers;
     private volatile @Nullable FrameLinks links;
     private volatile @Nullable String address;
@@ -53,6 +55,7 @@ public final class FrameGreeter implements AddressSender {
         this.statistics = statistics;
         this.resolver = ActorRefResolver.get(system);
         this.system = system.name();
+        this.classic = system.classicSystem();
     }
 
     /// Sends frames over links from now on, where there are any. Each heartbeat also names the port on which this node
@@ -108,6 +111,16 @@ public final class FrameGreeter implements AddressSender {
             statistics.sent(frame.length());
         }
         statistics.sentMessages(messages.size());
+    }
+
+    /// Sends a message to the address of a former member. Remoting has quarantined that address, and lets only an actor
+    /// selection reach a new process there.
+    public void callFormerMember(String hostAndPort, Message message) {
+        ActorSelection receiver = classic.actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH);
+        new FrameEncoder(limits)
+                .encode(localIdentity.header(null), List.of(new FramedMessage(message, Timing.NONE)))
+                .frames()
+                .forEach(frame -> receiver.tell(frame, classic.deadLetters()));
     }
 
     /// Remoting delivers nothing until both nodes reach each other by name. So a restarted pod, whose name leads the

@@ -20,6 +20,7 @@ public final class NodeHosts {
     private static final String WILDCARD = "*.";
 
     private volatile List<String> hosts;
+    private volatile Runnable unknownHost = () -> {};
 
     /// @param hosts as `murmur.cluster.nodes` has them
     public NodeHosts(Collection<String> hosts) {
@@ -57,6 +58,18 @@ public final class NodeHosts {
                 : "is for " + String.join(", ", names) + ", and murmur.cluster.nodes has no such host: issue one with"
                         + " the node's host as subjectAltName, or correct murmur.cluster.nodes. A new node is announced"
                         + " by murmur plan join NAME=HOST:PORT";
+    }
+
+    /// Runs `listener` whenever a node connects whose valid certificate is for other hosts only.
+    void whenUnknownHostCalls(Runnable listener) {
+        unknownHost = listener;
+    }
+
+    /// A connection was opened with a certificate that leads to the authorities, but is not accepted.
+    void noteRefused(X509Certificate certificate) {
+        if (!namesIn(certificate).isEmpty()) {
+            unknownHost.run();
+        }
     }
 
     private static boolean isNamed(String host, List<String> names) {

@@ -47,6 +47,11 @@ public final class NodeTls {
         hosts.replace(current);
     }
 
+    /// Runs `listener` whenever a node is refused whose certificate is valid, but for no host of this cluster.
+    public void whenUnknownHostCalls(Runnable listener) {
+        hosts.whenUnknownHostCalls(listener);
+    }
+
     /// Whether connections without TLS are refused.
     public boolean isRequired() {
         return isRequired;

@@ -59,7 +59,11 @@ final class NodeTrust extends X509ExtendedTrustManager {
                     + " ("
                     + foreign.getMessage() + ")";
         }
-        return hosts.objection(certificate, called);
+        String objection = hosts.objection(certificate, called);
+        if (objection != null && called == null && isRequired) {
+            hosts.noteRefused(certificate);
+        }
+        return objection;
     }
 
     @Override

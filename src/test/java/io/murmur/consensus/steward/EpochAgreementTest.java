@@ -85,7 +85,10 @@ class EpochAgreementTest {
                 case EpochMessage.Ask ask -> agreement.answer(from, ask, this);
                 case EpochMessage.Said said -> agreement.hear(from, said, this);
                 case EpochMessage.Decided(var formed) -> agreement.learn(formed, this);
-                case EpochMessage.Known _, EpochMessage.Join _, EpochMessage.Rejected _ -> fail("sent " + message);
+                case EpochMessage.Known _,
+                        EpochMessage.Join _,
+                        EpochMessage.Rejected _,
+                        EpochMessage.NamesOnlyItself _ -> fail("sent " + message);
             }
         }
 

@@ -49,6 +49,7 @@ final class EpochFormatTest {
         golden.put("04" + "07" + "03683a31" + "ac02", new EpochMessage.Known(7, "h:1", 300));
         golden.put("05" + "0161" + "03683a31" + "0174" + "01", new EpochMessage.Join("a", "h:1", "t", true));
         golden.put("06" + "026e6f", new EpochMessage.Rejected("no"));
+        golden.put("07", new EpochMessage.NamesOnlyItself());
         return golden;
     }
 

@@ -60,7 +60,7 @@ final class NodeSettingsTest {
         assertEquals(ReplicaLimits.DEFAULT, settings.replica());
         assertEquals(new CoordinatorSettings(ReplicationLimits.DEFAULT, Safeguards.ALL), settings.coordinator());
         assertEquals(FrameLimits.DEFAULT, settings.frames());
-        assertEquals(new BootstrapLimits(200, 5_000), settings.bootstrap());
+        assertEquals(new BootstrapLimits(200, 5_000, 5_000), settings.bootstrap());
         assertEquals(new MembershipSettings(250, 1_500, 500, false, 1_000), settings.membership());
         assertEquals(new ShutdownSettings(0, 5_000, 9_000), settings.shutdown());
         assertEquals(
@@ -186,7 +186,7 @@ final class NodeSettingsTest {
             """);
         assertEquals(8 << 20, settings.storage().memtableBytes());
         assertEquals(6_000, settings.membership().unreachableMillis());
-        assertEquals(new BootstrapLimits(6_000, 6_000), settings.bootstrap());
+        assertEquals(new BootstrapLimits(6_000, 6_000, 5_000), settings.bootstrap());
         assertEquals(new ShutdownSettings(5_000, 10_000, 19_000), settings.shutdown());
     }
 

@@ -22,12 +22,12 @@ public final class FakePlans implements PlanService {
 
     /// A cluster of two nodes.
     public static PlanDocument plan(PlanDocument.@Nullable Draft draft, PlanDocument.@Nullable Progress running) {
-        return new PlanDocument(1, CLUSTER, 7, true, 2, nodes(), draft, running, "", false);
+        return new PlanDocument(1, CLUSTER, 7, true, 2, nodes(), draft, running, "", false, List.of());
     }
 
     /// The same with nothing planned.
     public static PlanDocument ended(String outcome, boolean succeeded) {
-        return new PlanDocument(1, CLUSTER, 7, true, 2, nodes(), null, null, outcome, succeeded);
+        return new PlanDocument(1, CLUSTER, 7, true, 2, nodes(), null, null, outcome, succeeded, List.of());
     }
 
     private static List<PlanDocument.Node> nodes() {

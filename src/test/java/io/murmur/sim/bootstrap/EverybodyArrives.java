@@ -29,6 +29,8 @@ final class EverybodyArrives implements Checker {
 
     private static boolean waitsWithoutReason(BootstrapStatus status) {
         return switch (status) {
+            case BootstrapStatus.SecondCluster _ ->
+                throw new AssertionError("no simulated member calls another cluster");
             case BootstrapStatus.WaitingFor _, BootstrapStatus.Voting _ -> true;
             case BootstrapStatus.Refused(var reasons) -> reasons.isEmpty();
             case BootstrapStatus.Member _ -> false;

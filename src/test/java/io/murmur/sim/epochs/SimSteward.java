@@ -205,7 +205,7 @@ public final class SimSteward implements EpochStep {
                     confirming.add(from);
                 }
             }
-            case EpochMessage.Ask _, EpochMessage.Join _, EpochMessage.Rejected _ -> {}
+            case EpochMessage.Ask _, EpochMessage.Join _, EpochMessage.Rejected _, EpochMessage.NamesOnlyItself _ -> {}
         }
         proposeOrder();
     }

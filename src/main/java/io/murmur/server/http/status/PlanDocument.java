@@ -1,5 +1,6 @@
 package io.murmur.server.http.status;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param running null if no plan is being carried out
 /// @param outcome a sentence on how the last plan has ended; empty if there was none
 /// @param succeeded whether that one was carried out to its end
+/// @param warnings sentences about configuration files that should be changed; null from older versions
 public record PlanDocument(
         int format,
         String cluster,
@@ -21,7 +23,14 @@ public record PlanDocument(
         @Nullable Draft draft,
         @Nullable Progress running,
         String outcome,
-        boolean succeeded) {
+        boolean succeeded,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+        List<String> warnings) {
+
+    public PlanDocument {
+        warnings = warnings == null ? List.of() : List.copyOf(warnings);
+    }
 
     /// A member, or a lost node that still has places. Address, zone and weight are those of the draft.
     ///

@@ -1,0 +1,44 @@
+package io.murmur.node.recovery;
+
+import io.murmur.storage.DataDirectory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Marks a data directory whose node has formed a second cluster beside the one that it had founded. The data stays,
+/// since clients may have written to it, but the node does not start with it any more.
+public final class SecondClusterMark {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SecondClusterMark.class);
+    private static final String NAME = "second-cluster";
+
+    private SecondClusterMark() {}
+
+    /// Sets the mark.
+    ///
+    /// @param finding what has shown that there is another cluster
+    /// @return the message with which the node stops
+    public static String set(DataDirectory dataDirectory, String finding) {
+        try {
+            dataDirectory.file(NAME).write(finding.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException failed) {
+            LOG.error("The data directory could not be marked as that of a second cluster: {}", failed.getMessage());
+        }
+        return withAdvice(dataDirectory, finding);
+    }
+
+    /// Why the node must not start; null if there is no mark.
+    public static @Nullable String refusal(DataDirectory dataDirectory) throws IOException {
+        byte[] finding = dataDirectory.file(NAME).read();
+        return finding == null ? null : withAdvice(dataDirectory, new String(finding, StandardCharsets.UTF_8));
+    }
+
+    private static String withAdvice(DataDirectory dataDirectory, String finding) {
+        return finding + ". What clients wrote here is not in that cluster. Move " + dataDirectory.folder()
+                + " away, start this node again, and run murmur plan replace on a member. If that cluster is obsolete"
+                + " instead, stop its nodes and delete "
+                + dataDirectory.file(NAME).path();
+    }
+}

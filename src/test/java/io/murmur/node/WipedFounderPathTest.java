@@ -1,0 +1,64 @@
+package io.murmur.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// A cluster has grown from one node, whose configuration still names no other, and that node loses its disk.
+@Execution(ExecutionMode.CONCURRENT)
+final class WipedFounderPathTest {
+
+    @Test
+    void neverServesAnEmptyStoreBesideItsCluster(@TempDir Path folder) throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(folder)) {
+            nodes.grow();
+            nodes.writeAll(1, "kept");
+            String line =
+                    "murmur.cluster.nodes = [" + nodes.entry(1) + ", " + nodes.entry(2) + ", " + nodes.entry(3) + "]";
+            nodes.status(2).assertIs(0, line);
+            Clients.await(
+                    "plan names the line", () -> nodes.plan(2, "").output().contains(line));
+
+            // No member can reach it while it starts.
+            nodes.stop(1, 2, 3);
+            nodes.wipe(1);
+            nodes.start(1);
+            nodes.awaitInTouch(1);
+            nodes.start(2, 3);
+            Clients.await("it stops", () -> !nodes.stops.isEmpty());
+            assertTrue(nodes.stops.getFirst().contains("as a founder of cluster"), nodes.stops::toString);
+            nodes.stop(1);
+            String refusal = String.valueOf(
+                    assertThrows(StartRefused.class, () -> nodes.start(1)).getMessage());
+            assertTrue(refusal.contains("Move " + nodes.data(1) + " away"), refusal);
+            nodes.stops.clear();
+
+            // The members send it no heartbeats after this commit.
+            nodes.awaitInTouch(2, 3);
+            nodes.plan(2, "replace n1").assertIs(0, "Draft");
+            nodes.plan(2, "commit --no-watch").assertIs(0, "replace n1");
+            nodes.wipe(1);
+            nodes.configure(1, 1, "murmur.formation.founder-wait = 10 minutes");
+            nodes.start(1);
+            nodes.plan(2, "watch").assertIs(0, "The last plan is done");
+            nodes.awaitInTouch(1, 2, 3);
+            nodes.awaitAll(1, "kept");
+
+            nodes.stop(1);
+            nodes.configure(1, 1, line);
+            nodes.start(1);
+            nodes.awaitInTouch(1, 2, 3);
+            assertFalse(nodes.status(2).output().contains("names no other member"));
+            assertFalse(nodes.plan(2, "").output().contains("names no other member"));
+            assertEquals(List.of(), nodes.stops);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.murmur.node.transport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.core.bootstrap.durable.ClusterTerms;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.plan.Orders;
+import io.murmur.core.plan.Viewpoint;
+import io.murmur.core.ring.ClusterId;
+import io.murmur.node.settings.ClusterSettings;
+import io.murmur.node.settings.NodeAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// A cluster has grown from n1 to three nodes in production, and a data directory of n1 starts with some configuration.
+final class AddressBookTest {
+
+    private static final NodeId N2 = new NodeId(2);
+    private static final Map<String, String> PRODUCTION = Map.of("n1", "prod1:1", "n2", "prod2:1", "n3", "prod3:1");
+    private static final FormedCluster GROWN = grown();
+
+    private static FormedCluster grown() {
+        var terms = new ClusterTerms(List.of("n1"), List.of(), 1, 4, "w=1");
+        var view = new Viewpoint(_ -> true, _ -> false, Map.of("n1", "prod1:1"), 0);
+        FormedCluster formed =
+                FormedCluster.first(new ClusterId(1, 1), terms, List.of(new FormedCluster.Member("n1", new NodeId(1))));
+        for (int node = 2; node <= 3; node++) {
+            formed = Orders.admit(
+                    formed,
+                    view,
+                    new Orders.Applicant("n" + node, new NodeId(node), "prod" + node + ":1", true, false));
+        }
+        return formed;
+    }
+
+    /// The book of n1, which is the first of `nodes`.
+    private static AddressBook started(FormedCluster formed, String... nodes) {
+        List<NodeAddress> addresses = Stream.of(nodes)
+                .map(text -> Objects.requireNonNull(NodeAddress.parse(text)))
+                .toList();
+        var terms = new ClusterTerms(addresses.stream().map(NodeAddress::name).toList(), List.of(), 1, 4, "w=1");
+        AddressBook book = new AddressBook(
+                new ClusterSettings(terms, addresses),
+                addresses.getFirst(),
+                new PeerAddresses(addresses, Network.OF_SYSTEM, _ -> {}),
+                null);
+        book.follow(formed);
+        return book;
+    }
+
+    @Test
+    void aNodeAtItsOwnAddressFindsAllMembersWhateverItsFileSays() {
+        assertEquals(PRODUCTION, started(GROWN, "n1=prod1:1").current().targets());
+        assertEquals(
+                PRODUCTION, started(GROWN, "n1=prod1:1", "n2=stale:1").current().targets());
+    }
+
+    @Test
+    void aCopyAtAnotherAddressKnowsOnlyWhatItsFileNames() {
+        AddressBook book = started(GROWN, "n1=trial1:1", "n2=trial2:1");
+        assertEquals(Map.of("n1", "trial1:1", "n2", "trial2:1"), book.current().targets());
+        book.follow(Orders.renew(GROWN, new Viewpoint(_ -> true, _ -> false, Map.of(), 0)));
+        assertEquals(Map.of("n1", "trial1:1", "n2", "trial2:1"), book.current().targets());
+    }
+
+    @Test
+    void aMovedNodeAnswersMembersThatContactIt() {
+        AddressBook book = started(GROWN, "n1=new1:1");
+        book.heardFrom(N2, "prod2:1", 0);
+        assertEquals(Map.of("n1", "new1:1", "n2", "prod2:1"), book.current().targets());
+    }
+
+    @Test
+    void theEpochOfARecoveryLeadsNoLaterStartToTheOriginalCluster() {
+        AddressBook book = started(GROWN, "n1=trial1:1", "n2=trial2:1");
+        assertTrue(book.isRelocated());
+        AddressBook later = started(book.recordedIn(GROWN), "n1=trial1:1");
+        assertFalse(later.isRelocated());
+        assertEquals(Map.of("n1", "trial1:1", "n2", "trial2:1"), later.current().targets());
+    }
+
+    @Test
+    void aMemberIsFollowedToTheAddressInTheFileOnceItIsSilentAtTheAgreedOne() {
+        AddressBook book = started(GROWN, "n1=prod1:1", "n2=new2:1");
+        book.heardFrom(N2, "prod2:1", 0);
+        book.heardFrom(N2, "new2:1", 1);
+        assertEquals(PRODUCTION, book.current().targets());
+        book.heardFrom(N2, "new2:1", TimeUnit.SECONDS.toNanos(3));
+        assertEquals("new2:1", book.current().targets().get("n2"));
+    }
+
+    @Test
+    void aMemberIsNotFollowedToAnAddressThatNobodyHasConfigured() {
+        AddressBook book = started(GROWN, "n1=prod1:1");
+        book.heardFrom(N2, "trial2:1", 0);
+        assertEquals(PRODUCTION, book.current().targets());
+    }
+}
