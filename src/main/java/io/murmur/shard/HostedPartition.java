@@ -126,6 +126,10 @@ final class HostedPartition implements PartitionStep {
         replica.recover(left);
     }
 
+    void recovered(Set<NodeId> left) {
+        replica.recovered(left);
+    }
+
     void expire() {
         replica.expire(this);
     }

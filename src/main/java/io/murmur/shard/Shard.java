@@ -111,6 +111,10 @@ public final class Shard implements AutoCloseable {
 
     private final SplittableRandom random;
     private Hosting hosting;
+
+    /// Tells a replica of the last recovery, also one that is created later.
+    private Consumer<HostedPartition> recovery = _ -> {};
+
     private volatile ShardStatistics statistics;
 
     // The turn.
@@ -298,7 +302,9 @@ public final class Shard implements AutoCloseable {
                         supplies.context().surroundingsOf(number),
                         settings.raft().safeguards()),
                 random.split());
-        return new HostedPartition(number, this, replica, rows, one.places());
+        HostedPartition hosted = new HostedPartition(number, this, replica, rows, one.places());
+        recovery.accept(hosted);
+        return hosted;
     }
 
     private void every(int millis, Runnable action) {
@@ -339,7 +345,19 @@ public final class Shard implements AutoCloseable {
 
     /// An operator has declared all data lost but that of these nodes.
     public void recover(Set<NodeId> left) {
-        run(() -> partitions.values().forEach(one -> touch(one).recover(left)));
+        followRecovery(one -> one.recover(left));
+    }
+
+    /// The recovery that has left these nodes has filled this one.
+    public void recovered(Set<NodeId> left) {
+        followRecovery(one -> one.recovered(left));
+    }
+
+    private void followRecovery(Consumer<HostedPartition> telling) {
+        run(() -> {
+            recovery = telling;
+            partitions.values().forEach(one -> telling.accept(touch(one)));
+        });
     }
 
     public ShardStatistics statistics() {

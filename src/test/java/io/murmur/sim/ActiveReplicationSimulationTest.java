@@ -264,6 +264,7 @@ class ActiveReplicationSimulationTest {
                 "BLANK_STEWARD_IS_SILENT",
                 "FETCH_FROM_REPLICAS",
                 "FILLED_NEEDS_ALL_VOTES",
+                "PROVISIONAL_VOTE_NEEDS_ALL",
                 "WEED_WITH_ENOUGH",
                 "AGREE_WHEN_WEEDED",
                 "WAIT_FOR_LEAVING_REPLICA",
@@ -373,6 +374,7 @@ class ActiveReplicationSimulationTest {
                     WAIT_FOR_LEAVING_REPLICA,
                     END_BATCH_BEFORE_EPOCH,
                     REFUSE_PAGE_BEHIND_LOG,
+                    PROVISIONAL_VOTE_NEEDS_ALL,
                     FILLED_NEEDS_ALL_VOTES -> 0;
         };
     }

@@ -223,12 +223,12 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         }
     }
 
-    /// The epoch from which the next one is computed. The first one after a recovery records where the nodes are now:
-    /// backups may have been restored on other machines. So does each epoch of a single node, whose address is changed
-    /// in its file before others join it.
+    /// The epoch from which the next one is computed. It records where the nodes are now if they may have moved: after
+    /// a recovery, which may follow a restore on other machines, and while a node is the only member.
     private FormedCluster base() {
         FormedCluster last = agreement.formed();
-        return host.recovery().number() > last.stewards().recovery() || last.members().size() == 1 ? host.withAddressesInUse(last) : last;
+        boolean isRecovery = host.recovery().number() > last.stewards().recovery();
+        return isRecovery || last.members().size() == 1 ? host.withAddressesInUse(last) : last;
     }
 
     private void tick() {

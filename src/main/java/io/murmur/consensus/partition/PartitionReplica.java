@@ -174,6 +174,11 @@ public final class PartitionReplica {
         raft.recover(left);
     }
 
+    /// See [RaftReplica#recovered].
+    public void recovered(Set<NodeId> left) {
+        raft.recovered(left);
+    }
+
     /// Another replica asks for rows.
     public void supply(NodeId from, AskRows ask, PartitionStep step) {
         if (led != null && ask.term() == led.term()) {

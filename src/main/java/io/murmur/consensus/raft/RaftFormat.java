@@ -35,8 +35,8 @@ public final class RaftFormat {
         switch (message) {
             case RaftMessage.AskVote(var term, var lastIndex, var lastTerm, var isTrial) ->
                 out.u8(ASK_VOTE).varint(term).varint(lastIndex).varint(lastTerm).u8(isTrial ? 1 : 0);
-            case RaftMessage.Vote(var term, var isGranted, var isTrial) ->
-                out.u8(VOTE).varint(term).u8((isGranted ? 1 : 0) | (isTrial ? 2 : 0));
+            case RaftMessage.Vote(var term, var isGranted, var isTrial, var isProvisional) ->
+                out.u8(VOTE).varint(term).u8((isGranted ? 1 : 0) | (isTrial ? 2 : 0) | (isProvisional ? 4 : 0));
             case RaftMessage.Append append -> {
                 out.u8(APPEND)
                         .varint(append.term())
@@ -73,7 +73,7 @@ public final class RaftFormat {
             case ASK_VOTE -> new RaftMessage.AskVote(term, in.varint(), in.varint(), in.u8() != 0);
             case VOTE -> {
                 int flags = in.u8();
-                yield new RaftMessage.Vote(term, (flags & 1) != 0, (flags & 2) != 0);
+                yield new RaftMessage.Vote(term, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0);
             }
             case APPEND -> {
                 long index = in.varint();

@@ -29,7 +29,15 @@ public sealed interface RaftMessage extends Message {
     }
 
     /// Answers [AskVote].
-    record Vote(long term, boolean isGranted, boolean isTrial) implements RaftMessage {
+    ///
+    /// @param isProvisional whether a recovery is filling the voter, so that its log proves nothing about the
+    ///     candidate's
+    record Vote(long term, boolean isGranted, boolean isTrial, boolean isProvisional) implements RaftMessage {
+
+        /// The answer of a replica that remembers its log.
+        public Vote(long term, boolean isGranted, boolean isTrial) {
+            this(term, isGranted, isTrial, false);
+        }
 
         @Override
         public boolean isOnTrial() {

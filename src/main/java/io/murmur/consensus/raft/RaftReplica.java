@@ -53,8 +53,11 @@ public final class RaftReplica {
     /// The last epoch in which a leader has said that this replica has caught up.
     private long caughtUpEpoch;
 
-    /// The replicas whose disks are all that is left, after an operator has said so; else empty.
-    private Set<NodeId> left = Collections.emptySet();
+    /// The nodes whose disks were all that was left at the last recovery; empty if there was none.
+    private Set<NodeId> named = Collections.emptySet();
+
+    /// Whether that recovery lets this replica vote and lead although it is suspended. It ends with the suspension.
+    private boolean isRecovering;
 
     /// @param replicas of the log, this one among them
     /// @param state as it is on disk
@@ -215,8 +218,21 @@ public final class RaftReplica {
     /// given are worth nothing any more: whoever counted on them is not there, and does not come back with its old
     /// disk.
     public void recover(Set<NodeId> remaining) {
-        left = new TreeSet<>(remaining);
-        left.retainAll(replicas.whole());
+        named = new TreeSet<>(remaining);
+        isRecovering = !state.isMember();
+    }
+
+    /// The same after the recovery has filled this node. Other replicas may still be filled, and their votes count only
+    /// together with those of `remaining`.
+    public void recovered(Set<NodeId> remaining) {
+        named = new TreeSet<>(remaining);
+        isRecovering = false;
+    }
+
+    /// The replicas that the last recovery has left. If it has left none, the empty ones begin the log anew.
+    private List<NodeId> left() {
+        List<NodeId> left = replicas.whole().stream().filter(named::contains).toList();
+        return left.isEmpty() ? replicas.whole() : left;
     }
 
     /// The partition map has changed. This replica is still among the replicas.
@@ -281,7 +297,7 @@ public final class RaftReplica {
     }
 
     private boolean mayLead() {
-        return (state.isMember() || left.contains(self)) && !self.equals(replicas.joining());
+        return (state.isMember() || (isRecovering && left().contains(self))) && !self.equals(replicas.joining());
     }
 
     /// Somebody needs a leader.
@@ -333,7 +349,7 @@ public final class RaftReplica {
     ///
     /// @return whether it may get them at once, though its disk may have forgotten for whom it voted
     public boolean asksForRows(RaftStep step) {
-        boolean isRecovering = !left.isEmpty() && !state.isMember();
+
         if (isRecovering && membership().earlyTerm() < state.term()) {
             write(new RaftRecord.FetchesEarly(state.term()), step);
         }
@@ -472,6 +488,7 @@ public final class RaftReplica {
 
     private void write(RaftRecord record, RaftStep step) {
         state.apply(record);
+        isRecovering &= !state.isMember();
         switch (record) {
             case RaftRecord.Ballot _ -> disk.wroteBallot();
             case RaftRecord.Entries(var added) ->
@@ -523,13 +540,16 @@ public final class RaftReplica {
         boolean hasAll = ask.lastTerm() > entries.lastTerm()
                 || (ask.lastTerm() == entries.lastTerm() && ask.lastIndex() >= entries.lastIndex());
         boolean remembers = state.isMember()
-                || left.contains(from)
+                || (isRecovering && left().contains(from))
                 || !settings.safeguards().has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
         boolean mayVote = remembers && hasAll;
         if (ask.isTrial()) {
             boolean isLed = hasLeader(from, step);
             boolean isGranted = !isLed && mayVote && ask.term() > state.term();
-            tell(step, from, new RaftMessage.Vote(isGranted ? ask.term() : state.term(), isGranted, true));
+            tell(
+                    step,
+                    from,
+                    new RaftMessage.Vote(isGranted ? ask.term() : state.term(), isGranted, true, isProvisional()));
             if (!isLed && !hasAll) {
                 standInJointStage(step);
             }
@@ -594,7 +614,7 @@ public final class RaftReplica {
     private void answerCandidate(Role.Following following, RaftStep step) {
         if (following.candidate != null
                 && (disk.isBallotSynced() || !settings.safeguards().has(Safeguard.VOTE_IS_SYNCED))) {
-            tell(step, following.candidate, new RaftMessage.Vote(state.term(), true, false));
+            tell(step, following.candidate, new RaftMessage.Vote(state.term(), true, false, isProvisional()));
             following.candidate = null;
         }
     }
@@ -605,6 +625,9 @@ public final class RaftReplica {
                 && vote.isTrial() == campaign.isTrial
                 && vote.term() == state.term() + (campaign.isTrial ? 1 : 0)) {
             campaign.votes.add(from);
+            if (vote.isProvisional() && settings.safeguards().has(Safeguard.PROVISIONAL_VOTE_NEEDS_ALL)) {
+                campaign.provisional.add(from);
+            }
             count(campaign, step);
         }
     }
@@ -632,11 +655,20 @@ public final class RaftReplica {
     /// Whether a candidate has to wait for others that may hold more, see [RaftRecord.FetchesEarly]. After a start it
     /// may not know yet who they are.
     private boolean lacksVotes(Role.Campaigning campaign) {
-        boolean mayLackEnd = entries.lastTerm() < membership().earlyTerm()
-                && settings.safeguards().has(Safeguard.FILLED_NEEDS_ALL_VOTES);
-        return (!state.isMember() || mayLackEnd)
-                && (left.isEmpty()
-                        || left.stream().anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node)));
+        boolean isProven = state.isMember()
+                && !isProvisional()
+                && replicas.isMajority(node ->
+                        node.equals(self) || (campaign.votes.contains(node) && !campaign.provisional.contains(node)));
+        return !isProven
+                && (named.isEmpty()
+                        || left().stream().anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node)));
+    }
+
+    /// Whether a recovery has not brought this replica the whole log yet.
+    private boolean isProvisional() {
+        return isRecovering
+                || (entries.lastTerm() < membership().earlyTerm()
+                        && settings.safeguards().has(Safeguard.FILLED_NEEDS_ALL_VOTES));
     }
 
     // The leader's side.

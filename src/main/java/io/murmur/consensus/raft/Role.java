@@ -46,6 +46,9 @@ sealed interface Role permits Role.Following, Role.Campaigning, Leading {
         final long untilNanos;
         final TreeSet<NodeId> votes = new TreeSet<>();
 
+        /// Those of the votes that are [provisional][RaftMessage.Vote].
+        final TreeSet<NodeId> provisional = new TreeSet<>();
+
         Campaigning(boolean isTrial, long untilNanos) {
             this.isTrial = isTrial;
             this.untilNanos = untilNanos;

@@ -244,6 +244,9 @@ public enum Safeguard {
 
     /// A replica that a recovery has filled needs the votes of all that are left, until it has the leader's whole log.
     FILLED_NEEDS_ALL_VOTES,
+    /// A candidate counts the vote of a replica that a recovery is filling only together with the votes of all that are
+    /// left. Otherwise an empty replica could elect one that lacks committed entries. Keeps: durability.
+    PROVISIONAL_VOTE_NEEDS_ALL,
 
     /// A data directory that lost data is whole only when as many replicas were asked as it took, at that time, to drop
     /// what was purged. That number falls when N or a quorum changes. Keeps: deletes stay deleted.

@@ -1,0 +1,89 @@
+package io.murmur.consensus.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// Elections after an operator has declared disks lost.
+final class RaftRecoveryTest {
+
+    /// The leader `c` has committed an entry with `b` alone, and loses its disk. The operator names `a` and `b`.
+    private static List<TestReplica> twoWholeAndOneBlank(Safeguards safeguards) {
+        List<TestReplica> all = TestReplica.ofOneLog(3, safeguards);
+        TestReplica a = all.get(0);
+        TestReplica b = all.get(1);
+        TestReplica c = all.get(2);
+        c.lead(a, b);
+        long index = c.append("acknowledged");
+        TestReplica.settle(c, b);
+        assertEquals(index, c.raft.commitIndex());
+        c.restartBlank();
+        a.restart();
+        b.restart();
+        a.raft.recovered(Set.of(a.node, b.node));
+        b.raft.recovered(Set.of(a.node, b.node));
+        c.raft.recover(Set.of(a.node, b.node));
+        return all;
+    }
+
+    private static boolean isElected(List<TestReplica> all, int candidate) {
+        TestReplica one = all.get(candidate);
+        one.raft.want(false, one);
+        TestReplica.settle(all.toArray(TestReplica[]::new));
+        return one.raft.isLeader();
+    }
+
+    @Test
+    void anEmptyReplicaDoesNotElectOneThatLacksACommittedEntry() {
+        assertFalse(isElected(twoWholeAndOneBlank(Safeguards.ALL), 0));
+        assertTrue(isElected(twoWholeAndOneBlank(Safeguards.ALL), 1));
+        assertTrue(isElected(twoWholeAndOneBlank(Safeguards.without(Safeguard.PROVISIONAL_VOTE_NEEDS_ALL)), 0));
+    }
+
+    @Test
+    void theOnlyReplicaThatIsLeftIsElectedByEmptyOnesAlsoAfterItsRestart() {
+        List<TestReplica> all = TestReplica.ofOneLog(3, Safeguards.ALL);
+        TestReplica left = all.getFirst();
+        left.restartSuspended();
+        all.subList(1, 3).forEach(TestReplica::restartBlank);
+        all.forEach(one -> one.raft.recover(Set.of(left.node)));
+        assertTrue(isElected(all, 0));
+        left.restart();
+        left.raft.recovered(Set.of(left.node));
+        assertTrue(isElected(all, 0));
+    }
+
+    @Test
+    void aGroupThatHasLostAllReplicasBeginsEmpty() {
+        List<TestReplica> all = TestReplica.ofOneLog(3, Safeguards.ALL);
+        all.forEach(TestReplica::restartBlank);
+        all.forEach(one -> one.raft.recover(Set.of(new NodeId(9))));
+        assertFalse(isElected(all.subList(0, 2), 0), "all of them have to vote");
+        assertTrue(isElected(all, 0));
+    }
+
+    @Test
+    void aFinishedRecoveryDoesNotLetReplicasVoteThatLoseTheirDisksLater() {
+        List<TestReplica> all = TestReplica.ofOneLog(3, Safeguards.ALL);
+        all.subList(1, 3).forEach(TestReplica::restartBlank);
+        all.forEach(one -> one.raft.recovered(Set.of(all.getFirst().node)));
+        assertFalse(isElected(all, 0));
+    }
+
+    @Test
+    void aProvisionalVoteSurvivesItsEncoding() {
+        var vote = new RaftMessage.Vote(3, true, false, true);
+        BytesWriter out = new BytesWriter(16);
+        RaftFormat.write(vote, out);
+        assertEquals(vote, RaftFormat.readMessage(new BytesReader(out.toByteArray())));
+    }
+}
