@@ -64,6 +64,11 @@ public final class Audit {
         return named;
     }
 
+    /// Refusals for one reason since the start.
+    public long count(Reason reason) {
+        return Objects.requireNonNull(counts.get(reason)).sum();
+    }
+
     /// Notes a refusal.
     ///
     /// @param user the name that the client gave

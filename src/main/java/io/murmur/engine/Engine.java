@@ -75,6 +75,7 @@ public final class Engine {
         if (command == null) {
             throw new IllegalArgumentException("no command " + request.text(0));
         }
+        keys.lookups().begin(request);
         try {
             return command.run(new Call(request, keys, client, valueBytesMax));
         } catch (MalformedBytes fault) {
@@ -90,6 +91,8 @@ public final class Engine {
                 | IllegalArgumentException defect) {
             // It must not end the node, or the next leader would end with the same command.
             throw new CommandDefect(request.text(0), defect);
+        } finally {
+            keys.lookups().end();
         }
     }
 }

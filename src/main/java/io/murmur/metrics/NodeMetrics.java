@@ -13,6 +13,7 @@ import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.core.sync.message.Flaw;
 import io.murmur.server.redis.session.ServerStatistics;
+import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.storage.partition.RowScrub;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.wire.DropReason;
@@ -42,6 +43,13 @@ public final class NodeMetrics implements AutoCloseable {
             .register(registry);
     private final RateWindow reads = new RateWindow();
     private final RateWindow writes = new RateWindow();
+    private final KeyStatistics keys = new KeyStatistics();
+    private volatile @Nullable ServerStatistics served;
+
+    /// Key lookups and expired keys, counted by the Redis server and by the replicas.
+    public KeyStatistics keys() {
+        return keys;
+    }
 
     /// Durations of operations, recorded by [MeasuredOperations].
     public OperationMetrics operations() {
@@ -59,6 +67,10 @@ public final class NodeMetrics implements AutoCloseable {
     public void tick(long nowNanos) {
         reads.sample(nowNanos, operations.reads());
         writes.sample(nowNanos, operations.writes());
+        ServerStatistics server = served;
+        if (server != null) {
+            server.sample(nowNanos);
+        }
     }
 
     /// Successful reads per second, averaged over ten seconds.
@@ -211,6 +223,11 @@ public final class NodeMetrics implements AutoCloseable {
     ///
     /// @param connections open client connections
     public void bindServer(LongSupplier connections, ServerStatistics server) {
+        served = server;
+        String lookups = "Keys that reading commands looked up, by whether they existed";
+        bindings.counter("murmur.keyspace.lookups", lookups, new Bindings.Tag("result", "hit"), keys.hits()::sum);
+        bindings.counter("murmur.keyspace.lookups", lookups, new Bindings.Tag("result", "miss"), keys.misses()::sum);
+        bindings.counter("murmur.keyspace.expired", "Keys deleted because they had expired", keys.expired()::sum);
         bindings.gauge("murmur.redis.connections", "Connections of clients open now", asDouble(connections));
         bindings.counter("murmur.redis.connections.accepted", "Connections of clients taken", server.accepted()::sum);
         bindings.counter(

@@ -28,6 +28,7 @@ import io.murmur.node.settings.PekkoSettings;
 import io.murmur.node.settings.ReplicaActorSettings;
 import io.murmur.node.watch.NodeGuardian;
 import io.murmur.pubsub.Broker;
+import io.murmur.server.redis.statistics.KeyStatistics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +127,8 @@ final class DataPath {
             Inbox<TransferActor.Command> transfers,
             Inbox<UserActor.Command> users,
             BiConsumer<NodeId, PartitionFrame> partitions,
-            Broker broker) {
+            Broker broker,
+            KeyStatistics keys) {
         return new MessageDispatcher(
                 coordinators,
                 lanes,
@@ -137,6 +139,7 @@ final class DataPath {
                 users,
                 partitions,
                 broker,
+                keys,
                 replicas.clock());
     }
 

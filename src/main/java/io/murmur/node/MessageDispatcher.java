@@ -26,6 +26,7 @@ import io.murmur.core.sync.message.SyncMessage;
 import io.murmur.core.trace.ServiceTime;
 import io.murmur.core.transfer.message.ChunkMessage;
 import io.murmur.pubsub.Broker;
+import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.wire.Timing;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -44,6 +45,7 @@ record MessageDispatcher(
         Inbox<UserActor.Command> users,
         BiConsumer<NodeId, PartitionFrame> partitions,
         Broker broker,
+        KeyStatistics keys,
         NodeClock clock)
         implements LocalActors {
 
@@ -92,6 +94,7 @@ record MessageDispatcher(
             case ChunkMessage chunk -> transfers.offer(new TransferActor.Command.TakeChunk(from, chunk));
             case ReplicaNotice.VoidFound(var gap) -> coordinators.deliverToAny(new CoordinatorInput.VoidFound(gap));
             case ReplicaNotice.KeyExpired(var key) -> {
+                keys.expired().increment();
                 broker.keyEvent('x', "expired", key);
                 yield true;
             }

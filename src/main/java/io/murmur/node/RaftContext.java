@@ -8,7 +8,10 @@ import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandTable;
+import io.murmur.resp.Request;
 import io.murmur.script.ScriptCommands;
+import io.murmur.server.redis.statistics.KeyStatistics;
+import io.murmur.server.redis.statistics.LookupCommands;
 import io.murmur.shard.PartitionPlan;
 import io.murmur.shard.ShardContext;
 import java.util.List;
@@ -18,7 +21,14 @@ import java.util.function.Supplier;
 /// Connects the commands of `raft` namespaces with scripts, subscribers and the places of keys.
 ///
 /// @param hasDatabases whether numbered databases are switched on
-public record RaftContext(Supplier<PartitionPlan> plan, Broker broker, CommandTable table, BooleanSupplier hasDatabases)
+/// @param lookups the commands whose hits and misses are added to `keys`
+public record RaftContext(
+        Supplier<PartitionPlan> plan,
+        Broker broker,
+        CommandTable table,
+        BooleanSupplier hasDatabases,
+        LookupCommands lookups,
+        KeyStatistics keys)
         implements ShardContext {
     @Override
     public Engine.Extension extension() {
@@ -46,6 +56,18 @@ public record RaftContext(Supplier<PartitionPlan> plan, Broker broker, CommandTa
             @Override
             public boolean wantsEvents(char kind) {
                 return broker.wantsEvents(kind);
+            }
+
+            @Override
+            public boolean countsLookups(Request command) {
+                return lookups.includes(command);
+            }
+
+            @Override
+            public void counted(int hits, int misses, int expired) {
+                keys.hits().add(hits);
+                keys.misses().add(misses);
+                keys.expired().add(expired);
             }
 
             @Override

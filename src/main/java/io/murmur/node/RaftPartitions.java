@@ -18,6 +18,8 @@ import io.murmur.node.settings.NodeSettings;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
+import io.murmur.server.redis.statistics.KeyStatistics;
+import io.murmur.server.redis.statistics.LookupCommands;
 import io.murmur.shard.Audits;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.NodeDisk;
@@ -118,6 +120,7 @@ final class RaftPartitions implements AutoCloseable {
     record Surroundings(
             Outbox outbox,
             Broker broker,
+            KeyStatistics keys,
             Predicate<NodeId> isHeard,
             BooleanSupplier hasDatabases,
             LongSupplier wallMillis,
@@ -172,7 +175,13 @@ final class RaftPartitions implements AutoCloseable {
                 disk,
                 linksOf(around),
                 commands,
-                new RaftContext(() -> plan, around.broker(), table, around.hasDatabases()),
+                new RaftContext(
+                        () -> plan,
+                        around.broker(),
+                        table,
+                        around.hasDatabases(),
+                        new LookupCommands(table),
+                        around.keys()),
                 loop,
                 background,
                 readers,

@@ -53,6 +53,7 @@ import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.redis.RedisServer;
 import io.murmur.server.redis.raft.RaftOperations;
+import io.murmur.server.redis.statistics.NodeStatistics;
 import io.murmur.shard.PartitionPlan;
 import io.murmur.shard.ShardStatistics;
 import io.murmur.storage.DataDirectory;
@@ -163,6 +164,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.aroundRaft = new RaftPartitions.Surroundings(
                 new Outbox(actors.ways(), settings.frames()),
                 broker,
+                metrics.keys(),
                 tracker::isHeard,
                 tracker::hasDatabases,
                 () -> clock.now().wallMillis(),
@@ -275,7 +277,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 this::fillFromWhatIsLeft,
                 () -> cluster.get().partitions().isEmpty());
         rebuilding.finishIfDone();
-        actors.belongTo(formed, path.dispatcher(actors.transfers(), users.inbox(), raft::receive, broker));
+        actors.belongTo(
+                formed, path.dispatcher(actors.transfers(), users.inbox(), raft::receive, broker, metrics.keys()));
         long boot = actors.self().boot();
         var recovered = path.start(actors.guardian(), opened.clean(), rebuilding.sourcesNeeded() > 0, boot);
         BackgroundWork work = new BackgroundWork(
@@ -304,7 +307,15 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 tracker::isConfirmed);
         RedisServer bound = RedisServer.bind(
                 settings.redis(),
-                new RedisServer.Services(operations, tracker, cluster, users.users(), broker, tls, raftServices()),
+                new RedisServer.Services(
+                        operations,
+                        tracker,
+                        cluster,
+                        users.users(),
+                        broker,
+                        new NodeStatistics(metrics.keys(), actors.statistics()::bytesIn, actors.statistics()::bytesOut),
+                        tls,
+                        raftServices()),
                 new SecureRandom());
         server = bound;
         metrics.bindAccess(users.users().audit().counts());

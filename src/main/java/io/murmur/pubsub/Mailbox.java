@@ -55,7 +55,7 @@ public final class Mailbox {
     }
 
     /// The memory of its pushes, as if none were shared.
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 

@@ -32,7 +32,8 @@ public final class ClientCommands implements ShardClients {
         /// There was no room for the command. Nothing has happened, and nothing will.
         void overloaded();
 
-        /// Whether the client of a blocking command is still there. Asked again and again.
+        /// Whether the client of a blocking command is still there. First asked when the command has found nothing and
+        /// begins to wait, then repeatedly until it is answered.
         default boolean isAwaited() {
             return true;
         }

@@ -20,6 +20,7 @@ import io.murmur.core.version.Dot;
 import io.murmur.core.version.VersionVector;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.pubsub.MemoryHost;
+import io.murmur.server.redis.statistics.KeyStatistics;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,7 @@ final class MessageDispatcherTest {
             new Inbox<>(1),
             (_, _) -> {},
             MemoryHost.alone(BrokerSettings.DEFAULT),
+            new KeyStatistics(),
             NodeClock.SYSTEM);
 
     private static ReplicaRequest merge(int valueBytes, long askedAt) {

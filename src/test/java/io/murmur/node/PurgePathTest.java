@@ -99,6 +99,21 @@ final class PurgePathTest {
     }
 
     @Test
+    void countsEachExpiredKeyOnce() throws Exception {
+        for (int number = 0; number < KEYS; number++) {
+            put(number % 3, key(number), Value.of("v"));
+            if (number % 2 == 0) {
+                put(0, key(number), null);
+            } else {
+                clients.write(trio, 0, key(number), new Mutation.Set(Value.of("v"), System.currentTimeMillis() + 100));
+            }
+        }
+        awaitPurged();
+        await("they are counted", () -> trio.expiredKeys() >= KEYS / 2);
+        assertEquals(KEYS / 2, trio.expiredKeys());
+    }
+
+    @Test
     void purgesNothingWhileReplicaIsSilent() throws Exception {
         for (int number = 0; number < KEYS; number++) {
             put(0, key(number), Value.of("v"));

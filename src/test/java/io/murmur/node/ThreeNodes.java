@@ -66,6 +66,7 @@ import io.murmur.node.transport.LocalExchange;
 import io.murmur.node.watch.NodeGuardian;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.pubsub.MemoryHost;
+import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
 import io.murmur.storage.Opening;
@@ -138,6 +139,7 @@ final class ThreeNodes {
     private final PurgeSettings purge;
     private final List<String> fatal = new ArrayList<>();
     private final List<Node> nodes = new ArrayList<>();
+    private final KeyStatistics keys = new KeyStatistics();
     private final List<BackgroundWork> background = new ArrayList<>();
     private final Map<NodeId, GossipView> reports = new TreeMap<>();
     private final Map<NodeId, FrameStatistics> frames = new TreeMap<>();
@@ -269,8 +271,8 @@ final class ThreeNodes {
                 supplies,
                 namespaces,
                 gossip(self, base));
-        exchange.open(
-                path.dispatcher(transfers, new Inbox<>(1), (_, _) -> {}, MemoryHost.alone(BrokerSettings.DEFAULT)));
+        exchange.open(path.dispatcher(
+                transfers, new Inbox<>(1), (_, _) -> {}, MemoryHost.alone(BrokerSettings.DEFAULT), keys));
         Outbox outbox = new Outbox(ways, FrameLimits.DEFAULT);
         var large = new TransferActor.Supplies(
                 new LargeMessages(FrameLimits.DEFAULT, TransferLimits.DEFAULT, self.boot()),
@@ -437,6 +439,11 @@ final class ThreeNodes {
     void deliverTooLate(int index, Message message) {
         Node node = nodes.get(index);
         assertTrue(node.local().deliver(node.peer().node(), message, Timing.within(0)));
+    }
+
+    /// The expired keys that all nodes together have counted.
+    long expiredKeys() {
+        return keys.expired().sum();
     }
 
     /// Returns how many expired messages a node has dropped.

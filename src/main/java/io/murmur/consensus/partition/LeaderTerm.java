@@ -275,6 +275,7 @@ final class LeaderTerm {
             reply = blocked == null ? reply : BlockedCalls.replyTo(blocked);
         }
         if (keys.changedBytes() == 0 && !submit.mayHaveRun()) {
+            keys.lookups().report();
             seen.ran(name, term, reply, false);
             newReads.add(new Waiting(name, reply, seenIndex, 0, step.now().nanos()));
         } else if (seen.unloggedBytes(name.caller(), submit.after(), term) > EARLIER_ANSWERS_BYTES) {
@@ -414,6 +415,7 @@ final class LeaderTerm {
             }
         });
         notices.addAll(keys.notices());
+        keys.lookups().report();
     }
 
     private void log(Submit submit, Reply reply, Workspace keys, long nowNanos) {

@@ -1,6 +1,7 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.core.machine.Key;
+import io.murmur.resp.Request;
 
 /// What commands see of their partition and of the cluster, beside keys.
 public interface Surroundings {
@@ -27,6 +28,14 @@ public interface Surroundings {
     default boolean wantsEvents(char kind) {
         return false;
     }
+
+    /// Whether the keys that a command looks up count as hits and misses.
+    default boolean countsLookups(Request command) {
+        return false;
+    }
+
+    /// Takes the [Lookups] of a command, transaction or script that is complete.
+    default void counted(int hits, int misses, int expired) {}
 
     /// How many subscribers a message would reach.
     default long receivers(byte[] channel, boolean isSharded) {

@@ -34,6 +34,7 @@ public final class Workspace {
 
     private final NavigableMap<Key, @Nullable Item> changes = new TreeMap<>();
     private final List<Notice> notices = new ArrayList<>();
+    private final Lookups lookups;
     private long changedBytes;
     private long gatheredBytes;
     private long listedRows;
@@ -53,6 +54,7 @@ public final class Workspace {
         this.surroundings = surroundings;
         this.random = random;
         this.bytesMax = bytesMax;
+        this.lookups = new Lookups(surroundings);
     }
 
     public long wallMillis() {
@@ -67,12 +69,19 @@ public final class Workspace {
         return random;
     }
 
+    public Lookups lookups() {
+        return lookups;
+    }
+
     /// The item of `key`; null if it does not exist.
     public @Nullable Item find(Key key) {
         Item found = changes.containsKey(key) ? changes.get(key) : stored.find(key);
-        if (found == null || !found.hasEndedAt(wallMillis)) {
+        boolean hasEnded = found != null && found.hasEndedAt(wallMillis);
+        lookups.lookedUp(key, found != null && !hasEnded);
+        if (found == null || !hasEnded) {
             return found;
         }
+        lookups.expired(key);
         write(key, null);
         Pages.free(found, this);
         Pages.collect(key, this);

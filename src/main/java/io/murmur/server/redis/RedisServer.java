@@ -13,11 +13,15 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.connection.ConnectionSupplies;
 import io.murmur.server.redis.connection.LargeArguments;
 import io.murmur.server.redis.connection.MemoryBudget;
+import io.murmur.server.redis.data.ExpiryOptions;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.raft.CommandMeter;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionDirectory;
+import io.murmur.server.redis.statistics.LookupCommands;
+import io.murmur.server.redis.statistics.LookupCounter;
+import io.murmur.server.redis.statistics.NodeStatistics;
 import io.murmur.server.redis.trace.SlowLog;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.PartitionPlan;
@@ -69,6 +73,7 @@ public final class RedisServer {
     /// @param namespaces how values of a key are shown
     /// @param users who may log in, and what they may do
     /// @param broker passes messages to subscribers
+    /// @param statistics what the rest of the node counts for `INFO`
     /// @param tls null if connections are not encrypted
     /// @param raft null if there can be no `raft` namespaces
     public record Services(
@@ -77,6 +82,7 @@ public final class RedisServer {
             NamespaceSource namespaces,
             Users users,
             Broker broker,
+            NodeStatistics statistics,
             @Nullable ServerTls tls,
             @Nullable RaftServices raft) {}
 
@@ -97,6 +103,11 @@ public final class RedisServer {
                 services.operations(),
                 new SessionDirectory(services.users()),
                 new ServerStatistics(),
+                new LookupCounter(
+                        new LookupCommands(services.users().commands()),
+                        services.namespaces(),
+                        new ExpiryOptions(cluster)::now,
+                        services.statistics().keys()),
                 new MemoryBudget(settings.totalBytesMax()),
                 LargeArguments.inHeapOf(
                         Runtime.getRuntime().maxMemory(),

@@ -75,6 +75,8 @@ final class ServerCommands {
                 cluster,
                 connections.sessions(),
                 connections.statistics(),
+                services.statistics(),
+                services.users().audit(),
                 services.broker(),
                 connections.wallClock());
         new AdminCommands(server, table, new KeyspaceLines(keys, cluster)::find).writeInto(registry);

@@ -20,6 +20,8 @@ import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.MutableView;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
+import io.murmur.server.redis.statistics.KeyStatistics;
+import io.murmur.server.redis.statistics.NodeStatistics;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -88,6 +90,7 @@ class LimitsTest {
                         new Namespaces(plain, List.of()),
                         TestUsers.of(List.of()),
                         MemoryHost.alone(BrokerSettings.DEFAULT),
+                        new NodeStatistics(new KeyStatistics(), () -> 0, () -> 0),
                         null,
                         null),
                 new Random(1));

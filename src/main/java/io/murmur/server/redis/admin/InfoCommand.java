@@ -1,25 +1,36 @@
 package io.murmur.server.redis.admin;
 
-import io.murmur.pubsub.BrokerStatistics;
-import io.murmur.pubsub.Topic;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.session.SessionTotals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// `INFO`: the fields that clients and tools of Redis use. Unknown values are left out. If keys cannot be counted, the
 /// section Keyspace is left out, too: an empty one would mean that there are no keys.
 final class InfoCommand {
 
-    private static final List<String> EVERYTHING = List.of("default", "all", "everything");
+    private static final List<String> EVERYTHING = List.of("all", "everything");
+    /// As in Redis, these long sections are not among the default ones.
+    private static final List<String> ON_REQUEST = List.of("Commandstats", "Latencystats");
+    /// A node accepts clients only after it has read its data. It logs every write, and never saves or rewrites a
+    /// file in a child process.
+    private static final String PERSISTENCE = """
+        loading:0\r
+        async_loading:0\r
+        aof_enabled:1\r
+        rdb_bgsave_in_progress:0\r
+        aof_rewrite_in_progress:0\r
+        """;
     private static final String KEYSPACE = "Keyspace";
 
     private final ServerFacts server;
@@ -38,40 +49,39 @@ final class InfoCommand {
             wanted.add(request.text(i).toLowerCase(Locale.ROOT));
         }
         StringBuilder text = new StringBuilder();
-        section(text, wanted, "Server", serverLines(call.session()));
-        section(text, wanted, "Clients", clientLines());
-        section(text, wanted, "Memory", memoryLines());
-        section(
-                text,
-                wanted,
-                "Persistence",
-                "loading:0\r\nasync_loading:0\r\naof_enabled:1\r\nrdb_bgsave_in_progress:0\r\n");
-        section(text, wanted, "Stats", statisticsLines());
-        section(text, wanted, "Replication", "role:master\r\nconnected_slaves:0\r\n");
-        section(text, wanted, "CPU", ProcessUsage.processorLines());
-        section(text, wanted, "Cluster", clusterLines());
+        section(text, wanted, "Server", () -> serverLines(call.session()));
+        section(text, wanted, "Clients", this::clientLines);
+        section(text, wanted, "Memory", this::memoryLines);
+        section(text, wanted, "Persistence", () -> PERSISTENCE);
+        section(text, wanted, "Stats", () -> StatsSection.lines(server));
+        section(text, wanted, "Replication", () -> "role:master\r\nconnected_slaves:0\r\n");
+        section(text, wanted, "CPU", ProcessUsage::processorLines);
+        section(text, wanted, "Commandstats", server.statistics().byCommand()::callLines);
+        section(text, wanted, "Errorstats", server.statistics().byError()::lines);
+        section(text, wanted, "Latencystats", server.statistics().byCommand()::latencyLines);
+        section(text, wanted, "Cluster", this::clusterLines);
         if (!isWanted(wanted, KEYSPACE)) {
             call.answer(new Reply.Verbatim(text.toString()));
             return;
         }
         keyspace.accept(call, lines -> {
             if (lines != null) {
-                section(text, wanted, KEYSPACE, lines);
+                section(text, wanted, KEYSPACE, () -> lines);
             }
             call.answer(new Reply.Verbatim(text.toString()));
         });
     }
 
     private static boolean isWanted(List<String> wanted, String name) {
-        return wanted.isEmpty()
+        return ((wanted.isEmpty() || wanted.contains("default")) && !ON_REQUEST.contains(name))
                 || wanted.contains(name.toLowerCase(Locale.ROOT))
                 || wanted.stream().anyMatch(EVERYTHING::contains);
     }
 
-    private static void section(StringBuilder text, List<String> wanted, String name, String lines) {
+    private static void section(StringBuilder text, List<String> wanted, String name, Supplier<String> lines) {
         if (isWanted(wanted, name)) {
             text.append(text.isEmpty() ? "" : "\r\n");
-            text.append("# ").append(name).append("\r\n").append(lines);
+            text.append("# ").append(name).append("\r\n").append(lines.get());
         }
     }
 
@@ -86,36 +96,24 @@ final class InfoCommand {
                 + "\r\nuptime_in_days:" + upSeconds / 86_400 + "\r\nio_threads_active:" + server.dataThreads() + "\r\n";
     }
 
+    /// There are two connections with each reachable node, one in each direction. No client is tracked, since
+    /// `CLIENT TRACKING ON` is refused.
     private String clientLines() {
-        return "connected_clients:" + server.sessions().size() + "\r\ncluster_connections:0\r\nmaxclients:"
-                + server.connectionsMax() + "\r\nblocked_clients:0\r\ntracking_clients:0\r\n";
+        SessionTotals sessions = server.sessions().totals();
+        long peers = server.cluster().current().snapshot().nodes().stream()
+                .filter(node -> node.reachable() && !node.self())
+                .count();
+        return "connected_clients:" + server.sessions().size() + "\r\ncluster_connections:" + 2 * peers
+                + "\r\nmaxclients:" + server.connectionsMax() + "\r\nblocked_clients:" + sessions.blocked()
+                + "\r\ntracking_clients:0\r\npubsub_clients:" + sessions.subscribed() + "\r\nwatching_clients:"
+                + sessions.watching() + "\r\n";
     }
 
     /// Keys are stored on disk, so there is no memory limit for them. `CONFIG GET maxmemory` returns the same.
-    private static String memoryLines() {
-        return ProcessUsage.memoryLines() + "maxmemory:0\r\nmaxmemory_human:0B\r\nmaxmemory_policy:noeviction\r\n";
-    }
-
-    private String statisticsLines() {
-        var statistics = server.statistics();
-        return "total_connections_received:" + statistics.accepted() + "\r\ntotal_commands_processed:"
-                + statistics.commands()
-                + "\r\ntotal_net_input_bytes:" + statistics.bytesIn() + "\r\ntotal_net_output_bytes:"
-                + statistics.bytesOut()
-                + "\r\nrejected_connections:" + statistics.rejected() + "\r\ntotal_error_replies:" + statistics.errors()
-                + "\r\nclient_output_buffer_limit_disconnections:" + statistics.cut()
-                + "\r\nprotocol_error_disconnections:"
-                + statistics.garbage() + "\r\nevicted_keys:0\r\npubsub_channels:"
-                + server.broker().topicsHere(Topic.Kind.CHANNEL) + "\r\npubsub_patterns:"
-                + server.broker().topicsHere(Topic.Kind.PATTERN) + "\r\npubsubshard_channels:"
-                + server.broker().topicsHere(Topic.Kind.SHARD_CHANNEL) + "\r\n"
-                + messageLines(server.broker().statistics());
-    }
-
-    private static String messageLines(BrokerStatistics broker) {
-        return "pubsub_subscriptions:" + broker.subscriptions() + "\r\npubsub_published:" + broker.published()
-                + "\r\npubsub_delivered:" + broker.delivered() + "\r\npubsub_dropped:" + broker.dropped()
-                + "\r\npubsub_unread_bytes:" + broker.unreadBytes() + "\r\n";
+    private String memoryLines() {
+        return ProcessUsage.memoryLines() + "mem_clients_normal:"
+                + server.sessions().totals().bytes()
+                + "\r\nmaxmemory:0\r\nmaxmemory_human:0B\r\nmaxmemory_policy:noeviction\r\n";
     }
 
     private String clusterLines() {

@@ -12,10 +12,14 @@ import java.util.Map;
 /// `/proc` the result is empty.
 final class ProcessUsage {
 
-    private static final Path PROCESS = Path.of("/proc/self");
+    private static final Path KERNEL = Path.of("/proc");
     private static final Map<String, List<String>> NAMES = Map.of(
-            "VmRSS:", List.of("used_memory", "used_memory_rss"),
-            "VmHWM:", List.of("used_memory_peak"));
+            "VmRSS:",
+            List.of("used_memory", "used_memory_rss"),
+            "VmHWM:",
+            List.of("used_memory_peak"),
+            "MemTotal:",
+            List.of("total_system_memory"));
     /// Unit of CPU times in `/proc`, independent of the kernel's timer frequency.
     private static final double TICKS_PER_SECOND = 100;
     /// Position after the program name, which may contain blanks.
@@ -26,7 +30,7 @@ final class ProcessUsage {
     /// Lines for `INFO memory`.
     static String memoryLines() {
         StringBuilder lines = new StringBuilder();
-        for (String line : read("status").split("\n", -1)) {
+        for (String line : (read("self/status") + read("meminfo")).split("\n", -1)) {
             String[] words = line.split("\\s+", -1);
             for (String name : NAMES.getOrDefault(words[0], List.of())) {
                 long bytes = 1024 * Long.parseLong(words[1]);
@@ -39,7 +43,7 @@ final class ProcessUsage {
 
     /// Lines for `INFO cpu`.
     static String processorLines() {
-        String line = read("stat");
+        String line = read("self/stat");
         String[] words = line.substring(line.lastIndexOf(')') + 1).split(" ", -1);
         return words.length <= USER_TICKS_AT + 1
                 ? ""
@@ -64,7 +68,7 @@ final class ProcessUsage {
 
     private static String read(String name) {
         try {
-            return Files.readString(PROCESS.resolve(name), StandardCharsets.ISO_8859_1);
+            return Files.readString(KERNEL.resolve(name), StandardCharsets.ISO_8859_1);
         } catch (IOException _) {
             return "";
         }

@@ -1,9 +1,11 @@
 package io.murmur.server.redis.admin;
 
+import io.murmur.access.Audit;
 import io.murmur.pubsub.Broker;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
+import io.murmur.server.redis.statistics.NodeStatistics;
 import java.time.InstantSource;
 
 /// Facts about this node for `INFO` and similar commands.
@@ -22,6 +24,8 @@ public record ServerFacts(
         ShownClusterCache cluster,
         SessionDirectory sessions,
         ServerStatistics statistics,
+        NodeStatistics node,
+        Audit audit,
         Broker broker,
         InstantSource wallClock) {
 

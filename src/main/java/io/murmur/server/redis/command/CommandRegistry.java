@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// Maps command names to handlers. Filled once when the server starts, then read by any thread.
 public final class CommandRegistry {
 
+    /// The shown name of a request that is no known command.
+    public static final String UNKNOWN = "unknown";
+
     /// Commands that change nothing by themselves, and whose errors the cluster client of phpredis does not read.
     /// It takes the rest of one for the answer to its next command, and then returns the value of one key for
     /// another. So no rules or limits of users concern them.
@@ -63,7 +66,7 @@ public final class CommandRegistry {
         }
     }
 
-    private static final Entry HANG_UP = new Entry(null, "unknown", Call::hangUp, false, false);
+    private static final Entry HANG_UP = new Entry(null, UNKNOWN, Call::hangUp, false, false);
 
     private record Served(CommandFacts facts, Entry entry, boolean isContainer) {}
 
@@ -224,7 +227,7 @@ public final class CommandRegistry {
         }
         CommandFacts facts = table.find(request.at(0));
         if (facts == null) {
-            return isHttp(request) ? HANG_UP : refusal("unknown", unknown(request));
+            return isHttp(request) ? HANG_UP : refusal(UNKNOWN, unknown(request));
         }
         return facts.isServed() ? subcommand(facts, request) : refusal(facts.shownName(), facts.refusal());
     }

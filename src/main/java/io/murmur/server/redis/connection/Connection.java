@@ -14,6 +14,7 @@ import io.murmur.server.redis.causal.CausalSession;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ReplyMode;
+import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.netty.channel.ChannelHandlerContext;
@@ -158,6 +159,9 @@ final class Connection implements Subscriber.Outlet {
         if (causal != null) {
             causal.note(operation.operation(), outcome);
         }
+        if (operation.operation() instanceof ClientOperation.Get get && outcome instanceof Outcome.Read(var object)) {
+            supplies.lookups().read(operation.command().request(), get.key(), object);
+        }
         Outcome told = fits ? outcome : new Outcome.Failed(Failure.OVERLOADED);
         long now = System.nanoTime();
         List<Span> path = operation.pathBackward(supplies.self(), now);
@@ -219,7 +223,7 @@ final class Connection implements Subscriber.Outlet {
         session.noteCommand(entry.shownName(), supplies.wallClock().millis());
         PendingCommand command = newCommand(request);
         command.keep(input.takeReservation());
-        command.describe(entry.facts());
+        command.describe(entry.facts(), entry.shownName());
         barrier = entry.waitsForEarlier() && !command.publishes() ? command : null;
         if (session.replyMode() == ReplyMode.SKIP_NEXT) {
             session.want(ReplyMode.SKIP_THIS);
@@ -324,10 +328,8 @@ final class Connection implements Subscriber.Outlet {
         heldBytes += bytes;
     }
 
-    void countAnswer(Reply reply) {
-        if (reply instanceof Reply.Failure) {
-            supplies.statistics().errors().increment();
-        }
+    ServerStatistics statistics() {
+        return supplies.statistics();
     }
 
     private boolean mayWriteAnswers() {
@@ -379,7 +381,11 @@ final class Connection implements Subscriber.Outlet {
         if (phase != Phase.CLOSED) {
             Transaction open = session.transaction();
             long queuedBytes = open == null ? 0 : open.bytes();
-            share.hold(heldBytes + input.heldBytes() + writer.unsentBytes() + queuedBytes);
+            long inputBytes = input.heldBytes();
+            long unsentBytes = writer.unsentBytes();
+            session.buffers().noteRequests(inputBytes, heldBytes, queuedBytes);
+            session.buffers().noteOutput(unsentBytes + pushes.waitingBytes(), pushes.waiting());
+            share.hold(heldBytes + inputBytes + unsentBytes + queuedBytes);
         }
     }
 

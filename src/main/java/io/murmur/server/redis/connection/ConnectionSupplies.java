@@ -6,6 +6,7 @@ import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
+import io.murmur.server.redis.statistics.LookupCounter;
 import io.murmur.server.redis.trace.SlowLog;
 import io.netty.channel.EventLoopGroup;
 import java.time.InstantSource;
@@ -20,6 +21,7 @@ public record ConnectionSupplies(
         ClientOperations operations,
         SessionDirectory sessions,
         ServerStatistics statistics,
+        LookupCounter lookups,
         MemoryBudget budget,
         LargeArguments large,
         SlowLog slowLog,

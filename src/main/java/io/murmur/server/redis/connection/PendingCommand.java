@@ -14,6 +14,7 @@ import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.UserUsage;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ final class PendingCommand implements Call {
 
     private final Connection connection;
     private final Request request;
+    private final long arrivedNanos;
     private long takenNanos;
     private long deadlineNanos;
     /// Latencies of all operations of this command; null unless the handler asked for them.
@@ -62,11 +64,13 @@ final class PendingCommand implements Call {
     private @Nullable Key lastWritten;
     private @Nullable Reply reply;
     private @Nullable CommandFacts facts;
+    private String shownName = CommandRegistry.UNKNOWN;
     private LargeArguments.@Nullable Place place;
 
     PendingCommand(Connection connection, Request request, long takenNanos, long deadlineNanos) {
         this.connection = connection;
         this.request = request;
+        this.arrivedNanos = takenNanos;
         this.takenNanos = takenNanos;
         this.deadlineNanos = deadlineNanos;
         this.heldBytes = WEIGHT + request.weight();
@@ -88,8 +92,9 @@ final class PendingCommand implements Call {
         place = taken;
     }
 
-    void describe(@Nullable CommandFacts known) {
+    void describe(@Nullable CommandFacts known, String name) {
         facts = known;
+        shownName = name;
     }
 
     /// Whether the command may wait as long as its client likes. Such a command is not slow, however long it takes.
@@ -169,9 +174,29 @@ final class PendingCommand implements Call {
         }
         reply = given;
         connection.hold(this, Math.max(0, Replies.weightOf(given) - heldBytes));
-        connection.countAnswer(given);
+        count(given);
         if (firstWritten != null && lastWritten != null && !(given instanceof Reply.Failure)) {
             connection.keyEvents().answered(request, given, firstWritten, lastWritten);
+        }
+    }
+
+    private void count(Reply given) {
+        ServerStatistics statistics = connection.statistics();
+        boolean hasFailed = given instanceof Reply.Failure;
+        if (given instanceof Reply.Failure failure) {
+            statistics.errors().increment();
+            statistics.byError().count(failure.code());
+        }
+        if (shownName.equals(CommandRegistry.UNKNOWN)) {
+            return;
+        }
+        // A transaction may answer QUEUED to a command that it refuses, and keep the error for EXEC.
+        if (facts == null && (hasFailed || given.equals(Replies.QUEUED))) {
+            statistics.byCommand().rejected(shownName);
+        } else {
+            // How long a client has chosen to wait says nothing about the server.
+            long nanos = session().unblock() ? 0 : System.nanoTime() - arrivedNanos;
+            statistics.byCommand().executed(shownName, nanos, hasFailed);
         }
     }
 

@@ -80,6 +80,19 @@ final class PushWriter {
         }
     }
 
+    /// The number of pushes that wait.
+    long waiting() {
+        Subscriber subscriber = session.subscriber();
+        return subscriber == null
+                ? 0
+                : subscriber.mailbox().end() - subscriber.mailbox().written();
+    }
+
+    long waitingBytes() {
+        Subscriber subscriber = session.subscriber();
+        return subscriber == null ? 0 : subscriber.mailbox().bytes();
+    }
+
     void close() {
         Subscriber subscriber = session.subscriber();
         if (subscriber != null) {

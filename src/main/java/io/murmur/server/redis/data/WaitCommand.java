@@ -47,6 +47,8 @@ final class WaitCommand {
         Round round = new Round(call, replicas, known, partitions.size());
         if (partitions.isEmpty()) {
             round.finish();
+        } else {
+            call.session().block();
         }
         for (int partition : partitions) {
             call.submit(

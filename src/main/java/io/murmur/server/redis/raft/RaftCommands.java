@@ -414,6 +414,7 @@ public final class RaftCommands implements CommandRoute {
 
                 @Override
                 public boolean isAwaited() {
+                    session.block();
                     return !hasLeft.get();
                 }
 

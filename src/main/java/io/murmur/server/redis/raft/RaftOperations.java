@@ -22,6 +22,7 @@ import io.murmur.core.value.change.Mutation;
 import io.murmur.core.version.ActorId;
 import io.murmur.core.version.Dot;
 import io.murmur.core.version.VersionVector;
+import io.murmur.engine.keyspace.Lookups;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.shard.ClientCommands;
@@ -155,13 +156,14 @@ public final class RaftOperations implements ClientOperations {
         int partition = plans.get().partitionOf(key);
         int database = key.database();
         if (operation instanceof ClientOperation.Get) {
-            List<Request> both = List.of(
+            List<Request> requests = List.of(
                     Request.ofBytes(Value.of("TYPE").bytes(), key.name()),
-                    Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()));
+                    Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()),
+                    Lookups.UNCOUNTED);
             ask(
                     partition,
                     database,
-                    both,
+                    requests,
                     timeout,
                     (reply, failure) -> receiver.answered(
                             reply instanceof Reply.Listing(var parts)

@@ -1,5 +1,8 @@
 package io.murmur.server.redis.session;
 
+import io.murmur.server.redis.statistics.CommandStatistics;
+import io.murmur.server.redis.statistics.ErrorStatistics;
+import io.murmur.server.redis.statistics.Rate;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Counters since the server started. Thread-safe.
@@ -14,6 +17,40 @@ public final class ServerStatistics {
     private final LongAdder bytesIn = new LongAdder();
     private final LongAdder bytesOut = new LongAdder();
     private final RefusedSelects refusedSelects = new RefusedSelects();
+    private final CommandStatistics byCommand = new CommandStatistics();
+    private final ErrorStatistics byError = new ErrorStatistics();
+    private final Rate commandRate = new Rate(commands::sum);
+    private final Rate inputRate = new Rate(bytesIn::sum);
+    private final Rate outputRate = new Rate(bytesOut::sum);
+
+    /// Updates the rates. To be called once a second.
+    ///
+    /// @param nowNanos monotonic time
+    public void sample(long nowNanos) {
+        commandRate.sample(nowNanos);
+        inputRate.sample(nowNanos);
+        outputRate.sample(nowNanos);
+    }
+
+    public double commandsPerSecond() {
+        return commandRate.perSecond();
+    }
+
+    public double bytesInPerSecond() {
+        return inputRate.perSecond();
+    }
+
+    public double bytesOutPerSecond() {
+        return outputRate.perSecond();
+    }
+
+    public CommandStatistics byCommand() {
+        return byCommand;
+    }
+
+    public ErrorStatistics byError() {
+        return byError;
+    }
 
     /// Commands received.
     public LongAdder commands() {

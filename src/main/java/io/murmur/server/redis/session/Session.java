@@ -48,6 +48,8 @@ public final class Session {
     private final ConnectionWrites writes = new ConnectionWrites();
     private final PartitionOrder order = new PartitionOrder();
     private volatile WatchedKeys watched = WatchedKeys.NONE;
+    private final SessionBuffers buffers = new SessionBuffers();
+    private volatile boolean isBlocked;
 
     /// A new session.
     ///
@@ -373,18 +375,42 @@ public final class Session {
         lastMillis = nowMillis;
     }
 
-    /// The line of `CLIENT LIST`, without its line end.
+    /// The current command waits for something that may never happen, like `BLPOP` on an empty list. It is the only
+    /// open command of the connection. Called on any thread, before the command is answered.
+    public void block() {
+        isBlocked = true;
+    }
+
+    /// A command was answered.
+    ///
+    /// @return whether it had been blocked
+    public boolean unblock() {
+        boolean wasBlocked = isBlocked;
+        if (wasBlocked) {
+            isBlocked = false;
+        }
+        return wasBlocked;
+    }
+
+    boolean isBlocked() {
+        return isBlocked;
+    }
+
+    public SessionBuffers buffers() {
+        return buffers;
+    }
+
+    /// The line of `CLIENT LIST`, without its line end. Java does not reveal file descriptors, so `fd` is -1.
     public String describe(long nowMillis) {
         Transaction open = transaction;
-        String flags = (isSubscribed() ? "P" : "") + (open == null ? "" : "x");
-        return "id=" + id + " addr=" + remote + " laddr=" + local + " fd=0 name=" + name + " age="
+        String flags = (isSubscribed() ? "P" : "") + (open == null ? "" : "x") + (isBlocked ? "b" : "");
+        return "id=" + id + " addr=" + remote + " laddr=" + local + " fd=-1 name=" + name + " age="
                 + (nowMillis - createdMillis) / 1000 + " idle=" + (nowMillis - lastMillis) / 1000
                 + " flags=" + (flags.isEmpty() ? "N" : flags) + " db=" + database + " sub="
                 + subscriptions(Topic.Kind.CHANNEL) + " psub=" + subscriptions(Topic.Kind.PATTERN) + " ssub="
                 + subscriptions(Topic.Kind.SHARD_CHANNEL) + " multi="
                 + (open == null ? -1 : open.queued()) + " watch="
-                + watched.keys().size() + " qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0"
-                + " rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events=r cmd=" + lastCommand
+                + watched.keys().size() + " " + buffers.describe() + " cmd=" + lastCommand
                 + " user=" + user.name() + " redir=-1 resp=" + protocol.number() + " lib-name=" + libraryName
                 + " lib-ver=" + libraryVersion;
     }

@@ -54,6 +54,11 @@ public final class SessionDirectory {
         return sessions.size();
     }
 
+    /// Goes through all open sessions.
+    public SessionTotals totals() {
+        return SessionTotals.of(sessions.values());
+    }
+
     /// The open sessions, oldest first.
     public List<Session> all() {
         Collection<Session> now = sessions.values();

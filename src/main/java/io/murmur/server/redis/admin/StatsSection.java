@@ -1,0 +1,79 @@
+package io.murmur.server.redis.admin;
+
+import io.murmur.access.Audit;
+import io.murmur.pubsub.Broker;
+import io.murmur.pubsub.BrokerStatistics;
+import io.murmur.pubsub.Topic;
+import io.murmur.server.redis.session.ServerStatistics;
+import io.murmur.server.redis.statistics.KeyStatistics;
+import java.util.Locale;
+
+/// The lines of `INFO stats`.
+final class StatsSection {
+
+    private static final double BYTES_PER_KIB = 1024;
+
+    private final StringBuilder lines = new StringBuilder();
+
+    private StatsSection() {}
+
+    static String lines(ServerFacts server) {
+        StatsSection section = new StatsSection();
+        section.addTraffic(server.statistics());
+        section.add("total_net_repl_input_bytes", server.node().peerBytesIn().getAsLong());
+        section.add("total_net_repl_output_bytes", server.node().peerBytesOut().getAsLong());
+        section.addRefusals(server.audit());
+        section.addKeys(server.node().keys());
+        section.addMessages(server.broker());
+        return section.lines.toString();
+    }
+
+    private void addTraffic(ServerStatistics server) {
+        add("total_connections_received", server.accepted().sum());
+        add("total_commands_processed", server.commands().sum());
+        add("instantaneous_ops_per_sec", Math.round(server.commandsPerSecond()));
+        add("total_net_input_bytes", server.bytesIn().sum());
+        add("total_net_output_bytes", server.bytesOut().sum());
+        add("instantaneous_input_kbps", kibibytes(server.bytesInPerSecond()));
+        add("instantaneous_output_kbps", kibibytes(server.bytesOutPerSecond()));
+        add("rejected_connections", server.rejected().sum());
+        add("total_error_replies", server.errors().sum());
+        add("client_output_buffer_limit_disconnections", server.cut().sum());
+        add("protocol_error_disconnections", server.garbage().sum());
+    }
+
+    private void addRefusals(Audit audit) {
+        add("acl_access_denied_auth", audit.count(Audit.Reason.PASSWORD));
+        add("acl_access_denied_cmd", audit.count(Audit.Reason.COMMAND));
+        add("acl_access_denied_key", audit.count(Audit.Reason.KEY));
+        add("acl_access_denied_channel", audit.count(Audit.Reason.CHANNEL));
+    }
+
+    /// Murmur never evicts a key.
+    private void addKeys(KeyStatistics keys) {
+        add("keyspace_hits", keys.hits().sum());
+        add("keyspace_misses", keys.misses().sum());
+        add("expired_keys", keys.expired().sum());
+        add("evicted_keys", 0);
+    }
+
+    private void addMessages(Broker broker) {
+        BrokerStatistics messages = broker.statistics();
+        add("pubsub_channels", broker.topicsHere(Topic.Kind.CHANNEL));
+        add("pubsub_patterns", broker.topicsHere(Topic.Kind.PATTERN));
+        add("pubsubshard_channels", broker.topicsHere(Topic.Kind.SHARD_CHANNEL));
+        add("pubsub_subscriptions", messages.subscriptions());
+        add("pubsub_published", messages.published());
+        add("pubsub_delivered", messages.delivered());
+        add("pubsub_dropped", messages.dropped());
+        add("pubsub_unread_bytes", messages.unreadBytes());
+    }
+
+    private static String kibibytes(double bytes) {
+        return String.format(Locale.ROOT, "%.2f", bytes / BYTES_PER_KIB);
+    }
+
+    private void add(String field, Object value) {
+        lines.append(field).append(':').append(value).append("\r\n");
+    }
+}

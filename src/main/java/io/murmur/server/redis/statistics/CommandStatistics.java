@@ -1,0 +1,80 @@
+package io.murmur.server.redis.statistics;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+
+/// Calls, failures and durations of each command. Thread-safe.
+///
+/// Names come from the command table and never from clients, which bounds the memory.
+public final class CommandStatistics {
+
+    private static final double NANOS_PER_MICRO = 1e3;
+
+    private static final class Counters {
+        private final Durations calls = new Durations();
+        private final LongAdder rejected = new LongAdder();
+        private final LongAdder failed = new LongAdder();
+    }
+
+    private final Map<String, Counters> byName = new ConcurrentHashMap<>();
+
+    /// A command was executed.
+    ///
+    /// @param hasFailed whether its reply is an error
+    public void executed(String name, long nanos, boolean hasFailed) {
+        Counters counters = of(name);
+        counters.calls.record(nanos);
+        if (hasFailed) {
+            counters.failed.increment();
+        }
+    }
+
+    /// A command was refused before it ran, for example because of its arity or the permissions of the user.
+    public void rejected(String name) {
+        of(name).rejected.increment();
+    }
+
+    private Counters of(String name) {
+        Counters known = byName.get(name);
+        return known != null ? known : byName.computeIfAbsent(name, _ -> new Counters());
+    }
+
+    /// The lines of `INFO commandstats`.
+    public String callLines() {
+        StringBuilder lines = new StringBuilder();
+        new TreeMap<>(byName).forEach((name, counters) -> {
+            long calls = counters.calls.count();
+            double micros = counters.calls.totalNanos() / NANOS_PER_MICRO;
+            lines.append(String.format(
+                    Locale.ROOT,
+                    "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d\r\n",
+                    name,
+                    calls,
+                    (long) micros,
+                    calls == 0 ? 0 : micros / calls,
+                    counters.rejected.sum(),
+                    counters.failed.sum()));
+        });
+        return lines.toString();
+    }
+
+    /// The lines of `INFO latencystats`.
+    public String latencyLines() {
+        StringBuilder lines = new StringBuilder();
+        new TreeMap<>(byName).forEach((name, counters) -> {
+            if (counters.calls.count() > 0) {
+                lines.append(String.format(
+                        Locale.ROOT,
+                        "latency_percentiles_usec_%s:p50=%.3f,p99=%.3f,p99.9=%.3f\r\n",
+                        name,
+                        counters.calls.percentileNanos(0.5) / NANOS_PER_MICRO,
+                        counters.calls.percentileNanos(0.99) / NANOS_PER_MICRO,
+                        counters.calls.percentileNanos(0.999) / NANOS_PER_MICRO));
+            }
+        });
+        return lines.toString();
+    }
+}

@@ -1,0 +1,56 @@
+package io.murmur.server.redis.statistics;
+
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
+
+/// A histogram of durations with a fixed size. Thread-safe; recording allocates nothing.
+///
+/// Each power of two is divided into 16 buckets, so a percentile is at most a sixteenth too high.
+final class Durations {
+
+    private static final int SUB_BITS = 4;
+    private static final int SUB_BUCKETS = 1 << SUB_BITS;
+    /// About 18 minutes. Longer durations fall into the last bucket.
+    private static final long NANOS_MAX = (1L << 40) - 1;
+
+    private final AtomicLongArray buckets = new AtomicLongArray(bucketOf(NANOS_MAX) + 1);
+    private final LongAdder nanos = new LongAdder();
+
+    void record(long taken) {
+        buckets.incrementAndGet(bucketOf(Math.clamp(taken, 0, NANOS_MAX)));
+        nanos.add(taken);
+    }
+
+    private static int bucketOf(long value) {
+        int shift = Math.max(0, Long.SIZE - 1 - Long.numberOfLeadingZeros(value) - SUB_BITS);
+        return shift * SUB_BUCKETS + (int) (value >>> shift);
+    }
+
+    private static long greatestIn(int bucket) {
+        int shift = Math.max(0, bucket / SUB_BUCKETS - 1);
+        return ((bucket - (long) shift * SUB_BUCKETS + 1) << shift) - 1;
+    }
+
+    long count() {
+        long count = 0;
+        for (int bucket = 0; bucket < buckets.length(); bucket++) {
+            count += buckets.get(bucket);
+        }
+        return count;
+    }
+
+    long totalNanos() {
+        return nanos.sum();
+    }
+
+    /// The duration that a `share` (0 to 1) of the recorded ones do not exceed; 0 if there are none.
+    long percentileNanos(double share) {
+        long left = (long) Math.ceil(share * count());
+        int bucket = 0;
+        while (left > buckets.get(bucket)) {
+            left -= buckets.get(bucket);
+            bucket++;
+        }
+        return greatestIn(bucket);
+    }
+}

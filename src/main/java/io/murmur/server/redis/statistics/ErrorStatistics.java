@@ -1,0 +1,36 @@
+package io.murmur.server.redis.statistics;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.regex.Pattern;
+
+/// Counts error replies by their code, such as `WRONGTYPE`. Thread-safe.
+///
+/// Scripts can return any code. So the number of codes is limited, and codes that would break a line of `INFO` are
+/// not kept. Such errors count as `OTHER`.
+public final class ErrorStatistics {
+
+    private static final int CODES_MAX = 128;
+    private static final Pattern CODE = Pattern.compile("[A-Za-z0-9_-]{1,32}");
+    private static final String OTHER = "OTHER";
+
+    private final Map<String, LongAdder> byCode = new ConcurrentHashMap<>();
+
+    public void count(String code) {
+        LongAdder counter = byCode.get(code);
+        if (counter == null) {
+            boolean isKept = byCode.size() < CODES_MAX && CODE.matcher(code).matches();
+            counter = byCode.computeIfAbsent(isKept ? code : OTHER, _ -> new LongAdder());
+        }
+        counter.increment();
+    }
+
+    /// The lines of `INFO errorstats`.
+    public String lines() {
+        StringBuilder lines = new StringBuilder();
+        new TreeMap<>(byCode).forEach((code, count) -> lines.append("errorstat_" + code + ":count=" + count + "\r\n"));
+        return lines.toString();
+    }
+}

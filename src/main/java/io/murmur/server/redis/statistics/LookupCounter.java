@@ -1,0 +1,37 @@
+package io.murmur.server.redis.statistics;
+
+import io.murmur.core.machine.Key;
+import io.murmur.core.namespace.NamespaceSource;
+import io.murmur.core.value.Sibling;
+import io.murmur.core.value.StoredObject;
+import io.murmur.resp.Request;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/// Counts hits and misses in `active` and `passive` namespaces, on the node that the client is connected to.
+/// Thread-safe.
+///
+/// @param wallMillis the time that decides whether a key has expired
+public record LookupCounter(
+        LookupCommands commands, NamespaceSource namespaces, LongSupplier wallMillis, KeyStatistics keys) {
+
+    /// The command `request` has read `object` from the replicas of `key`.
+    public void read(Request request, Key key, StoredObject object) {
+        if (commands.includes(request)) {
+            (exists(key, object) ? keys.hits() : keys.misses()).increment();
+        }
+    }
+
+    private boolean exists(Key key, StoredObject object) {
+        List<Sibling> siblings = object.siblings();
+        if (siblings.isEmpty()) {
+            return false;
+        }
+        Sibling first = siblings.getFirst();
+        // The usual case needs neither the namespace nor the clock.
+        if (siblings.size() == 1 && first.expiry() == null && first.part() == null) {
+            return first.value() != null;
+        }
+        return object.typeAt(namespaces.of(key).conflict(), wallMillis.getAsLong()) != null;
+    }
+}

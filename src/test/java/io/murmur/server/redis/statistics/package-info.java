@@ -1,0 +1,5 @@
+/// Tests of the figures in `INFO` and `CLIENT LIST`.
+@NullMarked
+package io.murmur.server.redis.statistics;
+
+import org.jspecify.annotations.NullMarked;
