@@ -35,6 +35,7 @@ public final class NodeMetrics implements AutoCloseable {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Bindings bindings = new Bindings(registry);
+    private volatile Supplier<@Nullable RowScrub> rowScrub = () -> null;
     private final OperationMetrics operations = new OperationMetrics(registry);
     private final LatencyMetrics delays = new LatencyMetrics(registry);
     private final JvmMetrics jvm = new JvmMetrics(registry);
@@ -182,11 +183,16 @@ public final class NodeMetrics implements AutoCloseable {
                 handoff::handedOffSoFar);
     }
 
-    /// Registers the metrics of scrub.
+    /// Adds the scrub of `raft` namespaces to the metrics of scrub.
     ///
-    /// @param led the scrub of `raft` namespaces; null if there are none
-    public void bindScrub(ScrubStatistics scrub, Supplier<@Nullable RowScrub> led) {
+    /// @param rows gives null while there are no such namespaces
+    public void bindRowScrub(Supplier<@Nullable RowScrub> rows) {
+        rowScrub = rows;
+    }
 
+    /// Registers the metrics of scrub.
+    public void bindScrub(ScrubStatistics scrub) {
+        Supplier<@Nullable RowScrub> led = () -> rowScrub.get();
         bindings.counter(
                 "murmur.scrub.rows",
                 "Rows read to find what is not as it was written",

@@ -24,6 +24,7 @@ import io.murmur.node.watch.Fatal;
 import io.murmur.node.watch.NodeGuardian;
 import io.murmur.node.watch.NodeLife;
 import io.murmur.node.watch.PortWatch;
+import io.murmur.node.watch.ReadinessGate;
 import io.murmur.server.http.HttpServer;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.PlanService;
@@ -61,8 +62,8 @@ import org.slf4j.LoggerFactory;
 /// - Opening -> Forming: the data directory is open, the node accepts frames, and the HTTP server reports the
 ///   progress.
 /// - Forming -> Recovering: the node is a member of its cluster, and the lanes read their journals.
-/// - Recovering -> Ready: the Redis server is open. The replicas answer when [io.murmur.actor.replica.ReplicaGate]
-///   lets them, which may be later.
+/// - Recovering -> Ready: the Redis server is open, and the replicas have caught up or lack a majority to do so. They
+///   answer when [io.murmur.actor.replica.ReplicaGate] lets them, which may be later.
 /// - Any -> Stopping: the servers drain, the actors stop, and the data directory is closed and marked as clean.
 public final class MurmurNode implements AutoCloseable {
 
@@ -318,6 +319,8 @@ public final class MurmurNode implements AutoCloseable {
                     settings, opened, users, actors, recoveries, report, metrics, tls, fatal, departure, formed);
             serving = node;
             node.open(this::awaitMembers, () -> lost("its Redis server does not listen any more"));
+            ReadinessGate.awaitNone(
+                    node::obstacleToReadiness, obstacle -> life.become(NodeView.State.RECOVERING, obstacle));
             if (departure.hasBegun()) {
                 return;
             }

@@ -282,13 +282,13 @@ final class NodeActors {
     }
 
     /// Records a start of the data directory, by which members tell it from a copy.
-    void noteStart() throws IOException {
+    void noteStart(ReplicationModels models) throws IOException {
         starts = new StartsFile(dataDirectory.file(StartsFile.NAME))
-                .add(self.incarnation(), new DataDirectoryStarts.Start(self.boot(), dataDirectory.openedChain()));
+                .add(self.incarnation(), new DataDirectoryStarts.Start(self.boot(), models.openedProgress()));
     }
 
-    private OwnProgress progress() {
-        return new OwnProgress(starts, dataDirectory.syncedChain(), !dataDirectory.isRebuilding());
+    private OwnProgress progressOf(ReplicationModels models) {
+        return new OwnProgress(starts, models.durableProgress(), !dataDirectory.isRebuilding());
     }
 
     /// Marks the data directory, so that the next start refuses it, too. At that time, the nodes that know the
@@ -307,6 +307,7 @@ final class NodeActors {
     ///
     /// @param tracker receives each new view of the members, as does `outages`
     /// @param features learns from heartbeats what the members support
+    /// @param models report their progress with each heartbeat
     /// @param known tells the epoch of this node with each heartbeat
     void startMembership(
             FormedCluster formed,
@@ -314,6 +315,7 @@ final class NodeActors {
             ClusterTracker tracker,
             OutageWatch outages,
             FeatureTracker features,
+            ReplicationModels models,
             Supplier<Message> known) {
         StateFile<PeerProgressTable> memories = new StateFile<>(
                 dataDirectory.file("memories"),
@@ -350,7 +352,7 @@ final class NodeActors {
                                 addresses.byName(),
                                 greeter,
                                 listeners,
-                                this::progress,
+                                () -> progressOf(models),
                                 () -> pace.startAlone() || isLastOne(),
                                 NodeClock.SYSTEM::now)),
                 "membership",

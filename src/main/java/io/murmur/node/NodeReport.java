@@ -3,11 +3,9 @@ package io.murmur.node;
 import io.murmur.actor.FrameStatistics;
 import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.background.OutageWatch;
-import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.actor.replica.ReplicaStatistics;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.core.audit.AuditRefused;
-import io.murmur.core.audit.KeyReport;
 import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.features.Feature;
 import io.murmur.core.machine.Key;
@@ -16,7 +14,6 @@ import io.murmur.core.namespace.Namespaces;
 import io.murmur.core.outage.ConflictOutcome;
 import io.murmur.core.outage.ConflictingKey;
 import io.murmur.core.outage.OutageHistory;
-import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.value.ConflictRule;
 import io.murmur.core.value.StoredObject;
 import io.murmur.core.value.type.DataTypes;
@@ -31,11 +28,8 @@ import io.murmur.node.watch.NodeLife;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.redis.session.RefusedSelects;
-import io.murmur.shard.PartitionPlan;
-import io.murmur.shard.ShardStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Identity;
-import io.murmur.storage.partition.RowScrub;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.tls.CertificateState;
 import io.murmur.wire.DropReason;
@@ -73,26 +67,14 @@ final class NodeReport implements NodeView {
             Supplier<ClusterSettings> addresses,
             ClusterTracker tracker,
             ReplicaStatistics replicas,
-            BackgroundWork background,
+            ReplicationModels models,
             OutageWatch outages,
             LongSupplier connections,
             FeatureTracker features,
-            RefusedSelects refusedSelects,
-            RaftPartitions partitions) {
+            RefusedSelects refusedSelects) {
 
         AgreedSettings agreed() {
             return inForce.get();
-        }
-
-        /// Null if there are no `raft` namespaces.
-        @Nullable
-        RaftPartitions raft() {
-            return partitions.plan().isEmpty() ? null : partitions;
-        }
-
-        @Nullable
-        RowScrub rowScrub() {
-            return partitions.scrub();
         }
 
         NodeStatus.Databases databases() {
@@ -109,27 +91,6 @@ final class NodeReport implements NodeView {
                                     refused.times(),
                                     Math.max(0, nowMillis - refused.lastMillis()) / 1e3))
                             .toList());
-        }
-
-        NodeStatus.Keys keys(NodeId self) {
-            PartitionMap partitionMap = tracker.formed().partitionMap();
-            long owned = 0;
-            long first = 0;
-            long kept = 0;
-            for (int partition = 0; partition < partitionMap.partitions().count(); partition++) {
-                long keys = replicas.livingKeys(partition).total();
-                owned += partitionMap.isReplica(self, partition) ? keys : 0;
-                kept += partitionMap.isReplica(self, partition) ? 0 : keys;
-                first += partitionMap.replicasOf(partition).getFirst().equals(self) ? keys : 0;
-            }
-            ShardStatistics led = partitions.statistics();
-            if (led != null) {
-                for (Map.Entry<Integer, Long> keys : led.keys().entrySet()) {
-                    owned += keys.getValue();
-                    first += partitions.plan().isPreferredLeader(self, keys.getKey()) ? keys.getValue() : 0;
-                }
-            }
-            return new NodeStatus.Keys(owned, first, kept);
         }
     }
 
@@ -185,12 +146,7 @@ final class NodeReport implements NodeView {
 
     /// Adds what the node can report once it is a member of its cluster.
     void serving(Membership now) {
-        BackgroundWork background = now.background();
-        metrics.bindExchanges(background.exchanges());
-        metrics.bindPulls(background.pulls());
-        metrics.bindPurge(background.purges());
-        metrics.bindHandoff(() -> keys().kept(), background.handoffs());
-        metrics.bindScrub(background.scrub(), now::rowScrub);
+        now.models().bindMetrics(metrics);
         inCluster = now;
     }
 
@@ -227,32 +183,7 @@ final class NodeReport implements NodeView {
         if (now == null) {
             return CompletableFuture.failedFuture(new AuditRefused("this node belongs to no cluster yet"));
         }
-        long begunNanos = System.nanoTime();
-        return now.background()
-                .verify(partitions, reads, away())
-                .thenCombine(
-                        compareLed(now.raft(), partitions, reads, ticket),
-                        (report, led) -> new Audited(
-                                report,
-                                led,
-                                (System.nanoTime() - begunNanos) / 1e9,
-                                now.background().exchanges().agreementAgeSeconds()));
-    }
-
-    /// @param homes partitions of the map
-    private static CompletionStage<List<LedPartition>> compareLed(
-            @Nullable RaftPartitions raft, List<Integer> homes, boolean reads, long ticket) {
-        if (raft == null) {
-            return CompletableFuture.completedFuture(List.of());
-        }
-        PartitionPlan plan = raft.plan();
-        List<Integer> led =
-                homes.stream().flatMap(home -> plan.at(home).stream()).toList();
-        return raft.compare(led, reads, ticket)
-                .thenApply(found -> found.stream()
-                        .map(one -> new LedPartition(
-                                plan.namespaceOf(one.partition()).name(), plan.homeOf(one.partition()), one))
-                        .toList());
+        return now.models().verify(partitions, reads, ticket, away());
     }
 
     private Set<NodeId> away() {
@@ -266,24 +197,12 @@ final class NodeReport implements NodeView {
     }
 
     @Override
-    public CompletionStage<KeyReport> explain(Key key) {
+    public CompletionStage<Explained> explain(Key key) {
         Membership now = inCluster;
         if (now == null) {
             return CompletableFuture.failedFuture(new AuditRefused("this node belongs to no cluster yet"));
         }
-        return now.background().explain(key, away());
-    }
-
-    @Override
-    public CompletionStage<LedKey> explainLed(Key key) {
-        Membership now = inCluster;
-        RaftPartitions raft = now == null ? null : now.raft();
-        if (raft == null) {
-            return CompletableFuture.failedFuture(new AuditRefused("this node does not take part in its cluster yet"));
-        }
-        int partition = raft.plan().partitionOf(key);
-        return raft.explain(partition, key)
-                .thenApply(shown -> new LedKey(raft.plan().homeOf(partition), shown));
+        return now.models().explain(now.agreed().namespaces().of(key), key, away());
     }
 
     @Override
@@ -323,6 +242,20 @@ final class NodeReport implements NodeView {
         return now.isReady() && reservation != null
                 ? new Readiness(now.state(), now.detail() + "; it " + reservation)
                 : now;
+    }
+
+    @Override
+    public @Nullable String stuck() {
+        Membership now = inCluster;
+        return now == null ? null : now.models().stuck();
+    }
+
+    /// Why other nodes refuse the certificate of this one; null if it knows no reason.
+    @Nullable
+    String refusedCertificate() {
+        return certificates == null
+                ? null
+                : certificates.refusalByNodes(settings.tls().nodes());
     }
 
     /// Why this node does not answer from its own disk; null if it does.
@@ -412,7 +345,7 @@ final class NodeReport implements NodeView {
         Membership now = inCluster;
         return now == null
                 ? new NodeStatus.Keys(0, 0, 0)
-                : now.keys(localIdentity.self().node());
+                : now.models().status().keys();
     }
 
     @Override
@@ -470,31 +403,13 @@ final class NodeReport implements NodeView {
     @Override
     public NodeStatus.@Nullable Integrity integrity() {
         Membership now = inCluster;
-        if (now == null) {
-            return null;
-        }
-        ScrubStatistics scrub = now.background().scrub();
-        RowScrub led = now.rowScrub();
-        return new NodeStatus.Integrity(
-                now.background().exchanges().agreementAgeSeconds(),
-                now.background().pulls().behindSeconds(),
-                Math.max(scrub.ageSeconds(), led == null ? 0 : led.ageSeconds()),
-                scrub.foundSoFar() + (led == null ? 0 : led.flaws()));
+        return now == null ? null : now.models().status().integrity();
     }
 
     @Override
     public NodeStatus.@Nullable Led led() {
         Membership now = inCluster;
-        RaftPartitions raft = now == null ? null : now.raft();
-        ShardStatistics led = raft == null ? null : raft.statistics();
-        if (raft == null || led == null) {
-            return null;
-        }
-        Map<String, Integer> leads = new TreeMap<>();
-        led.led()
-                .forEach(partition ->
-                        leads.merge(raft.plan().namespaceOf(partition).name(), 1, Integer::sum));
-        return new NodeStatus.Led(led.keys().size(), led.fetching(), leads);
+        return now == null ? null : now.models().status().led();
     }
 
     @Override

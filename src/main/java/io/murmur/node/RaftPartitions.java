@@ -51,6 +51,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -59,8 +60,6 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safe.
 final class RaftPartitions implements AutoCloseable {
 
-    /// File in the data directory that is there since the node has had partitions.
-    private static final String MARK = "raft";
     private static final byte FORMAT = 1;
 
     private static final int RESEND_MILLIS = 200;
@@ -117,6 +116,7 @@ final class RaftPartitions implements AutoCloseable {
     /// How this node sees the others.
     ///
     /// @param outbox for the thread of the shard only
+    /// @param rolledBack stops the node because its data directory is an old copy
     record Surroundings(
             Outbox outbox,
             Broker broker,
@@ -124,7 +124,8 @@ final class RaftPartitions implements AutoCloseable {
             Predicate<NodeId> isHeard,
             BooleanSupplier hasDatabases,
             LongSupplier wallMillis,
-            Consumer<String> fatal) {}
+            Consumer<String> fatal,
+            Consumer<String> rolledBack) {}
 
     /// Takes part in the partitions of a plan from now on. With the first one that has any, it reads what is on the
     /// disk. Called by one thread at a time.
@@ -163,7 +164,7 @@ final class RaftPartitions implements AutoCloseable {
 
     private void open(NodeSettings settings, DataDirectory data, Surroundings around) throws IOException {
         Path folder = data.folder().resolve(RowFiles.PARTITIONS);
-        DurableFile mark = data.file(MARK);
+        DurableFile mark = data.file(RowFiles.MARK);
         // Partitions that were here and are gone had votes that nobody remembers.
         boolean isFirstStart = mark.read() == null;
         NodeDisk disk =
@@ -186,7 +187,8 @@ final class RaftPartitions implements AutoCloseable {
                 background,
                 readers,
                 around.wallMillis(),
-                around.fatal());
+                around.fatal(),
+                around.rolledBack());
         Shard opened;
         try {
             opened = new Shard(folder, settingsOf(settings, data), supplies);
@@ -200,8 +202,8 @@ final class RaftPartitions implements AutoCloseable {
             mark.write(new byte[] {FORMAT});
         }
         RowScrub reading = new RowScrub(settings.scrub());
-
         loop.execute(() -> opened.watchDisk(reading, data::room, command -> isWrite(table.find(command.at(0)))));
+        CompletableFuture.runAsync(opened::catchUpAfterStart, loop).join();
         scrub = reading;
         shard = opened;
         loop.execute(() -> commands.open(opened::call));
@@ -260,6 +262,14 @@ final class RaftPartitions implements AutoCloseable {
                 opened.recover(left);
             }
         });
+    }
+
+    /// Asks the shard something that it answers on any thread.
+    ///
+    /// @param closed the answer until the partitions are open
+    <T> T ofShard(Function<Shard, T> question, T closed) {
+        Shard opened = shard;
+        return opened == null ? closed : question.apply(opened);
     }
 
     /// Null until the partitions are open.

@@ -1,67 +1,45 @@
 package io.murmur.node;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.sync.ExchangeNotice;
-import io.murmur.core.sync.Rebuild;
 import io.murmur.storage.DataDirectory;
 import java.io.IOException;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tracks the rebuild of a data directory that lost data. Once exchanges have restored everything, the node answers
-/// and acknowledges again. Thread-safe.
-final class RebuildWatch implements Consumer<ExchangeNotice> {
+/// Ends the rebuild of a data directory that lost data, once every replication model has restored its replicas. Then
+/// the node answers and acknowledges again. Thread-safe.
+final class RebuildWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RebuildWatch.class);
+    private static final Executor SOON =
+            CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+    private static final Executor MUCH_LATER =
+            CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS, Thread::startVirtualThread);
 
     private final DataDirectory dataDirectory;
-    private final CurrentCluster cluster;
+    private final ReplicationModels models;
     private final BooleanSupplier knowsEpoch;
-    private volatile Rebuild progress;
+    private boolean isClosed;
 
     /// @param knowsEpoch whether this node can be sure that it has no other partitions than its map says
-    RebuildWatch(DataDirectory dataDirectory, CurrentCluster cluster, BooleanSupplier knowsEpoch) {
+    RebuildWatch(DataDirectory dataDirectory, ReplicationModels models, BooleanSupplier knowsEpoch) {
         this.dataDirectory = dataDirectory;
-        this.cluster = cluster;
+        this.models = models;
         this.knowsEpoch = knowsEpoch;
-        this.progress = Rebuild.of(() -> cluster.current().writeQuorumMin(), Safeguards.ALL);
     }
 
-    /// How many complete replicas are needed to rebuild another one.
-    int sourcesOfOthers() {
-        return Rebuild.sourcesNeeded(
-                cluster.get().partitionMap(), cluster.current().writeQuorumMin());
-    }
-
-    /// Rebuilds from `left` only, after an operator has declared all other data directories lost.
-    ///
-    /// @param isWhole whether a node has all its data again
-    void fillFrom(Set<NodeId> left, Predicate<NodeId> isWhole) {
-        progress = Rebuild.among(left, isWhole, Safeguards.ALL);
-    }
-
-    @Override
-    public synchronized void accept(ExchangeNotice notice) {
-        if (dataDirectory.isRebuilding()) {
-            progress.note(notice);
-            finishIfDone();
+    /// Ends the rebuild when it is complete. That is at once for a node that shares no partition with others.
+    synchronized void watch() {
+        if (isClosed || !dataDirectory.isRebuilding()) {
+            return;
         }
-    }
-
-    /// How many other nodes this one must still catch up with; 0 without a loss of data. Safe to call from any thread.
-    int sourcesNeeded() {
-        return dataDirectory.isRebuilding() ? progress.sourcesNeeded(cluster.get()) : 0;
-    }
-
-    /// Ends the rebuild if it is complete. It is complete at once for a node that shares no partition with others.
-    synchronized void finishIfDone() {
-        if (dataDirectory.isRebuilding() && knowsEpoch.getAsBoolean() && progress.isDone(cluster.get())) {
+        if (knowsEpoch.getAsBoolean() && models.isRebuilt()) {
             finish();
+        } else {
+            SOON.execute(this::watch);
         }
     }
 
@@ -72,6 +50,12 @@ final class RebuildWatch implements Consumer<ExchangeNotice> {
                     + " now on");
         } catch (IOException failed) {
             LOG.error("The data directory is whole again, but its mark cannot be taken away: {}", failed.getMessage());
+            MUCH_LATER.execute(this::watch);
         }
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
     }
 }

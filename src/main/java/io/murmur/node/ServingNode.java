@@ -2,7 +2,6 @@ package io.murmur.node;
 
 import io.murmur.actor.ClusterClock;
 import io.murmur.actor.Outbox;
-import io.murmur.actor.background.Exchanges;
 import io.murmur.actor.background.Filling;
 import io.murmur.actor.background.OutageWatch;
 import io.murmur.actor.coordinator.ClientOperations;
@@ -15,7 +14,6 @@ import io.murmur.consensus.steward.Promise;
 import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.core.bootstrap.message.Introduction;
-import io.murmur.core.bootstrap.recovery.Recovery;
 import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.features.Feature;
 import io.murmur.core.machine.Key;
@@ -24,12 +22,10 @@ import io.murmur.core.machine.Safeguards;
 import io.murmur.core.outage.OutageHistory;
 import io.murmur.core.outage.OutageLog;
 import io.murmur.core.plan.Steps;
-import io.murmur.core.purge.PurgeSettings;
 import io.murmur.core.replica.LaneDecider;
 import io.murmur.core.ring.ClusterState;
 import io.murmur.core.ring.Moves;
 import io.murmur.core.ring.PartitionMap;
-import io.murmur.core.version.HybridTime;
 import io.murmur.metrics.MeasuredCommands;
 import io.murmur.metrics.MeasuredOperations;
 import io.murmur.metrics.NodeMetrics;
@@ -52,10 +48,7 @@ import io.murmur.pubsub.Loop;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.redis.RedisServer;
-import io.murmur.server.redis.raft.RaftOperations;
 import io.murmur.server.redis.statistics.NodeStatistics;
-import io.murmur.shard.PartitionPlan;
-import io.murmur.shard.ShardStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.StateFile;
 import io.murmur.tls.ServerTls;
@@ -66,7 +59,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -105,12 +97,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final GossipView gossip;
     private final Broker broker;
     private final RaftPartitions raft;
-    private final RaftPartitions.Surroundings aroundRaft;
+    private final LeaderlessModel leaderless;
+    private final ReplicationModels models;
     private final EpochHost epochs;
     private final PrefixSearch search;
     private volatile FormedCluster formed;
     private volatile AgreedSettings agreed;
-    private volatile @Nullable BackgroundWork background;
     private volatile @Nullable PlanService plans;
 
     private volatile @Nullable RecoveryService recovery;
@@ -160,18 +152,18 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.gossip = new GossipView(formed.members().size(), System::nanoTime);
         this.tracker = actors.track(formed, agreed.namespaces().fallback().together(), cluster, gossip, clock);
         this.broker = openBroker();
-        this.raft = new RaftPartitions(partitionsOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
-        this.aroundRaft = new RaftPartitions.Surroundings(
+        this.raft = new RaftPartitions(RaftModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
+        var aroundRaft = new RaftPartitions.Surroundings(
                 new Outbox(actors.ways(), settings.frames()),
                 broker,
                 metrics.keys(),
                 tracker::isHeard,
                 tracker::hasDatabases,
                 () -> clock.now().wallMillis(),
-                fatal);
+                fatal,
+                actors::stopOldCopy);
         this.replicas = new ReplicaStatistics(formed.partitionMap().partitions().count());
         this.outages = watchOutages();
-        this.rebuilding = new RebuildWatch(data, cluster, this::knowsEpoch);
         this.path = new DataPath(
                 opened.lanes(),
                 settings.replicaActors(),
@@ -186,20 +178,18 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         () -> metrics.readsPerSecond() + metrics.writesPerSecond(),
                         () -> report.disk().freeBytes()));
         formed.members().forEach(member -> metrics.delays().name(member.node(), member.name()));
-        ClientOperations carriedOut = new RaftOperations(path.coordinators(), raft::plan, raft.commands());
+        this.leaderless = new LeaderlessModel(data, cluster, path, replicas);
+        this.models =
+                new ReplicationModels(List.of(leaderless, new RaftModel(raft, settings, data, aroundRaft, cluster)));
+        this.rebuilding = new RebuildWatch(data, models, this::knowsEpoch);
+        ClientOperations carriedOut = models.operations();
         this.operations = new MeasuredOperations(carriedOut, metrics.operations(), metrics.delays(), System::nanoTime);
         this.search = new PrefixSearch(
                 carriedOut, formed.terms().partitions(), () -> features.has(Feature.DATABASES) ? Key.DATABASES : 1);
         this.epochs =
                 new EpochHost(settings, data, formed, actors.epochs(), actors.addresses(), recoveries, features, this);
-        tracker.whenUpdated(view -> {
-            BrokerHost.show(view, tracker.members(), actors.self().node(), broker);
-            rebuilding.finishIfDone();
-        });
-    }
-
-    private static PartitionPlan partitionsOf(FormedCluster formed, AgreedSettings agreed) {
-        return new PartitionPlan(agreed.namespaces(), formed.partitionMap(), formed.nodes());
+        tracker.whenUpdated(
+                view -> BrokerHost.show(view, tracker.members(), actors.self().node(), broker));
     }
 
     /// An old copy of a data directory may have an old map, by which it lacks nothing. Those who confirm a start know
@@ -268,36 +258,25 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     /// @param broken called when the Redis server does not listen any more
     void open(Consumer<List<InetSocketAddress>> waiting, Runnable broken)
             throws IOException, ExecutionException, InterruptedException {
-        actors.noteStart();
         // Before the data directory may count as whole again, and may hear that it is filled from what is left.
-        raft.follow(raft.plan(), settings, opened.dataDirectory(), aroundRaft);
+        models.prepare(formed, agreed);
+        actors.noteStart(models);
         Promise promise = epochs.readPromise();
         recoveries.belongTo(
                 formed.cluster(),
-                this::fillFromWhatIsLeft,
+                recovery -> models.recover(recovery.named().keySet()),
                 () -> cluster.get().partitions().isEmpty());
-        rebuilding.finishIfDone();
         actors.belongTo(
                 formed, path.dispatcher(actors.transfers(), users.inbox(), raft::receive, broker, metrics.keys()));
-        long boot = actors.self().boot();
-        var recovered = path.start(actors.guardian(), opened.clean(), rebuilding.sourcesNeeded() > 0, boot);
-        BackgroundWork work = new BackgroundWork(
-                actors.guardian(),
-                boot,
-                path,
-                settings.exchange(),
-                settings.scrub(),
-                PurgeSettings.DEFAULT,
-                new Exchanges.Ties(
-                        rebuilding::sourcesNeeded,
-                        () -> opened.dataDirectory().syncedChain() + cluster.changes(),
-                        notice -> {
-                            rebuilding.accept(notice);
-                            outages.note(notice);
-                        }),
-                () -> Steps.catchesUpAll(formed, actors.self().node()));
-        background = work;
-        recovered.get();
+        rebuilding.watch();
+        leaderless
+                .start(
+                        actors,
+                        settings,
+                        opened.clean(),
+                        outages::note,
+                        () -> Steps.catchesUpAll(formed, actors.self().node()))
+                .get();
         users.start(
                 actors.guardian(),
                 () -> others(_ -> true),
@@ -332,17 +311,16 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 actors.addresses()::current,
                 tracker,
                 replicas,
-                work,
+                models,
                 outages,
                 bound::connections,
                 features,
-                bound.statistics().refusedSelects(),
-                raft));
+                bound.statistics().refusedSelects()));
         recovery = recoveryOrder();
         ClientEndpoints endpoints =
                 new ClientEndpoints(settings.place().address().host(), bound.port(), report.httpPort());
         tracker.opened(endpoints);
-        actors.startMembership(formed, endpoints, tracker, outages, features, epochs::withHeartbeat);
+        actors.startMembership(formed, endpoints, tracker, outages, features, models, epochs::withHeartbeat);
         epochs.start(actors.guardian(), actors.self(), promise);
         plans = new Plans(epochs, search, settings.exchange().bytesPerSecond());
         lookForDuplicate();
@@ -358,6 +336,22 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         }
     }
 
+    /// Why this node would not count for quorums yet, although it serves clients; null if there is no such reason. An
+    /// operator who restarts one node after the other must wait for that.
+    @Nullable
+    String obstacleToReadiness() {
+        if (departure.hasBegun()) {
+            return null;
+        }
+        // Other nodes may trust an authority that this one does not know. Then they talk to it.
+        String refusal = tracker.isAlone() ? report.refusedCertificate() : null;
+        if (refusal != null) {
+            return "other nodes refuse its certificate: " + refusal;
+        }
+        String lacking = models.catchingUp();
+        return lacking == null ? null : "it serves clients, but does not count for a majority while it " + lacking;
+    }
+
     @Override
     public void follow(FormedCluster later) throws IOException, BadSettings {
         NodeId self = actors.self().node();
@@ -370,7 +364,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 AgreedSettings.of(settings.cluster().terms(), settings.place().name(), later);
         Set<NodeId> joined = new TreeSet<>(later.nodes());
         formed.nodes().forEach(joined::remove);
-        raft.follow(partitionsOf(later, next), settings, opened.dataDirectory(), aroundRaft);
+        models.prepare(later, next);
         cluster.follow(later, next.namespaces());
         agreed = next;
         formed = later;
@@ -382,8 +376,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         later.members().forEach(member -> metrics.delays().name(member.node(), member.name()));
         actors.follow(later);
         tracker.follow(later);
-        path.follow(later);
-        Objects.requireNonNull(background).follow();
+        models.follow(later);
         departure.follow(later);
     }
 
@@ -391,7 +384,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     public Steps.Facts facts() {
         FormedCluster known = formed;
         NodeId self = actors.self().node();
-        Filling.Progress moves = Objects.requireNonNull(background).moves();
+        Filling.Progress moves = leaderless.moves();
         Map<Integer, Long> caughtUp = new TreeMap<>(moves.done().caughtUp());
         Map<Integer, Long> moving = new TreeMap<>();
         for (int partition = 0; partition < known.terms().partitions(); partition++) {
@@ -400,8 +393,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 moving.put(partition, set.epoch());
             }
         }
-        Set<Integer> led = raft.caughtUp(moving);
-        caughtUp.keySet().removeIf(partition -> moving.containsKey(partition) && !led.contains(partition));
+        Set<Integer> done = models.caughtUp(moving);
+        caughtUp.keySet().removeIf(partition -> moving.containsKey(partition) && !done.contains(partition));
         boolean isHeldUp = moves.emptyEpoch() == known.epoch() && departure.waitsForClients(known);
         return new Steps.Facts(
                 new Moves.Done(caughtUp, moves.done().emptied()),
@@ -428,8 +421,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
 
     @Override
     public long storedBytes() {
-        ShardStatistics led = raft.statistics();
-        return opened.dataDirectory().objects().bytes() + (led == null ? 0 : led.bytes());
+        return models.status().storedBytes();
     }
 
     /// Null while the node is not in contact with the other members.
@@ -467,11 +459,6 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 .toList();
     }
 
-    private void fillFromWhatIsLeft(Recovery recovery) {
-        raft.recover(recovery.named().keySet());
-        rebuilding.fillFrom(recovery.named().keySet(), node -> cluster.get().isReachable(node));
-    }
-
     /// Null while the node is not in contact with the other members.
     @Nullable
     RecoveryService recovery() {
@@ -480,13 +467,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
 
     private RecoveryOrder recoveryOrder() {
         return new RecoveryOrder(
-                () -> formed, recoveries, tracker::members, this::newestWrite, rebuilding::sourcesOfOthers);
-    }
-
-    /// The hybrid time of the newest write on this node; 0 if there is none.
-    private long newestWrite() {
-        ShardStatistics led = raft.statistics();
-        return Math.max(replicas.newest(), led == null ? 0 : HybridTime.atMillis(led.newestMillis()));
+                () -> formed, recoveries, tracker::members, models::newestWrite, models::sourcesOfRebuild);
     }
 
     /// The addresses of the unreachable members.
@@ -529,6 +510,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     /// Closes what is not closed with the actors.
     @Override
     public void close() throws IOException {
-        raft.close();
+        rebuilding.close();
+        models.close();
     }
 }

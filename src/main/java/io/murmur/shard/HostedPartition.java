@@ -49,7 +49,10 @@ final class HostedPartition implements PartitionStep {
 
     void receive(NodeId from, Message message) {
         switch (message) {
-            case RaftMessage raft -> replica.receive(from, raft, this);
+            case RaftMessage raft -> {
+                replica.receive(from, raft, this);
+                stopIfRolledBack();
+            }
             case PartitionMessage.Submit submit -> replica.submit(submit, this);
             case PartitionMessage.Seek _ -> replica.seek(from, this);
             case PartitionMessage.AskRows ask -> replica.supply(from, ask, this);
@@ -63,6 +66,13 @@ final class HostedPartition implements PartitionStep {
         }
     }
 
+    private void stopIfRolledBack() {
+        if (replica.log().hasLostEntries()) {
+            shard.stopRolledBack("the leader of Raft group " + number + " remembers that this node has acknowledged"
+                    + " entries that its data directory lacks: it was put back to an older state");
+        }
+    }
+
     private static long bytesOf(PartitionMessage.Page page) {
         return page.range() == null
                 ? 0
@@ -73,6 +83,23 @@ final class HostedPartition implements PartitionStep {
 
     boolean isLeader() {
         return replica.isLeader();
+    }
+
+    boolean isVoter() {
+        return replica.log().isVoter();
+    }
+
+    boolean isUpToDate() {
+        return replica.log().isUpToDate();
+    }
+
+    boolean hasLeader() {
+        NodeId leader = replica.log().leader();
+        return leader != null && isReachable(leader);
+    }
+
+    void seekLeader(boolean mayStand) {
+        replica.seekLeader(mayStand, this);
     }
 
     long newestMillis() {

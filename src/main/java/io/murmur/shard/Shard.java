@@ -18,6 +18,7 @@ import io.murmur.core.machine.Budget;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
+import io.murmur.core.machine.Safeguard;
 import io.murmur.engine.Engine;
 import io.murmur.log.Log;
 import io.murmur.resp.Request;
@@ -100,6 +101,8 @@ public final class Shard implements AutoCloseable {
     private final Map<Integer, HostedPartition> partitions = new LinkedHashMap<>();
     private final Map<Integer, CalledPartition> called = new LinkedHashMap<>();
     private final Audits audits;
+    private final LogProgress progress;
+    private final CatchUp afterStart;
     private ShardSettings settings;
     private volatile SortedMap<Integer, Replicas> replicas;
 
@@ -164,15 +167,22 @@ public final class Shard implements AutoCloseable {
         this.random = new SplittableRandom(start ^ supplies.self().bits() ^ System.nanoTime());
         this.links = new Detours(supplies.self(), start, nodes(), supplies.links());
         this.disk = new DiskWatch(this, supplies, () -> new DamageRepair(this, supplies, folder, this::hasRoomForCopy));
+        this.progress = new LogProgress(found.rows, found.log);
+        this.afterStart = new CatchUp(this, supplies.self());
         host(found);
         replicas.forEach(this::call);
         every(DiskWatch.TICK_MILLIS, () -> {
             disk.tick(isStopped ? null : log);
             links.tick(now);
+            afterStart.tick(replicas, partitions);
         });
         every(settings.settleMillis(), () -> settler.settle());
         every(EXPIRE_MILLIS, this::expire);
-        every(settings.settleMillis(), () -> statistics.refresh(partitions.values()));
+        every(settings.settleMillis(), this::refreshStatistics);
+    }
+
+    void refreshStatistics() {
+        statistics.refresh(partitions.values());
     }
 
     private StoredShard openFiles(NodeDisk whose) throws IOException {
@@ -214,6 +224,7 @@ public final class Shard implements AutoCloseable {
                     adjust(number, one, hasLostData);
                 }
             });
+            afterStart.noteVoters(next, partitions);
         });
     }
 
@@ -257,6 +268,7 @@ public final class Shard implements AutoCloseable {
         stored = found.rows;
         cache = new RowCache(settings.cacheBytes() / 2);
         log = found.log;
+        progress.continueIn(stored, log);
         settler = new Settler(
                 this, stored, log, partitions.values(), settings.unsettledBytesMax(), supplies.background());
         statistics = new ShardStatistics(stored, this::readAside);
@@ -292,6 +304,11 @@ public final class Shard implements AutoCloseable {
         RecentRows rows = new RecentRows(number, stored, cache);
         RaftReplica raft =
                 new RaftReplica(supplies.self(), replicasOf(number), one.log(), settings.raft(), random.split());
+        if (replicasOf(number).all().equals(List.of(supplies.self()))
+                && raft.membership().suspensions() > 0) {
+            // The operator has accepted a loss, and no other replica can hold more than the only one.
+            raft.recover(Set.of(supplies.self()));
+        }
         PartitionReplica replica = new PartitionReplica(
                 raft,
                 engine,
@@ -315,7 +332,7 @@ public final class Shard implements AutoCloseable {
         return new Log.Listener() {
             @Override
             public void synced(long number) {
-                writing.clear().forEach(one -> touch(one).synced());
+                noteSynced(number);
             }
 
             @Override
@@ -323,6 +340,32 @@ public final class Shard implements AutoCloseable {
                 fail("the log cannot be written: " + cause.getMessage());
             }
         };
+    }
+
+    /// Records that are written while the files are opened are counted when the shard takes the files into use.
+    private void noteSynced(long number) {
+        if (log != null && !isStopped) {
+            progress.noteSynced(number);
+            writing.clear().forEach(one -> touch(one).synced());
+        }
+    }
+
+    /// Makes the replicas ask their leaders what they have missed, see [CatchUp].
+    public void catchUpAfterStart() {
+        afterStart.noteVoters(replicas, partitions);
+        if (settings.raft().safeguards().has(Safeguard.RELEASE_IDLE_LOG)) {
+            afterStart.begin(partitions);
+        }
+    }
+
+    /// How far the replicas have caught up since the start. On any thread.
+    public CatchUp afterStart() {
+        return afterStart;
+    }
+
+    /// How much of the log is on the disk. On any thread.
+    public LogProgress progress() {
+        return progress;
     }
 
     /// Sends a request of a client to the leader of a partition. The answer goes to [ShardClients].
@@ -504,6 +547,7 @@ public final class Shard implements AutoCloseable {
             RowFiles.setAside(folder);
             StoredShard blank = openFiles(new NodeDisk(supplies.disk().incarnation(), false));
             var _ = blank.rows.nextStart(start);
+            blank.rows.followRecords(progress.synced());
             return blank;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -521,6 +565,14 @@ public final class Shard implements AutoCloseable {
     void fail(String message) {
         isClosed = true;
         supplies.fatal().accept(message);
+    }
+
+    /// The same, and the next start refuses the data directory.
+    void stopRolledBack(String message) {
+        if (!isClosed) {
+            isClosed = true;
+            supplies.rolledBack().accept(message);
+        }
     }
 
     private Now currentTime() {

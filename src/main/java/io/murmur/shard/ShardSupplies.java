@@ -17,6 +17,7 @@ import java.util.function.LongSupplier;
 /// @param readers read rows from disk
 /// @param wallMillis the time of most clocks of the cluster
 /// @param fatal ends the node with a message, since its disk cannot be relied on
+/// @param rolledBack ends the node with a message, since its disk lacks entries that it has acknowledged
 public record ShardSupplies(
         NodeId self,
         SortedMap<Integer, Replicas> partitions,
@@ -28,4 +29,5 @@ public record ShardSupplies(
         Executor background,
         Executor readers,
         LongSupplier wallMillis,
-        Consumer<String> fatal) {}
+        Consumer<String> fatal,
+        Consumer<String> rolledBack) {}

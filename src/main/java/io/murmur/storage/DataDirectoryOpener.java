@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.storage.failure.Remedy;
 import io.murmur.storage.failure.StorageFailure;
+import io.murmur.storage.partition.RowFiles;
 import io.murmur.storage.rocks.Committer;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Family;
@@ -209,7 +210,9 @@ final class DataDirectoryOpener {
             database.close();
             return refuse(Opening.Reason.ROLLED_BACK, rolledBackSentence(identity, chain) + WHAT_TO_DO);
         }
-        boolean lost = rolledBack || hole != null || !hadDatabase || wasMarked();
+        // Without its Raft log the node reports less progress than others remember, so that is a loss, too. It needs
+        // no flag: the replicas fetch everything before they vote again.
+        boolean lost = rolledBack || hole != null || !hadDatabase || wasMarked() || RowFiles.areGone(folder);
         Identity now = lost ? acceptLoss(identity, chain) : identity.running();
         identityFile.write(now.encode());
         if (lost) {

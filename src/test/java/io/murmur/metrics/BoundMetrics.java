@@ -36,7 +36,7 @@ final class BoundMetrics {
         metrics.bindExchanges(new ExchangeStatistics(Map.of(), () -> 0));
         metrics.bindPurge(new PurgeStatistics());
         metrics.bindHandoff(() -> 74, new HandoffStatistics());
-        metrics.bindScrub(new ScrubStatistics(List.of(), () -> 0), () -> null);
+        metrics.bindScrub(new ScrubStatistics(List.of(), () -> 0));
         NodeId other = new NodeId(0xB);
         metrics.delays().name(other, "murmur-2");
         metrics.delays()

@@ -117,6 +117,10 @@ final class ThreeShards implements AutoCloseable {
 
     /// Completed with the first of the failures.
     final CompletableFuture<String> failed = new CompletableFuture<>();
+
+    /// Completed with the message of the first node that stops because its disk was rolled back.
+    final CompletableFuture<String> rolledBack = new CompletableFuture<>();
+
     private final TreeMap<Integer, Replicas> partitions = new TreeMap<>();
     private volatile List<NodeId> cut = List.of();
 
@@ -157,7 +161,8 @@ final class ThreeShards implements AutoCloseable {
                 message -> {
                     failures.add(message);
                     failed.complete(message);
-                });
+                },
+                rolledBack::complete);
         on(node, () -> node.shard = new Shard(folderOf(place), settingsOf(node), supplies));
     }
 

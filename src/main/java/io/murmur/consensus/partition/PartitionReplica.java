@@ -64,6 +64,11 @@ public final class PartitionReplica {
         this.results = state.results().copy();
     }
 
+    /// The log, for questions only: it changes through this class.
+    public RaftReplica log() {
+        return raft;
+    }
+
     public boolean isLeader() {
         return raft.isLeader();
     }
@@ -154,6 +159,12 @@ public final class PartitionReplica {
         boolean has = raft.hasCaughtUp(step);
         react(step);
         return has;
+    }
+
+    /// See [RaftReplica#seekLeader].
+    public void seekLeader(boolean mayStand, PartitionStep step) {
+        raft.seekLeader(mayStand, step);
+        react(step);
     }
 
     /// This node has no part in the log any more. Those who wait for it are sent elsewhere.

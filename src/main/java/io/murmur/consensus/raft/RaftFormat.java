@@ -20,6 +20,7 @@ public final class RaftFormat {
     private static final int ASK_CAUGHT_UP = 8;
     private static final int CAUGHT_UP = 9;
     private static final int IN_EPOCH = 10;
+    private static final int ACKNOWLEDGED = 11;
 
     private static final int BALLOT = 1;
     private static final int OPEN_BALLOT = 2;
@@ -51,6 +52,8 @@ public final class RaftFormat {
             }
             case RaftMessage.Settled(var term, var baseIndex, var baseTerm) ->
                 out.u8(SETTLED).varint(term).varint(baseIndex).varint(baseTerm);
+            case RaftMessage.Acknowledged(var term, var index, var indexTerm) ->
+                out.u8(ACKNOWLEDGED).varint(term).varint(index).varint(indexTerm);
             case RaftMessage.AskCaughtUp(var term) -> out.u8(ASK_CAUGHT_UP).varint(term);
             case RaftMessage.CaughtUp(var term) -> out.u8(CAUGHT_UP).varint(term);
             case RaftMessage.InEpoch(var epoch, var inner) ->
@@ -86,6 +89,7 @@ public final class RaftFormat {
             }
             case APPENDED -> new RaftMessage.Appended(term, in.u8() != 0, in.varint(), in.varint(), in.varint());
             case SETTLED -> new RaftMessage.Settled(term, in.varint(), in.varint());
+            case ACKNOWLEDGED -> new RaftMessage.Acknowledged(term, in.varint(), in.varint());
             case ASK_CAUGHT_UP -> new RaftMessage.AskCaughtUp(term);
             case CAUGHT_UP -> new RaftMessage.CaughtUp(term);
             case PROBE -> new RaftMessage.Probe(term);

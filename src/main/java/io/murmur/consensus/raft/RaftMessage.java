@@ -87,6 +87,12 @@ public sealed interface RaftMessage extends Message {
     /// @param baseTerm of the same entry
     record Settled(long term, long baseIndex, long baseTerm) implements RaftMessage {}
 
+    /// Tells a follower what it has acknowledged in this term, after it has reported a shorter log. Either that report
+    /// was late, or the follower's disk was rolled back. Earlier versions drop the frame with this message.
+    ///
+    /// @param indexTerm the term of that entry; 0 if the leader has forgotten it
+    record Acknowledged(long term, long index, long indexTerm) implements RaftMessage {}
+
     /// Asks the leader for a sign of life that takes a sync, since a hung disk does not keep a node from sending.
     record Probe(long term) implements RaftMessage {}
 

@@ -49,6 +49,7 @@ public final class RaftReplica {
     private Role role = new Role.Following();
     private Replicas replicas;
     private long commitIndex;
+    private boolean hasLostEntries;
 
     /// The last epoch in which a leader has said that this replica has caught up.
     private long caughtUpEpoch;
@@ -119,6 +120,30 @@ public final class RaftReplica {
     /// Whether it votes, acknowledges and may lead.
     public boolean isMember() {
         return state.isMember();
+    }
+
+    /// Whether it has recovered from any loss of data, so that it needs no more than a majority to be elected.
+    public boolean isVoter() {
+        long synced = Math.max(entries.baseIndex(), Math.min(disk.index(), entries.lastIndex()));
+        return state.isMember() && entries.termAt(synced) >= membership().earlyTerm();
+    }
+
+    /// Whether it holds everything that was committed when it first heard from its leader.
+    public boolean isUpToDate() {
+        return switch (role) {
+            case Leading _ -> isReady();
+            case Role.Following following ->
+                !needsRows()
+                        && commitIndex >= following.firstCommitIndex
+                        && entries.termAt(commitIndex) == state.term();
+            case Role.Campaigning _ -> false;
+        };
+    }
+
+    /// Whether its leader has shown that its disk was rolled back. It may have forgotten votes as well, so its owner
+    /// must stop it.
+    public boolean hasLostEntries() {
+        return hasLostEntries;
     }
 
     /// Whether it lacks entries that its leader has forgotten, so that it has to fetch rows.
@@ -314,6 +339,19 @@ public final class RaftReplica {
         }
     }
 
+    /// Asks the leader what this replica has missed. A pre-vote does that: a leader answers it with its entries.
+    ///
+    /// @param mayStand whether it stands for election if there is no leader
+    public void seekLeader(boolean mayStand, RaftStep step) {
+        if (role instanceof Role.Following following && following.candidate == null && !needsRows()) {
+            if (mayStand && mayLead() && !answers(following, step)) {
+                campaign(true, step);
+            } else {
+                askForVotes(true, step);
+            }
+        }
+    }
+
     /// The first `mark` records are on disk, see [#written].
     public void synced(long mark, RaftStep step) {
         disk.synced(mark);
@@ -469,6 +507,7 @@ public final class RaftReplica {
             case RaftMessage.Append append -> follow(from, append, step);
             case RaftMessage.Appended appended -> appended(from, appended, step);
             case RaftMessage.Settled settled -> compareBase(from, settled, step);
+            case RaftMessage.Acknowledged acknowledged -> compareAcknowledged(acknowledged);
             case RaftMessage.AskCaughtUp _ -> askedIfCaughtUp(from, step);
             case RaftMessage.CaughtUp _ -> caughtUpEpoch = epoch;
             case RaftMessage.InEpoch _ -> {}
@@ -739,6 +778,11 @@ public final class RaftReplica {
             // An old answer, or a follower that lost what it had acknowledged: sending at once might go on for ever.
             follower.next = follower.matched + 1;
             follower.rest(step.now().nanosAfterMillis(settings.resendMillis()));
+            if (settings.safeguards().has(Safeguard.NOTICE_SHRUNK_LOG)) {
+                // Only the follower can tell which of the two it is.
+                long term = entries.has(follower.matched) ? entries.termAt(follower.matched) : 0;
+                tell(step, from, new RaftMessage.Acknowledged(state.term(), follower.matched, term));
+            }
         }
     }
 
@@ -777,6 +821,7 @@ public final class RaftReplica {
             return;
         }
         following.round = Math.max(following.round, append.round());
+        following.firstCommitIndex = Math.min(following.firstCommitIndex, append.commitIndex());
         long previous = append.previousIndex();
         if (previous > entries.lastIndex()) {
             // Large messages are slower than small ones, which then come first.
@@ -836,6 +881,15 @@ public final class RaftReplica {
             answerLeader(following, step);
         } else {
             following.isLeftBehind = true;
+        }
+    }
+
+    /// Within one term a follower never removes an entry that it has acknowledged, however late this message is.
+    private void compareAcknowledged(RaftMessage.Acknowledged acknowledged) {
+        long index = acknowledged.index();
+        if (acknowledged.term() == state.term() && state.isMember() && index > entries.baseIndex()) {
+            hasLostEntries |= index > entries.lastIndex()
+                    || (acknowledged.indexTerm() != 0 && acknowledged.indexTerm() != entries.termAt(index));
         }
     }
 

@@ -25,6 +25,8 @@ sealed interface Role permits Role.Following, Role.Campaigning, Leading {
         long askedNanos = NEVER;
         /// Up to which entry the log is known to equal that of the leader.
         long matched;
+        /// The commit index of the first entries that came from the leader.
+        long firstCommitIndex = Long.MAX_VALUE;
         /// Up to which entry all followers have acknowledged, as the leader says.
         long heldByAll;
         /// The last round that the leader asks to confirm, and the last one that was confirmed.

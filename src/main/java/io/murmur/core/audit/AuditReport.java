@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public record AuditReport(
         List<Partition> partitions, List<NodeId> silent, SortedMap<NodeId, Refusal> declined, boolean finished) {
 
+    /// Of an audit that had nothing to compare.
+    public static final AuditReport EMPTY = new AuditReport(List.of(), List.of(), new TreeMap<>(), true);
+
     public AuditReport {
         partitions = List.copyOf(partitions);
         silent = List.copyOf(silent);

@@ -236,6 +236,15 @@ public enum Safeguard {
     /// A joining replica of a log has an entry that was committed in the current stage of its move.
     COMMIT_WHILE_MOVING,
 
+    /// Heartbeats count the records of the Raft log as progress, so that other nodes notice a disk that was rolled back.
+    REPORT_RAFT_PROGRESS,
+
+    /// A leader tells a follower whose log is shorter than what it has acknowledged, and that follower stops.
+    NOTICE_SHRUNK_LOG,
+
+    /// An idle Raft group does not keep the node's log from being released.
+    RELEASE_IDLE_LOG,
+
     /// A steward whose disk may have forgotten a promise gives none until others have decided an epoch for it.
     BLANK_STEWARD_IS_SILENT,
 

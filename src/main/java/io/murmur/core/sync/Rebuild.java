@@ -110,15 +110,32 @@ public final class Rebuild {
 
     /// A partition that nobody else has waits for nobody.
     private boolean isLacking(int partition, ClusterState cluster) {
+        List<NodeId> sources = sourcesOf(partition, cluster);
+        int needed = neededOf(sources, cluster);
+        sources.retainAll(caughtUp.getOrDefault(partition, Collections.emptySet()));
+        return sources.size() < needed || (needed > 0 && !weeded.contains(partition));
+    }
+
+    private List<NodeId> sourcesOf(int partition, ClusterState cluster) {
         List<NodeId> sources = new ArrayList<>(cluster.replicasOf(partition).nodes());
         sources.removeIf(node -> node.equals(cluster.self()) || cluster.isLost(node));
         if (left != null) {
             sources.retainAll(left);
         }
+        return sources;
+    }
+
+    private int neededOf(List<NodeId> sources, ClusterState cluster) {
         boolean needsAll = left != null && safeguards.has(Safeguard.RECOVER_FROM_ALL);
-        int needed = needsAll ? sources.size() : Math.min(sources.size(), sourcesNeeded(cluster));
-        sources.retainAll(caughtUp.getOrDefault(partition, Collections.emptySet()));
-        return sources.size() < needed || (needed > 0 && !weeded.contains(partition));
+        return needsAll ? sources.size() : Math.min(sources.size(), sourcesNeeded(cluster));
+    }
+
+    /// Whether enough complete replicas are reachable to end the rebuild.
+    public boolean isPossible(ClusterState cluster) {
+        return cluster.partitions().stream()
+                .filter(partition -> isLacking(partition, cluster))
+                .map(partition -> sourcesOf(partition, cluster))
+                .allMatch(sources -> cluster.reachableOf(sources) >= neededOf(sources, cluster));
     }
 
     /// Partitions count, too, in which this node is about to become a replica: it may have said that it has their

@@ -6,6 +6,7 @@ import io.murmur.node.settings.NodeSettings;
 import io.murmur.tls.CertificateState;
 import io.murmur.tls.Certificates;
 import io.murmur.tls.Flaw;
+import io.murmur.tls.TlsMode;
 import io.murmur.tls.node.NodeCertificateCheck;
 import io.murmur.tls.node.NodeHosts;
 import java.io.IOException;
@@ -35,12 +36,15 @@ public final class CertificateWatch {
     /// When each sentence was last logged. Used by one thread at a time.
     private final Map<String, Instant> logged = new HashMap<>();
     private volatile CertificateState state;
+    /// What is wrong with the certificate in use.
+    private volatile List<Flaw> flaws;
 
     /// @param early how long before a certificate expires there is a warning
     CertificateWatch(Certificates certificates, Duration early, Instant now) {
         this.certificates = certificates;
         this.early = early;
         this.state = certificates.state(now, early);
+        this.flaws = certificates.flaws(now);
     }
 
     /// The certificates of a node; null if it encrypts nothing.
@@ -148,12 +152,26 @@ public final class CertificateWatch {
     void look(Instant now) {
         certificates.refresh(now);
         state = certificates.state(now, early);
+        flaws = certificates.flaws(now);
         log(now);
     }
 
     /// How the certificates were when their files were last looked at.
     public CertificateState state() {
         return state;
+    }
+
+    /// Why other nodes refuse the certificate in use; null if there is no known reason.
+    ///
+    /// @param nodes whether connections between nodes are encrypted
+    public @Nullable String refusalByNodes(TlsMode nodes) {
+        // A flaw is only doubtful for a node whose file names no others, but the cluster may have grown since.
+        return flaws.stream()
+                .filter(flaw ->
+                        nodes == TlsMode.REQUIRED || (nodes != TlsMode.OFF && flaw.effect() == Flaw.Effect.REFUSED))
+                .map(Flaw::sentence)
+                .findFirst()
+                .orElse(null);
     }
 
     private void log(Instant now) {

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Delays the readiness of a recovered node until it takes part in the cluster (`src/docs/operations.md`, "A node does
 /// not become ready").
@@ -23,6 +24,7 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
     private static final int SILENCES = 6;
     private static final int SILENCES_OF_RUNNING = 40;
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int CONNECT_MILLIS = 500;
     private static final long PROBE_MILLIS = 1_000;
 
@@ -87,6 +89,24 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
                 });
             }
             LockSupport.parkNanos(LOOK_NANOS);
+        }
+    }
+
+    /// Returns when there is no obstacle to readiness, however long that takes.
+    ///
+    /// @param waiting is told the obstacle once a second, unless it is gone within the first one
+    public static void awaitNone(Supplier<@Nullable String> obstacles, Consumer<String> waiting)
+            throws InterruptedException {
+        long tellNanos = System.nanoTime() + TELL_NANOS;
+        for (String obstacle = obstacles.get(); obstacle != null; obstacle = obstacles.get()) {
+            if (System.nanoTime() - tellNanos >= 0) {
+                tellNanos = System.nanoTime() + TELL_NANOS;
+                waiting.accept(obstacle);
+            }
+            LockSupport.parkNanos(LOOK_NANOS);
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
         }
     }
 

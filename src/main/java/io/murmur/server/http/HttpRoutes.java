@@ -2,6 +2,7 @@ package io.murmur.server.http;
 
 import io.murmur.core.audit.AuditRefused;
 import io.murmur.core.machine.Key;
+import io.murmur.server.http.status.Liveness;
 import io.murmur.server.http.status.StatusJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -115,12 +116,17 @@ final class HttpRoutes {
 
     private HttpResponse page(HttpRequest request) {
         return switch (request.getUri().path()) {
-            case LIVE -> json(200, "{\"live\":true}");
+            case LIVE -> liveness();
             case READY -> readiness();
             case STATUS -> status(request);
             case METRICS -> HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS, bytes(metrics.get())));
             default -> sentence(404, "There is nothing at this path; there is " + ALL + ".");
         };
+    }
+
+    private HttpResponse liveness() {
+        String stuck = view.stuck();
+        return json(stuck == null ? 200 : 503, StatusJson.write(new Liveness(stuck == null, stuck)));
     }
 
     private HttpResponse readiness() {
@@ -175,12 +181,11 @@ final class HttpRoutes {
             return CompletableFuture.completedFuture(sentence(503, "This node is not ready yet; ask another one."));
         }
         Key key = KeyQuery.of(request.getUri().query());
-        if (agreement.namespaces().of(key).isLed()) {
-            return view.explainLed(key)
-                    .thenApply(led -> json(200, StatusJson.write(LedExplanationReport.of(view, agreement, led))));
-        }
-        return view.explain(key)
-                .thenApply(report -> json(200, StatusJson.write(ExplanationReport.of(view, agreement, report))));
+        return view.explain(key).thenApply(found -> switch (found) {
+            case NodeView.MergedKey(var report) ->
+                json(200, StatusJson.write(ExplanationReport.of(view, agreement, report)));
+            case NodeView.LedKey led -> json(200, StatusJson.write(LedExplanationReport.of(view, agreement, led)));
+        });
     }
 
     static HttpResponse json(int code, String text) {

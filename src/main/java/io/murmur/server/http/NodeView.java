@@ -16,6 +16,7 @@ import io.murmur.server.http.status.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What this node knows of itself and of other nodes. Implemented by the node. Thread-safe and cheap. Only
@@ -102,6 +103,15 @@ public interface NodeView {
         public Audited {
             led = List.copyOf(led);
         }
+
+        /// The results of two replication models together. Only one of them compares leaderless partitions.
+        public Audited plus(Audited other) {
+            return new Audited(
+                    other.report.equals(AuditReport.EMPTY) ? report : other.report,
+                    Stream.concat(led.stream(), other.led.stream()).toList(),
+                    Math.max(seconds, other.seconds),
+                    Math.max(agreementAgeSeconds, other.agreementAgeSeconds));
+        }
     }
 
     /// A partition of a `raft` namespace.
@@ -120,15 +130,18 @@ public interface NodeView {
     /// Asks all replicas of a key what they know of it. Does not block; takes one round trip.
     ///
     /// @return fails with [io.murmur.core.audit.AuditRefused], whose message is for users
-    CompletionStage<KeyReport> explain(Key key);
+    CompletionStage<Explained> explain(Key key);
+
+    /// What the replicas know of a key.
+    sealed interface Explained {}
+
+    /// A key of a leaderless namespace.
+    record MergedKey(KeyReport report) implements Explained {}
 
     /// A key of a `raft` namespace.
     ///
     /// @param home the partition of the map whose replicas it has
-    record LedKey(int home, ShownKey shown) {}
-
-    /// The same as [#explain] for a key of a `raft` namespace.
-    CompletionStage<LedKey> explainLed(Key key);
+    record LedKey(int home, ShownKey shown) implements Explained {}
 
     /// An outage, and the current state of its conflicting keys.
     ///
@@ -146,6 +159,10 @@ public interface NodeView {
     OutageHistory cuts();
 
     Readiness readiness();
+
+    /// Why this node makes no progress and has to be restarted; null while it works.
+    @Nullable
+    String stuck();
 
     Identity identity();
 

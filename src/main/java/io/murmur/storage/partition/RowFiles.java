@@ -17,6 +17,8 @@ public final class RowFiles {
 
     /// The folder of a data directory that has the rows and the log of `raft` namespaces.
     public static final String PARTITIONS = "partitions";
+    /// The file of a data directory that is there since it has had that folder.
+    public static final String MARK = "raft";
     /// The folder with the rows in it.
     public static final String ROWS = "rows";
     /// What is added to the name of a folder that was set aside.
@@ -56,6 +58,13 @@ public final class RowFiles {
                 throw new StorageFailure("the rows of raft namespaces cannot be read", failed);
             }
         }
+    }
+
+    /// Whether a data directory has had rows and a log, and they were removed.
+    public static boolean areGone(Path dataDirectory) {
+        return Files.exists(dataDirectory.resolve(MARK))
+                && !Files.exists(dataDirectory.resolve(PARTITIONS).resolve(ROWS))
+                && !Files.exists(dataDirectory.resolve(PARTITIONS).resolve("log"));
     }
 
     /// Where [#setAside] puts a folder.

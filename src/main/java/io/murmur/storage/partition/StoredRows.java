@@ -74,6 +74,7 @@ public final class StoredRows implements AutoCloseable {
     private static final byte[] KNOWN = prefix(OF_SHARD, 0).toByteArray();
     private static final byte[] STARTS = prefix(OF_SHARD, 1).toByteArray();
     private static final byte[] INCARNATION = prefix(OF_SHARD, 2).toByteArray();
+    private static final byte[] EARLIER_RECORDS = prefix(OF_SHARD, 3).toByteArray();
 
     private final List<AbstractImmutableNativeReference> owned = new ArrayList<>();
     /// Held by who writes or closes.
@@ -328,6 +329,17 @@ public final class StoredRows implements AutoCloseable {
     /// Says of which incarnation of the node the rows are.
     public void belongTo(long incarnation) throws IOException {
         put(INCARNATION, incarnation);
+    }
+
+    /// How many records the logs had that this node has replaced because of damage.
+    public long earlierRecords() {
+        byte[] bytes = get(EARLIER_RECORDS);
+        return bytes == null ? 0 : new BytesReader(bytes).i64();
+    }
+
+    /// Stores [#earlierRecords], durably.
+    public void followRecords(long earlier) throws IOException {
+        put(EARLIER_RECORDS, earlier);
     }
 
     private void put(byte[] place, long number) throws IOException {

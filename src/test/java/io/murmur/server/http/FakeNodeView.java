@@ -280,11 +280,14 @@ public final class FakeNodeView implements NodeView {
     }
 
     @Override
-    public CompletionStage<KeyReport> explain(Key key) {
+    public CompletionStage<Explained> explain(Key key) {
+        if (Objects.requireNonNull(agreement()).namespaces().of(key).isLed()) {
+            return CompletableFuture.completedFuture(new LedKey(3, Objects.requireNonNull(shown)));
+        }
         KeyReport report = known;
         return report == null
                 ? CompletableFuture.failedFuture(new AuditRefused("it has too much to do"))
-                : CompletableFuture.completedFuture(report);
+                : CompletableFuture.completedFuture(new MergedKey(report));
     }
 
     /// Sets what replicas report of every key of the namespace `orders`, in which one leads from now on.
@@ -294,8 +297,8 @@ public final class FakeNodeView implements NodeView {
     }
 
     @Override
-    public CompletionStage<LedKey> explainLed(Key key) {
-        return CompletableFuture.completedFuture(new LedKey(3, Objects.requireNonNull(shown)));
+    public @Nullable String stuck() {
+        return null;
     }
 
     @Override

@@ -16,7 +16,7 @@ public record DataDirectoryStarts(List<Start> all) {
 
     /// A start.
     ///
-    /// @param chain chain number of the last write when the process opened the data directory, as in [OwnProgress]
+    /// @param chain the progress when the process opened the data directory, as in [OwnProgress]
     public record Start(long boot, long chain) {}
 
     public DataDirectoryStarts {

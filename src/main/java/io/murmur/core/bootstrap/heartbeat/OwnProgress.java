@@ -4,8 +4,8 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 
-/// The state of the sender's data directory. Its progress is the chain number of the last write that is surely on the
-/// disk. Within one incarnation that number never decreases.
+/// The state of the sender's data directory. Its progress counts the writes of all replication models that are surely
+/// on the disk. Within one incarnation that number never decreases.
 ///
 /// @param starts history of the data directory in this incarnation, the current start last
 /// @param synced its current progress

@@ -26,6 +26,10 @@ public final class StatusJson {
         return bytes(health);
     }
 
+    public static byte[] write(Liveness liveness) {
+        return bytes(liveness);
+    }
+
     public static byte[] write(Verification verification) {
         return bytes(verification);
     }

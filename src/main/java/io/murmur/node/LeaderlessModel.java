@@ -1,0 +1,237 @@
+package io.murmur.node;
+
+import io.murmur.actor.background.Exchanges;
+import io.murmur.actor.background.Filling;
+import io.murmur.actor.background.ScrubStatistics;
+import io.murmur.actor.coordinator.ClientOperations;
+import io.murmur.actor.replica.ReplicaStatistics;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Safeguards;
+import io.murmur.core.namespace.Namespace;
+import io.murmur.core.purge.PurgeSettings;
+import io.murmur.core.ring.ClusterState;
+import io.murmur.core.ring.PartitionMap;
+import io.murmur.core.sync.ExchangeNotice;
+import io.murmur.core.sync.Rebuild;
+import io.murmur.metrics.NodeMetrics;
+import io.murmur.node.settings.AgreedSettings;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.server.http.NodeView;
+import io.murmur.server.http.status.NodeStatus;
+import io.murmur.storage.DataDirectory;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The `active` and `passive` namespaces at this node: the actors that serve clients, and their background work.
+/// Thread-safe.
+final class LeaderlessModel implements ReplicationModel {
+
+    private final DataDirectory data;
+    private final CurrentCluster cluster;
+    private final DataPath path;
+    private final ReplicaStatistics replicas;
+    private volatile Rebuild rebuild;
+    private volatile @Nullable BackgroundWork background;
+
+    LeaderlessModel(DataDirectory data, CurrentCluster cluster, DataPath path, ReplicaStatistics replicas) {
+        this.data = data;
+        this.cluster = cluster;
+        this.path = path;
+        this.replicas = replicas;
+        this.rebuild = Rebuild.of(() -> cluster.current().writeQuorumMin(), Safeguards.ALL);
+    }
+
+    /// Starts the actors. Completes when every lane has replayed its journal.
+    ///
+    /// @param isClean whether the node was stopped cleanly before
+    /// @param exchanged is told the result of each exchange with another replica
+    /// @param catchesUpAll whether quorums change, so that this node has to catch up in all its partitions
+    CompletableFuture<Void> start(
+            NodeActors actors,
+            NodeSettings settings,
+            boolean isClean,
+            Consumer<ExchangeNotice> exchanged,
+            BooleanSupplier catchesUpAll) {
+        long boot = actors.self().boot();
+        var recovered = path.start(actors.guardian(), isClean, sourcesNeeded() > 0, boot);
+        Consumer<ExchangeNotice> rebuilding = this::note;
+        background = new BackgroundWork(
+                actors.guardian(),
+                boot,
+                path,
+                settings.exchange(),
+                settings.scrub(),
+                PurgeSettings.DEFAULT,
+                new Exchanges.Ties(
+                        this::sourcesNeeded,
+                        () -> data.syncedChain() + cluster.changes(),
+                        rebuilding.andThen(exchanged)),
+                catchesUpAll);
+        return recovered;
+    }
+
+    private BackgroundWork background() {
+        return Objects.requireNonNull(background, "the model is started before the node serves");
+    }
+
+    private synchronized void note(ExchangeNotice notice) {
+        if (data.isRebuilding()) {
+            rebuild.note(notice);
+        }
+    }
+
+    /// How many other nodes this one must still catch up with; 0 without a loss of data.
+    private int sourcesNeeded() {
+        return data.isRebuilding() ? rebuild.sourcesNeeded(cluster.get()) : 0;
+    }
+
+    @Override
+    public int sourcesOfRebuild() {
+        return Rebuild.sourcesNeeded(
+                cluster.get().partitionMap(), cluster.current().writeQuorumMin());
+    }
+
+    /// How far the moves of this node are. A replica that leaves hands its rows over only in this model.
+    Filling.Progress moves() {
+        return background().moves();
+    }
+
+    @Override
+    public boolean stores(Namespace namespace) {
+        return !namespace.isLed();
+    }
+
+    @Override
+    public ClientOperations operations(@Nullable ClientOperations others) {
+        if (others != null) {
+            throw new IllegalArgumentException(
+                    "the coordinators pass no operation on, so this model must be the first");
+        }
+        return path.coordinators();
+    }
+
+    @Override
+    public long durableProgress() {
+        return data.syncedChain();
+    }
+
+    @Override
+    public long openedProgress() {
+        return data.openedChain();
+    }
+
+    @Override
+    public synchronized boolean isRebuilt() {
+        return !data.isRebuilding() || rebuild.isDone(cluster.get());
+    }
+
+    /// Replicas that have only missed writes count for quorums at once, so only a rebuild is waited for.
+    @Override
+    public synchronized @Nullable String catchingUp() {
+        ClusterState known = cluster.get();
+        return !isRebuilt() && rebuild.isPossible(known) ? "fetches the data that it has lost" : null;
+    }
+
+    @Override
+    public void recover(Set<NodeId> left) {
+        rebuild = Rebuild.among(left, node -> cluster.get().isReachable(node), Safeguards.ALL);
+    }
+
+    @Override
+    public long newestWrite() {
+        return replicas.newest();
+    }
+
+    /// An actor that fails stops the node, and none runs code of clients.
+    @Override
+    public @Nullable String stuck() {
+        return null;
+    }
+
+    @Override
+    public void prepare(FormedCluster later, AgreedSettings agreed) {
+        // The lanes hold all partitions at all times.
+    }
+
+    @Override
+    public void follow(FormedCluster later) {
+        path.follow(later);
+        background().follow();
+    }
+
+    @Override
+    public Set<Integer> caughtUp(Map<Integer, Long> moving) {
+        Set<Integer> done = new TreeSet<>(moving.keySet());
+        done.retainAll(moves().done().caughtUp().keySet());
+        return done;
+    }
+
+    @Override
+    public CompletionStage<NodeView.Audited> verify(
+            List<Integer> partitions, boolean reads, long ticket, Set<NodeId> away) {
+        long begunNanos = System.nanoTime();
+        return background()
+                .verify(partitions, reads, away)
+                .thenApply(report -> new NodeView.Audited(
+                        report,
+                        List.of(),
+                        (System.nanoTime() - begunNanos) / 1e9,
+                        background().exchanges().agreementAgeSeconds()));
+    }
+
+    @Override
+    public CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away) {
+        return background().explain(key, away).thenApply(NodeView.MergedKey::new);
+    }
+
+    @Override
+    public Status status() {
+        ScrubStatistics scrub = background().scrub();
+        var integrity = new NodeStatus.Integrity(
+                background().exchanges().agreementAgeSeconds(),
+                background().pulls().behindSeconds(),
+                scrub.ageSeconds(),
+                scrub.foundSoFar());
+        return new Status(keys(), data.objects().bytes(), integrity, null);
+    }
+
+    private NodeStatus.Keys keys() {
+        NodeId self = data.identity().node();
+        PartitionMap partitionMap = cluster.get().partitionMap();
+        long owned = 0;
+        long first = 0;
+        long kept = 0;
+        for (int partition = 0; partition < partitionMap.partitions().count(); partition++) {
+            long keys = replicas.livingKeys(partition).total();
+            owned += partitionMap.isReplica(self, partition) ? keys : 0;
+            kept += partitionMap.isReplica(self, partition) ? 0 : keys;
+            first += partitionMap.replicasOf(partition).getFirst().equals(self) ? keys : 0;
+        }
+        return new NodeStatus.Keys(owned, first, kept);
+    }
+
+    @Override
+    public void bindMetrics(NodeMetrics metrics) {
+        BackgroundWork work = background();
+        metrics.bindExchanges(work.exchanges());
+        metrics.bindPulls(work.pulls());
+        metrics.bindPurge(work.purges());
+        metrics.bindHandoff(() -> keys().kept(), work.handoffs());
+        metrics.bindScrub(work.scrub());
+    }
+
+    @Override
+    public void close() {
+        // The actors end with their system, and the node closes the data directory.
+    }
+}

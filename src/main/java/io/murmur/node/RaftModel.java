@@ -1,0 +1,211 @@
+package io.murmur.node;
+
+import io.murmur.actor.coordinator.ClientOperations;
+import io.murmur.consensus.raft.Replicas;
+import io.murmur.core.audit.AuditReport;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.dialogue.Quorums;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
+import io.murmur.core.namespace.Namespace;
+import io.murmur.core.ring.ClusterState;
+import io.murmur.core.version.HybridTime;
+import io.murmur.metrics.NodeMetrics;
+import io.murmur.node.settings.AgreedSettings;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.server.http.NodeView;
+import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.redis.raft.RaftOperations;
+import io.murmur.shard.CatchUp;
+import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.ShardStatistics;
+import io.murmur.storage.DataDirectory;
+import io.murmur.storage.partition.RowScrub;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// The `raft` namespaces as the rest of the node sees them. [RaftPartitions] runs them. Thread-safe.
+final class RaftModel implements ReplicationModel {
+
+    private final RaftPartitions groups;
+    private final NodeSettings settings;
+    private final DataDirectory data;
+    private final RaftPartitions.Surroundings around;
+    private final CurrentCluster cluster;
+
+    RaftModel(
+            RaftPartitions groups,
+            NodeSettings settings,
+            DataDirectory data,
+            RaftPartitions.Surroundings around,
+            CurrentCluster cluster) {
+        this.groups = groups;
+        this.settings = settings;
+        this.data = data;
+        this.around = around;
+        this.cluster = cluster;
+    }
+
+    static PartitionPlan planOf(FormedCluster formed, AgreedSettings agreed) {
+        return new PartitionPlan(agreed.namespaces(), formed.partitionMap(), formed.nodes());
+    }
+
+    @Override
+    public boolean stores(Namespace namespace) {
+        return namespace.isLed();
+    }
+
+    @Override
+    public ClientOperations operations(@Nullable ClientOperations others) {
+        return new RaftOperations(Objects.requireNonNull(others), groups::plan, groups.commands());
+    }
+
+    @Override
+    public long durableProgress() {
+        return isProgressReported() ? groups.ofShard(shard -> shard.progress().synced(), 0L) : 0;
+    }
+
+    @Override
+    public long openedProgress() {
+        return isProgressReported() ? groups.ofShard(shard -> shard.progress().opened(), 0L) : 0;
+    }
+
+    private static boolean isProgressReported() {
+        return Safeguards.ALL.has(Safeguard.REPORT_RAFT_PROGRESS);
+    }
+
+    @Override
+    public boolean isRebuilt() {
+        return groups.ofShard(shard -> shard.afterStart().isRebuilt(), true);
+    }
+
+    @Override
+    public @Nullable String catchingUp() {
+        List<CatchUp.Behind> all = groups.ofShard(shard -> shard.afterStart().behind(), List.of());
+        long behind = all.stream().filter(this::hasMajority).count();
+        return behind == 0 ? null : "catches up in " + behind + (behind == 1 ? " Raft group" : " Raft groups");
+    }
+
+    /// Whether enough replicas are available to elect a leader that this one can fetch from.
+    private boolean hasMajority(CatchUp.Behind replica) {
+        Replicas replicas = groups.plan().replicas().get(replica.group());
+        ClusterState known = cluster.get();
+        return replicas != null
+                && replicas.isMajority(node -> node.equals(known.self()) ? replica.isVoter() : known.isReachable(node));
+    }
+
+    /// A replica that has lost data gets its rows from a majority without it.
+    @Override
+    public int sourcesOfRebuild() {
+        return groups.plan().isEmpty()
+                ? 0
+                : Quorums.majorityOf(cluster.get().partitionMap().replicationFactor());
+    }
+
+    @Override
+    public void recover(Set<NodeId> left) {
+        groups.recover(left);
+    }
+
+    @Override
+    public long newestWrite() {
+        return groups.ofShard(shard -> HybridTime.atMillis(shard.statistics().newestMillis()), 0L);
+    }
+
+    @Override
+    public @Nullable String stuck() {
+        return null;
+    }
+
+    @Override
+    public void prepare(FormedCluster later, AgreedSettings agreed) throws IOException {
+        groups.follow(planOf(later, agreed), settings, data, around);
+    }
+
+    @Override
+    public void follow(FormedCluster later) {
+        // The groups have adopted the epoch already, before any client could use it.
+    }
+
+    @Override
+    public Set<Integer> caughtUp(Map<Integer, Long> moving) {
+        return groups.caughtUp(moving);
+    }
+
+    @Override
+    public CompletionStage<NodeView.Audited> verify(
+            List<Integer> partitions, boolean reads, long ticket, Set<NodeId> away) {
+        PartitionPlan plan = groups.plan();
+        if (plan.isEmpty()) {
+            return CompletableFuture.completedFuture(new NodeView.Audited(AuditReport.EMPTY, List.of(), 0, 0));
+        }
+        long begunNanos = System.nanoTime();
+        List<Integer> numbers =
+                partitions.stream().flatMap(home -> plan.at(home).stream()).toList();
+        return groups.compare(numbers, reads, ticket).thenApply(found -> {
+            List<NodeView.LedPartition> led = found.stream()
+                    .map(one -> new NodeView.LedPartition(
+                            plan.namespaceOf(one.partition()).name(), plan.homeOf(one.partition()), one))
+                    .toList();
+            return new NodeView.Audited(AuditReport.EMPTY, led, (System.nanoTime() - begunNanos) / 1e9, 0);
+        });
+    }
+
+    @Override
+    public CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away) {
+        PartitionPlan plan = groups.plan();
+        int group = plan.partitionOf(key);
+        return groups.explain(group, key).thenApply(shown -> new NodeView.LedKey(plan.homeOf(group), shown));
+    }
+
+    @Override
+    public Status status() {
+        RowScrub scrub = groups.scrub();
+        var integrity = scrub == null
+                ? new NodeStatus.Integrity(0, 0, 0, 0)
+                : new NodeStatus.Integrity(0, 0, scrub.ageSeconds(), scrub.flaws());
+        ShardStatistics statistics = groups.statistics();
+        return statistics == null
+                ? new Status(new NodeStatus.Keys(0, 0, 0), 0, integrity, null)
+                : new Status(keysOf(statistics), statistics.bytes(), integrity, ledOf(statistics));
+    }
+
+    private NodeStatus.Keys keysOf(ShardStatistics statistics) {
+        long owned = 0;
+        long first = 0;
+        for (Map.Entry<Integer, Long> keys : statistics.keys().entrySet()) {
+            owned += keys.getValue();
+            first += groups.plan().isPreferredLeader(data.identity().node(), keys.getKey()) ? keys.getValue() : 0;
+        }
+        return new NodeStatus.Keys(owned, first, 0);
+    }
+
+    private NodeStatus.@Nullable Led ledOf(ShardStatistics statistics) {
+        PartitionPlan plan = groups.plan();
+        if (plan.isEmpty()) {
+            return null;
+        }
+        Map<String, Integer> leads = new TreeMap<>();
+        statistics.led().forEach(group -> leads.merge(plan.namespaceOf(group).name(), 1, Integer::sum));
+        return new NodeStatus.Led(statistics.keys().size(), statistics.fetching(), leads);
+    }
+
+    @Override
+    public void bindMetrics(NodeMetrics metrics) {
+        metrics.bindRowScrub(groups::scrub);
+    }
+
+    @Override
+    public void close() throws IOException {
+        groups.close();
+    }
+}

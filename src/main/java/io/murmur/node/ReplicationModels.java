@@ -1,0 +1,129 @@
+package io.murmur.node;
+
+import io.murmur.actor.coordinator.ClientOperations;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.machine.Key;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.namespace.Namespace;
+import io.murmur.metrics.NodeMetrics;
+import io.murmur.node.settings.AgreedSettings;
+import io.murmur.server.http.NodeView;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// All replication models of a node. Each method combines the method of the same name of every [ReplicationModel].
+/// Thread-safe.
+final class ReplicationModels implements AutoCloseable {
+
+    private final List<ReplicationModel> all;
+
+    ReplicationModels(List<ReplicationModel> all) {
+        this.all = List.copyOf(all);
+    }
+
+    ClientOperations operations() {
+        ClientOperations operations = null;
+        for (ReplicationModel model : all) {
+            operations = model.operations(operations);
+        }
+        return Objects.requireNonNull(operations);
+    }
+
+    /// The sum falls when a disk is rolled back, whichever model has written since.
+    long durableProgress() {
+        return all.stream().mapToLong(ReplicationModel::durableProgress).sum();
+    }
+
+    long openedProgress() {
+        return all.stream().mapToLong(ReplicationModel::openedProgress).sum();
+    }
+
+    boolean isRebuilt() {
+        return all.stream().allMatch(ReplicationModel::isRebuilt);
+    }
+
+    @Nullable
+    String catchingUp() {
+        return joined(ReplicationModel::catchingUp);
+    }
+
+    int sourcesOfRebuild() {
+        return all.stream().mapToInt(ReplicationModel::sourcesOfRebuild).max().orElse(0);
+    }
+
+    void recover(Set<NodeId> left) {
+        all.forEach(model -> model.recover(left));
+    }
+
+    long newestWrite() {
+        return all.stream().mapToLong(ReplicationModel::newestWrite).max().orElse(0);
+    }
+
+    @Nullable
+    String stuck() {
+        return joined(ReplicationModel::stuck);
+    }
+
+    private @Nullable String joined(Function<ReplicationModel, @Nullable String> question) {
+        String answers = all.stream().map(question).filter(Objects::nonNull).collect(Collectors.joining(", and "));
+        return answers.isEmpty() ? null : answers;
+    }
+
+    void prepare(FormedCluster later, AgreedSettings agreed) throws IOException {
+        for (ReplicationModel model : all) {
+            model.prepare(later, agreed);
+        }
+    }
+
+    void follow(FormedCluster later) {
+        all.forEach(model -> model.follow(later));
+    }
+
+    Set<Integer> caughtUp(Map<Integer, Long> moving) {
+        Set<Integer> done = new TreeSet<>(moving.keySet());
+        all.forEach(model -> done.retainAll(model.caughtUp(moving)));
+        return done;
+    }
+
+    /// The models work at the same time.
+    CompletionStage<NodeView.Audited> verify(List<Integer> partitions, boolean reads, long ticket, Set<NodeId> away) {
+        return all.stream()
+                .map(model -> model.verify(partitions, reads, ticket, away))
+                .reduce((one, other) -> one.thenCombine(other, NodeView.Audited::plus))
+                .orElseThrow();
+    }
+
+    CompletionStage<NodeView.Explained> explain(Namespace namespace, Key key, Set<NodeId> away) {
+        return all.stream()
+                .filter(model -> model.stores(namespace))
+                .findFirst()
+                .orElseThrow()
+                .explain(key, away);
+    }
+
+    ReplicationModel.Status status() {
+        return all.stream()
+                .map(ReplicationModel::status)
+                .reduce(ReplicationModel.Status::plus)
+                .orElseThrow();
+    }
+
+    void bindMetrics(NodeMetrics metrics) {
+        all.forEach(model -> model.bindMetrics(metrics));
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (ReplicationModel model : all) {
+            model.close();
+        }
+    }
+}

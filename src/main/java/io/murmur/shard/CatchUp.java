@@ -1,0 +1,113 @@
+package io.murmur.shard;
+
+import io.murmur.consensus.raft.Replicas;
+import io.murmur.core.machine.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Brings the replicas of a started node up to date, and tells the node how far they are. The public methods run on
+/// any thread, the others on that of the shard.
+///
+/// An idle Raft group sends no messages, so a restarted replica would not learn what it has missed, nor which of its
+/// entries are committed. So each replica asks for the leader until it has caught up once. If there is no leader, the
+/// preferred replica stands for election first, and the others a moment later.
+public final class CatchUp {
+
+    /// A replica that has not caught up since the start.
+    ///
+    /// @param isVoter whether it counts for a majority as soon as it has the entries
+    public record Behind(int group, boolean isVoter) {}
+
+    private static final int ASK_EVERY_TICKS = 2;
+    private static final int STAND_AFTER_TICKS = 4;
+
+    /// A group that elects no leader for so long, although a majority is reachable, is not reported any more.
+    private static final int GIVE_UP_TICKS = 10_000 / DiskWatch.TICK_MILLIS;
+
+    private final Shard shard;
+    private final NodeId self;
+
+    /// The groups that have not caught up, each with the ticks for which it has had a majority but no leader.
+    private final SortedMap<Integer, Integer> waiting = new TreeMap<>();
+
+    private long ticks;
+    private volatile List<Behind> behind = List.of();
+    private volatile boolean isRebuilt;
+
+    CatchUp(Shard shard, NodeId self) {
+        this.shard = shard;
+        this.self = self;
+    }
+
+    /// The replicas that have not caught up since the start, and still may.
+    public List<Behind> behind() {
+        return behind;
+    }
+
+    /// Whether every replica that the map gives to this node votes, so that no loss of data is left to repair.
+    public boolean isRebuilt() {
+        return isRebuilt;
+    }
+
+    /// Makes the replicas that are here now ask for their leaders.
+    void begin(Map<Integer, HostedPartition> hosted) {
+        hosted.keySet().forEach(group -> waiting.put(group, 0));
+        behind = hosted.values().stream()
+                .map(one -> new Behind(one.number, one.isVoter()))
+                .toList();
+    }
+
+    void tick(Map<Integer, Replicas> groups, Map<Integer, HostedPartition> hosted) {
+        ticks++;
+        if (!isRebuilt) {
+            noteVoters(groups, hosted);
+        }
+        if (waiting.isEmpty()) {
+            return;
+        }
+        List<Behind> found = new ArrayList<>();
+        for (int group : List.copyOf(waiting.keySet())) {
+            HostedPartition one = hosted.get(group);
+            Replicas replicas = groups.get(group);
+            if (one == null || replicas == null || !replicas.whole().contains(self) || one.isUpToDate()) {
+                waiting.remove(group);
+            } else if (shard.disk.takesPart() && seekLeader(one, replicas)) {
+                found.add(new Behind(group, one.isVoter()));
+            }
+        }
+        if (waiting.isEmpty()) {
+            // A node that reports ready must not show an earlier number of replicas that fetch.
+            shard.refreshStatistics();
+        }
+        behind = List.copyOf(found);
+    }
+
+    /// Also called when the map changes, since a node that has lost data may be given further groups.
+    void noteVoters(Map<Integer, Replicas> groups, Map<Integer, HostedPartition> hosted) {
+        isRebuilt = groups.entrySet().stream()
+                .filter(group -> group.getValue().whole().contains(self))
+                .map(group -> hosted.get(group.getKey()))
+                .allMatch(one -> one != null && one.isVoter());
+    }
+
+    /// @return whether the replica may still catch up
+    private boolean seekLeader(HostedPartition one, Replicas replicas) {
+        if (!replicas.isMajority(shard::isReachable)) {
+            waiting.put(one.number, 0);
+            return true;
+        }
+        int leaderless = one.hasLeader() ? 0 : waiting.getOrDefault(one.number, 0) + 1;
+        waiting.put(one.number, leaderless);
+        if (leaderless == 1 || ticks % ASK_EVERY_TICKS == 0) {
+            boolean isPreferred = replicas.whole().stream()
+                    .filter(shard::isReachable)
+                    .limit(1)
+                    .anyMatch(self::equals);
+            shard.touch(one).seekLeader(isPreferred || leaderless > STAND_AFTER_TICKS);
+        }
+        return leaderless < GIVE_UP_TICKS;
+    }
+}
