@@ -52,7 +52,6 @@ final class ClusterTracker implements ClusterView {
     private record Contact(boolean reachable, long sinceNanos) {}
 
     private final NodeId self;
-    private final boolean isTogether;
 
     private final CurrentCluster cluster;
     private final PeerDirectory peers;
@@ -68,14 +67,12 @@ final class ClusterTracker implements ClusterView {
     private volatile ClusterSnapshot snapshot;
     private volatile Consumer<MembershipView> listener = _ -> {};
 
-    /// @param isTogether whether one leader has all keys of the default namespace
     /// @param cluster follows this view, as do `peers` and `clock`
     /// @param mailboxes finds the mailbox of a member by its name; null if the configuration has no address for it
     /// @param gossip what the members report about themselves
     ClusterTracker(
             NodeId self,
             FormedCluster formed,
-            boolean isTogether,
             CurrentCluster cluster,
             PeerDirectory peers,
             Function<String, @Nullable Consumer<Frame>> mailboxes,
@@ -84,7 +81,7 @@ final class ClusterTracker implements ClusterView {
             ClusterClock clock) {
         this.self = self;
         this.formed = formed;
-        this.isTogether = isTogether;
+
         this.cluster = cluster;
         this.peers = peers;
         this.mailboxes = mailboxes;
@@ -215,6 +212,7 @@ final class ClusterTracker implements ClusterView {
     /// Where one leader has all keys of the default namespace, clients of Redis Cluster are sent to it for every
     /// slot.
     private List<List<NodeId>> shown(List<List<NodeId>> contacts) {
+        boolean isTogether = cluster.current().fallback().together();
         return isTogether && !contacts.isEmpty() ? Collections.nCopies(contacts.size(), contacts.getFirst()) : contacts;
     }
 

@@ -171,12 +171,8 @@ final class NodeActors {
     }
 
     /// The view of a cluster of which the node is a member now. It shows others once membership has started.
-    ///
-    /// @param isTogether whether one leader has all keys of the default namespace
-    ClusterTracker track(
-            FormedCluster formed, boolean isTogether, CurrentCluster cluster, GossipView gossip, ClusterClock clock) {
-        return new ClusterTracker(
-                self.node(), formed, isTogether, cluster, peers, this::mailboxOf, transport, gossip, clock);
+    ClusterTracker track(FormedCluster formed, CurrentCluster cluster, GossipView gossip, ClusterClock clock) {
+        return new ClusterTracker(self.node(), formed, cluster, peers, this::mailboxOf, transport, gossip, clock);
     }
 
     private @Nullable Consumer<Frame> mailboxOf(String name) {

@@ -44,6 +44,16 @@ public record RaftContext(
             }
 
             @Override
+            public boolean isReserved(Key key) {
+                return plan.get().isReserved(key);
+            }
+
+            @Override
+            public String namespaceOf(Key key) {
+                return plan.get().namespaceOf(key).name();
+            }
+
+            @Override
             public boolean holdsAllWith(Key prefix) {
                 return holds(prefix) && (plan.get().isTogether(partition) || SlotHash.hasTag(prefix.bytes()));
             }

@@ -136,7 +136,9 @@ final class RaftPartitions implements AutoCloseable {
             ShardSettings changed = settingsOf(settings, data);
             boolean hasLostData = data.isRebuilding();
             loop.execute(() -> opened.follow(next.replicas(), changed, hasLostData));
-        } else if (!next.isEmpty()) {
+        } else if (!next.isEmpty() || data.file(MARK).read() != null) {
+            // Files of earlier partitions are opened even if none is left. A restored backup is noted in them now, or
+            // it would suspend the replicas of a namespace that gets a leader later.
             open(settings, data, around);
         }
         served = next;
@@ -222,7 +224,7 @@ final class RaftPartitions implements AutoCloseable {
                         UNANSWERED_MAX,
                         Runtime.getRuntime().maxMemory()
                                 / LAG_PART
-                                / plan.members().size(),
+                                / Math.max(1, plan.members().size()),
                         Safeguards.ALL),
                 new CallerSettings(PAUSE_MILLIS, PATIENCE_MILLIS, Safeguards.ALL),
                 new LogSettings(SEGMENT_BYTES, 1, 1, data::hasRoomFor, files, Safeguards.ALL),

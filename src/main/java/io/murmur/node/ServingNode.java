@@ -150,7 +150,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 agreed.namespaces(),
                 new SlotOrder(formed.partitionMap(), features, hasServed, System::nanoTime));
         this.gossip = new GossipView(formed.members().size(), System::nanoTime);
-        this.tracker = actors.track(formed, agreed.namespaces().fallback().together(), cluster, gossip, clock);
+        this.tracker = actors.track(formed, cluster, gossip, clock);
         this.broker = openBroker();
         this.raft = new RaftPartitions(RaftModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
         var aroundRaft = new RaftPartitions.Surroundings(
@@ -185,7 +185,10 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         ClientOperations carriedOut = models.operations();
         this.operations = new MeasuredOperations(carriedOut, metrics.operations(), metrics.delays(), System::nanoTime);
         this.search = new PrefixSearch(
-                carriedOut, formed.terms().partitions(), () -> features.has(Feature.DATABASES) ? Key.DATABASES : 1);
+                carriedOut,
+                cluster,
+                formed.terms().partitions(),
+                () -> features.has(Feature.DATABASES) ? Key.DATABASES : 1);
         this.epochs =
                 new EpochHost(settings, data, formed, actors.epochs(), actors.addresses(), recoveries, features, this);
         tracker.whenUpdated(

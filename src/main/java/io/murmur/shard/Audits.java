@@ -190,8 +190,9 @@ public final class Audits implements Ticking {
                 done);
     }
 
+    /// A partition may be dropped while it waits for its turn. Then no node answers for it.
     private List<NodeId> replicasOf(int partition) {
-        return Objects.requireNonNull(members.get(partition));
+        return Objects.requireNonNullElseGet(members.get(partition), () -> List.copyOf(shard.nodes()));
     }
 
     private Set<NodeId> awayOf(List<NodeId> replicas) {

@@ -27,7 +27,11 @@ public final class PartitionPlan {
     /// For keys of namespaces in which nobody leads.
     public static final int NONE = -1;
 
+    /// Stands for the namespace of a partition that was dropped when the protocol changed.
+    private static final Namespace DROPPED = Namespace.led("(dropped)", 1, true);
+
     private final Namespaces namespaces;
+    private final SortedMap<Integer, Namespace> byGroupRange = new TreeMap<>();
     private final Partitions homes;
     private final List<NodeId> nodes;
     private final SortedMap<Integer, List<NodeId>> members = new TreeMap<>();
@@ -48,6 +52,8 @@ public final class PartitionPlan {
                 namespaces.all().stream().anyMatch(Namespace::isLed) ? ContactOrder.of(map) : List.of();
         for (int place = 0; place < namespaces.all().size(); place++) {
             if (namespaces.all().get(place).isLed()) {
+                byGroupRange.put(
+                        namespaces.groupRangeAt(place), namespaces.all().get(place));
                 for (int home : homesOf(place)) {
                     members.put(numberOf(place, home), contacts.get(home));
                     replicas.put(
@@ -71,7 +77,7 @@ public final class PartitionPlan {
 
     /// The home can be told from the number.
     private int numberOf(int place, int home) {
-        return place * homes.count() + home;
+        return namespaces.groupRangeAt(place) * homes.count() + home;
     }
 
     /// Whether there is no `raft` namespace.
@@ -106,7 +112,23 @@ public final class PartitionPlan {
 
     /// The namespace whose keys a partition has.
     public Namespace namespaceOf(int partition) {
-        return namespaces.all().get(partition / homes.count());
+        return byGroupRange.getOrDefault(partition / homes.count(), DROPPED);
+    }
+
+    /// The namespace of a key.
+    public Namespace namespaceOf(Key key) {
+        return namespaces.of(key);
+    }
+
+    /// Where scripts and transactions without keys run: in the first `raft` namespace, which is `default` if that is
+    /// one. [#NONE] if there is none.
+    public int partitionWithoutKeys() {
+        for (int place = 0; place < namespaces.all().size(); place++) {
+            if (namespaces.all().get(place).isLed()) {
+                return numberOf(place, homesOf(place).getFirst());
+            }
+        }
+        return NONE;
     }
 
     /// The partition of the map whose replicas a partition has.
@@ -141,9 +163,14 @@ public final class PartitionPlan {
         return Collections.unmodifiableSortedMap(replicas);
     }
 
-    /// Whether a key must not be used at the moment, since it will belong to a namespace that is being added.
+    /// Whether a key must not be used at the moment, since its namespace is being added or changes its protocol.
     public boolean isReserved(Key key) {
         return namespaces.isReserved(key);
+    }
+
+    /// The name of the namespace of such keys; empty if there is none.
+    public String reserved() {
+        return namespaces.reserved();
     }
 
     /// Whether there are such keys.

@@ -218,6 +218,7 @@ public final class Shard implements AutoCloseable {
             replicas = next;
             settings = changed;
             links.follow(nodes());
+            before.keySet().stream().filter(number -> !next.containsKey(number)).forEach(this::drop);
             next.forEach((number, one) -> {
                 if (!one.equals(before.get(number))) {
                     call(number, one);
@@ -231,15 +232,27 @@ public final class Shard implements AutoCloseable {
     private void adjust(int number, Replicas current, boolean hasLostData) {
         HostedPartition hosted = partitions.get(number);
         if (!current.has(supplies.self())) {
-            hosting.drop(number, hosted != null);
-            if (hosted != null) {
-                hosted.leave();
-                partitions.remove(number);
-            }
+            dropReplica(number);
         } else if (hosted == null) {
             hosting.add(number, StoredShard.blank(supplies.self(), current, !hasLostData));
         } else {
             touch(hosted).follow(current);
+        }
+    }
+
+    /// Forgets a partition whose namespace has changed its protocol. Calls that are open end with their timeout.
+    private void drop(int number) {
+        dropReplica(number);
+        called.remove(number);
+        members.remove(number);
+        caughtUp.remove(number);
+    }
+
+    private void dropReplica(int number) {
+        HostedPartition hosted = partitions.remove(number);
+        hosting.drop(number, hosted != null);
+        if (hosted != null) {
+            hosted.leave();
         }
     }
 
@@ -372,9 +385,9 @@ public final class Shard implements AutoCloseable {
     public void call(int partition, PartitionCaller.Call call, int timeoutMillis) {
         CalledPartition one = called.get(partition);
         if (one == null) {
-            throw new IllegalArgumentException("there is no partition " + partition);
-        }
-        if (disk.refuses(call.commands(), one.members)) {
+            // Its namespace has changed its protocol since the command was read.
+            supplies.clients().gaveUp(call.id(), false);
+        } else if (disk.refuses(call.commands(), one.members)) {
             supplies.clients().answered(call.id(), ShardClients.DISK_FULL, new Served(supplies.self(), 0));
         } else if (reachesMajority(one.members)) {
             run(() -> {

@@ -82,7 +82,9 @@ final class StoredShard {
                         partitions.put(number, StoredPartition.of(Objects.requireNonNull(blank), settings)));
             }
             if (owner != NOBODY && owner != disk.incarnation()) {
-                suspendAll();
+                if (!partitions.isEmpty()) {
+                    suspendAll();
+                }
                 rows.belongTo(disk.incarnation());
             }
         } catch (UncheckedIOException unreadable) {

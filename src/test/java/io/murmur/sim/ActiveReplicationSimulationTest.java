@@ -268,6 +268,7 @@ class ActiveReplicationSimulationTest {
                 "WEED_WITH_ENOUGH",
                 "AGREE_WHEN_WEEDED",
                 "WAIT_FOR_LEAVING_REPLICA",
+                "REFUSE_RESERVED_KEYS",
                 "END_BATCH_BEFORE_EPOCH",
                 "REFUSE_PAGE_BEHIND_LOG"
             })
@@ -374,6 +375,7 @@ class ActiveReplicationSimulationTest {
                     FETCH_FROM_REPLICAS,
                     WEED_WITH_ENOUGH,
                     AGREE_WHEN_WEEDED,
+                    REFUSE_RESERVED_KEYS,
                     WAIT_FOR_LEAVING_REPLICA,
                     END_BATCH_BEFORE_EPOCH,
                     REFUSE_PAGE_BEHIND_LOG,

@@ -12,10 +12,13 @@ public enum Feature {
     DATABASES(2),
 
     /// Members, the places of replicas and the namespaces can change.
-    EPOCHS(3);
+    EPOCHS(3),
+
+    /// A namespace without keys can get or lose `protocol = raft`.
+    PROTOCOL_CHANGES(4);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 3;
+    static final int OWN_LEVEL = 4;
 
     private final int level;
 

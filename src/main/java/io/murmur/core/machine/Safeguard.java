@@ -265,6 +265,10 @@ public enum Safeguard {
     /// gone from it: keys that are written meanwhile pass as equal. Keeps: deletes stay deleted.
     AGREE_WHEN_WEEDED,
 
+    /// A replica creates no event for a key whose namespace is being added, changes its protocol, or has a leader. A
+    /// late write would be hidden by the change. Keeps: acknowledged writes stay.
+    REFUSE_RESERVED_KEYS,
+
     /// A session does not go on without a write that it has seen, while a former replica may still hand that over.
     WAIT_FOR_LEAVING_REPLICA,
 

@@ -1,7 +1,6 @@
 package io.murmur.core.namespace;
 
 import io.murmur.core.machine.Invariant;
-import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.value.ConflictRule;
 
 /// The settings of a namespace. They are the same on every node of the cluster.
@@ -69,9 +68,9 @@ public record Namespace(
     /// @param replicas W of the write
     public boolean pushes(int replicas) {
         return switch (protocol) {
-            case ACTIVE -> true;
+            // A write may still be under way when its namespace gets a leader. Replicas refuse it then.
+            case ACTIVE, RAFT -> true;
             case PASSIVE -> replicas > 1;
-            case RAFT -> throw new InvariantViolation("nobody coordinates writes of raft namespaces");
         };
     }
 

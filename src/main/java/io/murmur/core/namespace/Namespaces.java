@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,20 +20,31 @@ public final class Namespaces implements NamespaceSource {
     private final List<Namespace> all;
     private final List<byte[]> prefixes;
     private final boolean isChanging;
-    private final byte @Nullable [] reserved;
+    private final List<Integer> groupRanges;
+    private final byte @Nullable [] reservedPrefix;
+    private final int reservedPlace;
+    private final String reserved;
 
     /// @param fallback the default namespace
     /// @param named the other namespaces, with distinct names
     public Namespaces(Namespace fallback, List<Namespace> named) {
-        this(fallback, named, false, null);
+        this(fallback, named, IntStream.rangeClosed(0, named.size()).boxed().toList(), false, null);
     }
 
-    private Namespaces(Namespace fallback, List<Namespace> named, boolean isChanging, @Nullable String reserved) {
+    private Namespaces(
+            Namespace fallback,
+            List<Namespace> named,
+            List<Integer> groupRanges,
+            boolean isChanging,
+            @Nullable String reserved) {
         this.isChanging = isChanging;
-        this.reserved = reserved == null ? null : prefixOf(reserved);
+        this.groupRanges = List.copyOf(groupRanges);
+        this.reserved = reserved == null ? "" : reserved;
         this.fallback = fallback;
         this.named = List.copyOf(named);
         this.all = Stream.concat(Stream.of(fallback), this.named.stream()).toList();
+        this.reservedPlace = all.stream().map(Namespace::name).toList().indexOf(reserved);
+        this.reservedPrefix = reserved == null || reservedPlace >= 0 ? null : prefixOf(reserved);
         this.prefixes = new ArrayList<>(named.size());
         for (Namespace namespace : this.named) {
             prefixes.add(prefixOf(namespace.name()));
@@ -45,9 +57,23 @@ public final class Namespaces implements NamespaceSource {
 
     /// The same namespaces while their quorums, or the number of replicas, change.
     ///
-    /// @param reserved a namespace that is being added, whose keys nobody may use meanwhile; null if there is none
+    /// @param reserved a namespace that is being added or changes its protocol, so that its keys must not be
+    ///     used; null if there is none
     public Namespaces changing(@Nullable String reserved) {
-        return new Namespaces(fallback, named, true, reserved);
+        return new Namespaces(fallback, named, groupRanges, true, reserved);
+    }
+
+    /// The same namespaces with other numbers for their Raft groups.
+    ///
+    /// @param ranges see [#groupRangeAt], in the order of [#all]
+    public Namespaces withGroupRanges(List<Integer> ranges) {
+        return new Namespaces(fallback, named, ranges, false, null);
+    }
+
+    /// Which range of numbers the Raft groups of a namespace have. It is the namespace's place in [#all] until a
+    /// protocol changes. A range is never used twice, so new groups cannot meet the logs and rows of earlier ones.
+    public int groupRangeAt(int place) {
+        return groupRanges.get(place);
     }
 
     @Override
@@ -57,12 +83,19 @@ public final class Namespaces implements NamespaceSource {
 
     /// Whether some keys must not be used at the moment.
     public boolean hasReserved() {
-        return reserved != null;
+        return !reserved.isEmpty();
     }
 
-    /// Whether a key will belong to a namespace that is being added.
+    /// The name of the namespace whose keys must not be used; empty if there is none.
+    public String reserved() {
+        return reserved;
+    }
+
+    /// Whether a key belongs to a namespace that is being added or changes its protocol.
     public boolean isReserved(Key key) {
-        return reserved != null && hasPrefix(key, reserved);
+        return reservedPrefix != null
+                ? hasPrefix(key, reservedPrefix)
+                : reservedPlace >= 0 && placeOf(key) == reservedPlace;
     }
 
     /// The least W at which a write may have been acknowledged, unless its client asked for less.

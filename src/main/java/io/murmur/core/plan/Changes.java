@@ -72,11 +72,23 @@ final class Changes {
             throw new PlanRefused(name + " has not asked to join yet; start it with the address of a member in"
                     + " murmur.cluster.nodes, and with murmur.cluster.join-token");
         } else if (member.state() == State.ACTIVE) {
-            throw new PlanRefused(name + " holds data already; if it lacks its share, plan balance");
+            throw new PlanRefused(name + activeBecause(name));
         } else if (!isReachable(member)) {
             throw new PlanRefused(name + " cannot be reached, so it could not fetch its replicas");
         }
         return member;
+    }
+
+    /// A member is active from the commit on, before it has any data.
+    private String activeBecause(String name) {
+        Member before = next.last.member(name);
+        Planning.Plan running = next.last.planning().plan();
+        if (before == null || before.state() != State.ACTIVE) {
+            return " gets its replicas by another change of the draft; murmur plan shows it";
+        }
+        return running != null && running.target().names(before.node())
+                ? " gets its share by the plan that runs; murmur plan watch shows how far that is"
+                : " holds data already; if it lacks its share, plan balance";
     }
 
     private boolean isReachable(Member member) {

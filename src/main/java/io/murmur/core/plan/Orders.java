@@ -43,6 +43,26 @@ public final class Orders {
         return drafted;
     }
 
+    /// Refuses a change of replicas or namespaces while a plan runs. Call it before the change is compared with the
+    /// rules in force, which that plan may be about to replace.
+    public static void requireNoPlan(FormedCluster last) {
+        Planning.Plan plan = last.planning().plan();
+        if (plan != null) {
+            throw new PlanRefused("replicas and namespaces change only while no other plan runs, and this one does: "
+                    + Steps.wordsOf(plan) + ". Wait for it with murmur plan watch, or end it with murmur plan abort");
+        }
+    }
+
+    /// The refusal of a change of replicas or namespaces that asks for the rules in force.
+    public static PlanRefused nothingToChange(FormedCluster last) {
+        return last.planning().draft().stream()
+                .filter(change -> change.rules() != null)
+                .findFirst()
+                .map(change -> new PlanRefused("that is in force, but the draft has another change: " + change
+                        + ". murmur plan abort forgets the draft"))
+                .orElseGet(() -> new PlanRefused("that is how it is already"));
+    }
+
     /// The epoch that a commit would propose, without the nodes that are announced and have not come yet.
     public static FormedCluster preview(FormedCluster last, Viewpoint viewpoint) {
         NextEpoch next = new NextEpoch(last, viewpoint);

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// What a node proposes by itself to carry out a plan, once it has done its part.
 ///
 /// A plan moves replicas first. If it changes the rules, each member then catches up in all its partitions, and a
-/// namespace that is added is searched for keys. Nodes that were to leave take themselves out, and the plan ends.
-
+/// namespace that is added or changes its protocol is searched for keys. Nodes that were to leave take themselves out,
+/// and the plan ends.
 public final class Steps {
 
     /// How the outcome of a plan begins that was carried out to its end.
     public static final String DONE = "The last plan is done: ";
 
-    /// Whether keys have the prefix of a namespace that is being added.
+    /// Whether the namespace that is being added, or changes its protocol, has keys.
     public enum Prefix {
         UNKNOWN,
         FREE,
@@ -44,12 +44,12 @@ public final class Steps {
         return plan != null && plan.awaited().contains(node) && Moves.left(formed.partitionMap(), plan.target()) == 0;
     }
 
-    /// Whether a node has to search for keys of the namespace that is being added. All members refuse them by now.
+    /// Whether a node has to search for keys of the reserved namespace. All members refuse them by now.
     public static boolean searches(FormedCluster formed, NodeId node) {
         Planning.Plan plan = formed.planning().plan();
         return plan != null
                 && plan.awaited().isEmpty()
-                && formed.addedNamespace() != null
+                && formed.reservedNamespace() != null
                 && formed.nodes().getFirst().equals(node);
     }
 
@@ -94,7 +94,7 @@ public final class Steps {
             awaited.retainAll(last.nodes());
             // The search for keys asks replicas only. The epoch of each partition is that of the commit, or a later
             // one.
-            boolean mayHideKeys = last.addedNamespace() != null && facts.emptyEpoch() < map.epochOf(0);
+            boolean mayHideKeys = last.reservedNamespace() != null && facts.emptyEpoch() < map.epochOf(0);
             if (catchesUpAll(last, self) && hasCaughtUpAll(map, self, facts) && !mayHideKeys) {
                 awaited.remove(self);
             }
@@ -128,12 +128,15 @@ public final class Steps {
                 || !plan.awaited().isEmpty()
                 || !next.unclaimed().isEmpty()
                 || next.members.values().stream().anyMatch(member -> member.state() == State.LEAVING);
-        String added = next.last.addedNamespace();
-        if (waits || (added != null && prefix == Prefix.UNKNOWN)) {
+        String reserved = next.last.reservedNamespace();
+        if (waits || (reserved != null && prefix == Prefix.UNKNOWN)) {
             return;
         }
-        if (added != null && prefix == Prefix.USED) {
-            next.end("The last plan has failed: keys begin with \"" + added + ":\", so that namespace was not added.");
+        if (reserved != null && prefix == Prefix.USED) {
+            next.end("The last plan has failed: "
+                    + (next.rules.has(reserved)
+                            ? "the namespace " + reserved + " has keys, so it was not changed."
+                            : "keys begin with \"" + reserved + ":\", so that namespace was not added."));
         } else {
             next.rules = plan.rules();
             next.end(DONE + wordsOf(plan) + ".");

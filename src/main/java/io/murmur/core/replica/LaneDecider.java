@@ -7,6 +7,7 @@ import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.namespace.NamespaceSource;
+import io.murmur.core.namespace.Namespaces;
 import io.murmur.core.replica.event.Recorded;
 import io.murmur.core.replica.event.ReplicaEvent;
 import io.murmur.core.replica.event.ReplicaNotice;
@@ -133,7 +134,9 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 long epoch = cluster.epochOf(routing.partition());
                 draft.replyNow(
                         loaded.from(), new ReplicaReply.StaleEpoch(routing.correlation(), routing.partition(), epoch));
-            } else if (replica == null || !isItsBusiness(loaded.request(), cluster)) {
+            } else if (replica == null
+                    || !isItsBusiness(loaded.request(), cluster)
+                    || writesReservedKey(loaded.request())) {
                 draft.refuse(loaded, Refusal.NOT_AN_OWNER);
             } else if (refused != null) {
                 draft.refuse(loaded, refused);
@@ -155,6 +158,13 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 }
             }
         }
+    }
+
+    private boolean writesReservedKey(ReplicaRequest.Change request) {
+        Namespaces current = namespaces.current();
+        return request instanceof ReplicaRequest.CreateEvent create
+                && (current.isReserved(create.key()) || current.of(create.key()).isLed())
+                && safeguards.has(Safeguard.REFUSE_RESERVED_KEYS);
     }
 
     /// A joining node stores what it is sent, and creates nothing. Who stands in for a replica takes part in what

@@ -40,10 +40,16 @@ public record Call(Request request, Workspace keys, Client client, int valueByte
         }
         Key key = Key.in(database, name);
         if (!keys.surroundings().holds(key)) {
+            if (keys.surroundings().isReserved(key)) {
+                throw new Aborted(
+                        "TRYAGAIN",
+                        "the namespace of a key is being added or changed; nothing was done, try again in a moment");
+            }
             throw new CommandError(
                     "CROSSSLOT",
                     "the key '" + Request.ofBytes(name).text(0, SHOWN_BYTES)
-                            + "' is in another namespace or slot than the command runs in");
+                            + "' is in another namespace or slot than the command runs in; its namespace is "
+                            + keys.surroundings().namespaceOf(key));
         }
         return key;
     }

@@ -13,6 +13,16 @@ public interface Surroundings {
         return true;
     }
 
+    /// Whether a key must not be used at the moment, since its namespace is being added or changes its protocol.
+    default boolean isReserved(Key key) {
+        return false;
+    }
+
+    /// The name of the namespace of a key, for errors.
+    default String namespaceOf(Key key) {
+        return "default";
+    }
+
     /// Whether the keys whose names begin like that of `prefix` belong to this partition, as far as they are in one
     /// namespace.
     default boolean holdsAllWith(Key prefix) {

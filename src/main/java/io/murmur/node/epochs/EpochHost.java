@@ -188,6 +188,11 @@ public final class EpochHost implements EpochActor.Host {
                 : "not all members run a version whose cluster can change; upgrade all of them first";
     }
 
+    /// Whether all members can change the protocol of a namespace.
+    boolean changesProtocols() {
+        return features.has(Feature.PROTOCOL_CHANGES);
+    }
+
     boolean isMember() {
         return formed.nameOf(data.identity().node()) != null;
     }

@@ -132,8 +132,11 @@ final class PlanReport {
                 .filter(change -> Orders.isAnnounced(change) && formed.member(change.name()) == null)
                 .forEach(change -> notes.add(change.name() + " is not counted yet: start it, then commit"));
         if (!plan.rules().equals(formed.rules())) {
-            if (shown.addedNamespace() == null) {
+            String reserved = shown.reservedNamespace();
+            if (reserved == null) {
                 notes.add("until the plan ends, reads and writes need the greater one of the old and the new quorum");
+            } else {
+                notes.add("until the plan ends, commands on keys of the namespace " + reserved + " get TRYAGAIN");
             }
             if (plan.rules().replicas() == 1 && formed.rules().replicas() > 1) {
                 notes.add("with one replica, a disk that is lost takes its keys with it");
@@ -199,8 +202,8 @@ final class PlanReport {
                             .filter(Objects::nonNull)
                             .collect(Collectors.joining(", "))
                     + " to catch up");
-        } else if (left == 0 && formed.addedNamespace() != null) {
-            waits.add("a search for keys that begin with \"" + formed.addedNamespace() + ":\"");
+        } else if (left == 0 && formed.reservedNamespace() != null) {
+            waits.add("a search for keys of the namespace " + formed.reservedNamespace());
         }
         return waits;
     }

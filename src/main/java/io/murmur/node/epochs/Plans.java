@@ -2,7 +2,6 @@ package io.murmur.node.epochs;
 
 import io.murmur.core.bootstrap.durable.FormedCluster;
 import io.murmur.core.bootstrap.durable.Planning;
-import io.murmur.core.bootstrap.durable.SettingsText;
 import io.murmur.core.plan.Orders;
 import io.murmur.core.plan.PlanRefused;
 import io.murmur.core.plan.Steps;
@@ -12,15 +11,17 @@ import io.murmur.node.settings.NodeAddress;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.status.PlanDocument;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /// Carries out what operators ask with `murmur plan`. Thread-safe.
 public final class Plans implements PlanService {
 
-    /// So long a draft looks for keys of a new namespace. The search that counts comes after the commit.
+    /// So long a draft looks for keys that it would hide. The search that counts comes after the commit.
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final EpochHost host;
@@ -59,7 +60,7 @@ public final class Plans implements PlanService {
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> orderOf(String action, List<String> words) {
         Planning.Kind kind = Planning.Kind.of(action);
         if (kind == Planning.Kind.NAMESPACE && !words.isEmpty()) {
-            requireNoKeys(words.getFirst());
+            requireNoKeys(changesOf(kind, words, host.formed()).getFirst());
         }
         return switch (action) {
             case "commit" -> Orders::commit;
@@ -74,13 +75,35 @@ public final class Plans implements PlanService {
         };
     }
 
-    private void requireNoKeys(String name) {
-        long untilNanos = System.nanoTime() + LOOK_NANOS;
-        if (!SettingsText.namesIn(host.formed().rules().settings()).contains(name)
-                && search.search(name, () -> System.nanoTime() - untilNanos < 0) == Steps.Prefix.USED) {
-            throw new PlanRefused("there are keys that begin with \"" + name
-                    + ":\", which the new namespace would hide; delete them, or choose another name");
+    private void requireNoKeys(Planning.Change change) {
+        FormedCluster.Rules rules = host.formed().rules();
+        String name = rules.storedDifferentlyBy(Objects.requireNonNull(change.rules()));
+        if (name == null) {
+            return;
+        } else if (rules.has(name) && !host.changesProtocols()) {
+            throw new PlanRefused("not all members run a version that can change the protocol of a namespace to or from"
+                    + " raft; upgrade all of them first");
         }
+        long untilNanos = System.nanoTime() + LOOK_NANOS;
+        if (search.search(name, () -> System.nanoTime() - untilNanos < 0) == Steps.Prefix.USED) {
+            throw new PlanRefused(
+                    rules.has(name)
+                            ? "the namespace " + name
+                                    + " has keys, which this change would hide; delete them in all databases,"
+                                    + " or add a namespace under another name"
+                            : "there are keys that begin with \"" + name
+                                    + ":\", which the new namespace would hide; delete them, or choose another name");
+        }
+    }
+
+    /// The rules that a change leads to.
+    private static FormedCluster.Rules changed(FormedCluster last, UnaryOperator<FormedCluster.Rules> change) {
+        Orders.requireNoPlan(last);
+        FormedCluster.Rules rules = change.apply(last.rules());
+        if (rules.equals(last.rules())) {
+            throw Orders.nothingToChange(last);
+        }
+        return rules;
     }
 
     private static List<Planning.Change> changesOf(Planning.Kind kind, List<String> words, FormedCluster last) {
@@ -107,11 +130,13 @@ public final class Plans implements PlanService {
             }
             case REPLICAS -> {
                 String number = counted(words, 1, 1).getFirst();
-                yield List.of(new Planning.Change(kind, "", number, ClusterRules.withReplicas(last.rules(), number)));
+                yield List.of(new Planning.Change(
+                        kind, "", number, changed(last, old -> ClusterRules.withReplicas(old, number))));
             }
             case NAMESPACE -> {
                 List<String> settings = counted(words, 1, Integer.MAX_VALUE).subList(1, words.size());
-                FormedCluster.Rules rules = ClusterRules.withNamespace(last.rules(), words.getFirst(), settings);
+                FormedCluster.Rules rules =
+                        changed(last, old -> ClusterRules.withNamespace(old, words.getFirst(), settings));
                 yield List.of(new Planning.Change(kind, words.getFirst(), String.join(" ", settings), rules));
             }
             case BALANCE -> List.of(new Planning.Change(kind, "", ""));

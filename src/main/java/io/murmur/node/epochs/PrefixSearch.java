@@ -2,11 +2,11 @@ package io.murmur.node.epochs;
 
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.namespace.NamespaceSource;
+import io.murmur.core.namespace.Namespaces;
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.plan.Steps;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Looks for keys of a namespace that is to be added: they would be hidden by it. Thread-safe.
+/// Looks for keys of a namespace that is to be added or to change its protocol. The change would hide them.
+/// Thread-safe.
 public final class PrefixSearch {
 
     private static final int PAGE_KEYS = 1_000;
@@ -24,6 +25,7 @@ public final class PrefixSearch {
     private static final long AGAIN_MILLIS = 1_000;
 
     private final ClientOperations operations;
+    private final NamespaceSource namespaces;
     private final int partitions;
     private final IntSupplier databases;
     private volatile @Nullable Search last;
@@ -32,7 +34,9 @@ public final class PrefixSearch {
     private record Search(long plan, CompletableFuture<Steps.Prefix> found) {}
 
     /// @param databases how many of them are in use
-    public PrefixSearch(ClientOperations operations, int partitions, IntSupplier databases) {
+    public PrefixSearch(
+            ClientOperations operations, NamespaceSource namespaces, int partitions, IntSupplier databases) {
+        this.namespaces = namespaces;
         this.operations = operations;
         this.partitions = partitions;
         this.databases = databases;
@@ -43,7 +47,7 @@ public final class PrefixSearch {
     /// @param commandMillis how long writes may still be under way that began before the keys were refused
     public Steps.Prefix of(FormedCluster formed, long commandMillis) {
         long plan = Objects.requireNonNull(formed.planning().plan()).begunMillis();
-        String name = Objects.requireNonNull(formed.addedNamespace());
+        String name = Objects.requireNonNull(formed.reservedNamespace());
         Search search = last;
         if (search == null
                 || search.plan() != plan
@@ -59,7 +63,7 @@ public final class PrefixSearch {
 
     /// Goes through all keys while `goesOn` says so. Blocks.
     Steps.Prefix search(String name, BooleanSupplier goesOn) {
-        byte[] prefix = (name + ":").getBytes(StandardCharsets.UTF_8);
+        Namespaces reserving = namespaces.current().changing(name);
         for (int at = 0; at < partitions * databases.getAsInt(); at++) {
             Outcome page = new Outcome.Listed(List.of(), 0, false);
             while (page instanceof Outcome.Listed(_, var from, var isLast) && !isLast) {
@@ -69,15 +73,11 @@ public final class PrefixSearch {
                 page = answer.join();
                 if (!(page instanceof Outcome.Listed(var keys, _, _)) || !goesOn.getAsBoolean()) {
                     return Steps.Prefix.UNKNOWN;
-                } else if (keys.stream().anyMatch(key -> begins(key.name(), prefix))) {
+                } else if (keys.stream().anyMatch(reserving::isReserved)) {
                     return Steps.Prefix.USED;
                 }
             }
         }
         return Steps.Prefix.FREE;
-    }
-
-    private static boolean begins(byte[] name, byte[] prefix) {
-        return name.length >= prefix.length && Arrays.equals(name, 0, prefix.length, prefix, 0, prefix.length);
     }
 }

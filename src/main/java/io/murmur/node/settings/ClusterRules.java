@@ -33,6 +33,10 @@ public final class ClusterRules {
     private static final String RAFT = "raft";
     private static final List<String> QUORUMS = List.of("write-quorum", "read-quorum");
     private static final int REPLICAS_MAX = 64;
+    private static final String TOGETHER = "together";
+
+    /// With the greatest number of partitions, the number of a group still fits into an `int`.
+    private static final int GROUP_RANGE_MAX = 100_000;
 
     private ClusterRules() {}
 
@@ -61,11 +65,38 @@ public final class ClusterRules {
                     one.sloppy(),
                     one.together()));
         }
-        return new Namespaces(both.getFirst(), both.subList(1, both.size())).changing(formed.addedNamespace());
+        return new Namespaces(both.getFirst(), both.subList(1, both.size()))
+                .withGroupRanges(groupRangesOf(formed.rules()))
+                .changing(formed.reservedNamespace());
     }
 
     private static Namespaces read(FormedCluster.Rules rules) throws BadSettings {
-        return read(valuesOf(rules), rules.replicas()).namespaces();
+        return read(valuesOf(rules), rules.replicas()).namespaces().withGroupRanges(groupRangesOf(rules));
+    }
+
+    /// See [Namespaces#groupRangeAt].
+    private static List<Integer> groupRangesOf(FormedCluster.Rules rules) {
+        var parsed = SettingsText.parse(rules.settings());
+        List<Integer> ranges = new ArrayList<>();
+        for (String name : SettingsText.namesIn(rules.settings())) {
+            String stored =
+                    parsed.getOrDefault(name, Collections.emptySortedMap()).get(SettingsText.GROUP_RANGE);
+            ranges.add(stored == null ? ranges.size() : Integer.parseInt(stored));
+        }
+        return ranges;
+    }
+
+    /// Adds to a text the ranges that differ from the places of their namespaces. Without any, earlier versions can
+    /// read the text.
+    private static String withGroupRanges(String canonical, List<Integer> ranges) {
+        String[] texts = canonical.split(" ", -1);
+        for (int place = 0; place < texts.length; place++) {
+            if (ranges.get(place) != place) {
+                texts[place] =
+                        texts[place].replace("}", "," + SettingsText.GROUP_RANGE + "=" + ranges.get(place) + "}");
+            }
+        }
+        return String.join(" ", texts);
     }
 
     /// Values by namespace and key, in the order of the text.
@@ -75,6 +106,7 @@ public final class ClusterRules {
         for (String name : SettingsText.namesIn(rules.settings())) {
             values.put(name, new TreeMap<>(parsed.getOrDefault(name, Collections.emptySortedMap())));
         }
+        values.values().forEach(one -> one.remove(SettingsText.GROUP_RANGE));
         return values;
     }
 
@@ -107,10 +139,10 @@ public final class ClusterRules {
             Map<String, Map<String, String>> values, int replicas, FormedCluster.Rules before) {
         try {
             String end = before.settings().endsWith(SettingsText.WITH_DATABASES) ? SettingsText.WITH_DATABASES : "";
-            var rules = new FormedCluster.Rules(replicas, read(values, replicas).canonical() + end);
-            if (rules.equals(before)) {
-                throw new PlanRefused("that is how it is already");
-            } else if (rules.settings().length() > ClusterTerms.SETTINGS_MAX) {
+            String canonical = read(values, replicas).canonical();
+            var rules = new FormedCluster.Rules(
+                    replicas, withGroupRanges(canonical, groupRangesAfter(before, canonical)) + end);
+            if (rules.settings().length() > ClusterTerms.SETTINGS_MAX) {
                 throw new PlanRefused(
                         "the settings of all namespaces take at most " + ClusterTerms.SETTINGS_MAX + " characters");
             }
@@ -118,6 +150,23 @@ public final class ClusterRules {
         } catch (BadSettings wrong) {
             throw new PlanRefused(String.join("; ", wrong.problems()));
         }
+    }
+
+    /// A namespace that is added, or stored in another way, gets a range that none has had.
+    private static List<Integer> groupRangesAfter(FormedCluster.Rules before, String canonical) {
+        List<Integer> ranges = groupRangesOf(before);
+        String changed = before.storedDifferentlyBy(new FormedCluster.Rules(before.replicas(), canonical));
+        if (changed != null) {
+            int unused = Collections.max(ranges) + 1;
+            if (unused > GROUP_RANGE_MAX) {
+                throw new PlanRefused("a cluster can add or change namespaces " + GROUP_RANGE_MAX + " times at most");
+            } else if (before.has(changed)) {
+                ranges.set(SettingsText.namesIn(canonical).indexOf(changed), unused);
+            } else {
+                ranges.add(unused);
+            }
+        }
+        return ranges;
     }
 
     /// Which guarantees some rules give up, a sentence for each.
@@ -171,9 +220,12 @@ public final class ClusterRules {
             QUORUMS.forEach(key -> after.put(key, protocol.equals(PASSIVE) ? "1" : "majority"));
         }
         after.putAll(given);
-        if (before != null && (protocol.equals(RAFT) || RAFT.equals(before.get(PROTOCOL))) && !after.equals(before)) {
-            throw new PlanRefused("a namespace keeps the way in which its keys are stored, so it cannot get or lose"
-                    + " protocol = raft, nor change its settings with it; add one under another name");
+        if (before != null && protocol.equals(RAFT)) {
+            given.forEach((key, value) -> {
+                if (!key.equals(PROTOCOL) && !key.equals(TOGETHER) && !value.equals(before.get(key))) {
+                    throw new PlanRefused(key + " has no meaning with protocol = raft, only together has");
+                }
+            });
         }
         values.put(name, after);
         return rulesOf(values, rules.replicas(), rules);

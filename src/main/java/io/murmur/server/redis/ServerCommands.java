@@ -18,6 +18,7 @@ import io.murmur.server.redis.data.OperationIds;
 import io.murmur.server.redis.keyspace.KeyspaceCommands;
 import io.murmur.server.redis.keyspace.KeyspaceLines;
 import io.murmur.server.redis.pubsub.PubSubCommands;
+import io.murmur.server.redis.raft.NamespaceErrors;
 import io.murmur.server.redis.raft.RaftCommands;
 import io.murmur.server.redis.raft.TransactionCommands;
 import io.murmur.server.redis.sortedset.SortedSetCommands;
@@ -88,7 +89,7 @@ final class ServerCommands {
             registry.route(raft);
         }
         new TransactionCommands(raft).writeInto(registry);
-        return registry.complete();
+        return registry.complete((facts, call) -> NamespaceErrors.needsLeader(facts, call, keys));
     }
 
     private @Nullable RaftCommands raftCommands(ShownClusterCache cluster) {

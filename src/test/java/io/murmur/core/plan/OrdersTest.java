@@ -352,4 +352,24 @@ final class OrdersTest {
                 cluster.formed().nodes().subList(1, 4),
                 cluster.formed().stewards().nodes());
     }
+
+    /// The rules in force are not what an operator wants to hear of while a plan or a draft replaces them.
+    @Test
+    void namesThePlanOrDraftThatStandsInTheWay() {
+        PlannedCluster three = new PlannedCluster(3, 3, 4);
+        assertEquals(
+                "that is how it is already",
+                Orders.nothingToChange(three.formed()).getMessage());
+        three.draft(three.replicas(1));
+        assertTrue(String.valueOf(Orders.nothingToChange(three.formed()).getMessage())
+                .contains("another change: replicas 1"));
+        three.order(Orders::commit);
+        PlanRefused running = assertThrows(PlanRefused.class, () -> Orders.requireNoPlan(three.formed()));
+        assertTrue(String.valueOf(running.getMessage()).contains("this one does: replicas 1"));
+
+        three.settle();
+        three.admit(three.applicant("n4", true));
+        PlanRefused joining = assertThrows(PlanRefused.class, () -> three.draft(new Change(Kind.JOIN, "n4", "")));
+        assertTrue(String.valueOf(joining.getMessage()).contains("gets its share by the plan that runs"));
+    }
 }

@@ -135,6 +135,15 @@ public final class PlannedCluster {
                 new FormedCluster.Rules(rules.replicas(), rules.settings() + " " + name + "{protocol=raft}"));
     }
 
+    /// Gives the namespace `default` a leader.
+    Change defaultWithLeader() {
+        return new Change(
+                Kind.NAMESPACE,
+                "default",
+                "protocol=raft",
+                new FormedCluster.Rules(formed().rules().replicas(), "default{protocol=raft}"));
+    }
+
     void draft(Change... changes) {
         order((last, viewpoint) -> Orders.draft(last, viewpoint, List.of(changes)));
     }

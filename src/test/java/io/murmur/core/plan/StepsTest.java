@@ -97,7 +97,7 @@ final class StepsTest {
         cluster.down.add("n4");
         cluster.settle();
         assertEquals(List.of(cluster.member("n4").node()), plan().awaited());
-        assertEquals("r", cluster.formed().addedNamespace());
+        assertEquals("r", cluster.formed().reservedNamespace());
         assertFalse(Steps.searches(cluster.formed(), cluster.member("n1").node()));
 
         cluster.down.clear();
@@ -148,5 +148,26 @@ final class StepsTest {
         assertFalse(Steps.isDue(cluster.formed()));
         assertEquals(Moves.AT_ONCE, cluster.held("n5"));
         assertEquals(State.ACTIVE, cluster.member("n5").state());
+    }
+
+    @Test
+    void changesAProtocolOnlyAfterAllMembersKnowOfItAndNoKeyWasFound() {
+        cluster.prefix = Steps.Prefix.USED;
+        cluster.carryOut(cluster.defaultWithLeader());
+        assertEquals(
+                "The last plan has failed: the namespace default has keys, so it was not changed.",
+                cluster.formed().planning().outcome());
+
+        cluster.prefix = Steps.Prefix.FREE;
+        cluster.down.add("n3");
+        cluster.carryOut(cluster.defaultWithLeader());
+        assertEquals("default", cluster.formed().reservedNamespace());
+        cluster.order(Orders::abort);
+        assertNull(cluster.formed().reservedNamespace());
+        assertEquals(PlannedCluster.SETTINGS, cluster.formed().rules().settings());
+
+        cluster.down.clear();
+        cluster.carryOut(cluster.defaultWithLeader());
+        assertEquals("default{protocol=raft}", cluster.formed().rules().settings());
     }
 }

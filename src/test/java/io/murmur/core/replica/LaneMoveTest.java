@@ -52,4 +52,15 @@ class LaneMoveTest {
         return TestLane.replies(decision.sendNow().isEmpty() ? decision.afterDurable() : decision.sendNow())
                 .getFirst();
     }
+
+    /// A write that was forwarded or delayed must not arrive behind the search for keys.
+    @Test
+    void createsNoEventThatAChangeOfProtocolWouldHide() {
+        for (String key : List.of("reserved:k", "led:k")) {
+            TestLane lane = new TestLane(0xA);
+            assertInstanceOf(ReplicaReply.Refused.class, answerOf(lane, lane.set(key, "v", null)));
+            TestLane careless = new TestLane(0xA, Safeguards.without(Safeguard.REFUSE_RESERVED_KEYS));
+            assertInstanceOf(ReplicaReply.EventCreated.class, answerOf(careless, careless.set(key, "v", null)));
+        }
+    }
 }

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /// One node's lane with its disk, for tests that go step by step. It has partitions 0 and 1. Keys without a
 /// prefix are in the default namespace, whose writes are synced. Writes of `os:*` are not synced. In `last:*`
 /// the last writer wins. Writes of `passive:*` are not sent to other replicas. In `sloppy:*` substitutes may
-/// accept writes for unreachable replicas.
+/// accept writes for unreachable replicas. `led:*` has a leader, and `reserved:*` is being added.
 final class TestLane {
 
     static final long EPOCH = 7;
@@ -52,28 +52,30 @@ final class TestLane {
     static final long WALL = 1_700_000_000_000L;
 
     private static final Namespaces NAMESPACES = new Namespaces(
-            TestNamespace.active("default", 2, 2),
-            List.of(
-                    new Namespace(
-                            "os",
-                            2,
-                            2,
-                            ConflictRule.SIBLINGS,
-                            false,
-                            ReplicationProtocol.ACTIVE,
-                            ReadRepair.BLOCKING,
-                            false),
-                    new Namespace(
-                            "last",
-                            2,
-                            2,
-                            ConflictRule.LAST_WRITER,
-                            true,
-                            ReplicationProtocol.ACTIVE,
-                            ReadRepair.BLOCKING,
-                            false),
-                    TestNamespace.passive("passive", 1),
-                    TestNamespace.active("sloppy", 2, 2, true)));
+                    TestNamespace.active("default", 2, 2),
+                    List.of(
+                            new Namespace(
+                                    "os",
+                                    2,
+                                    2,
+                                    ConflictRule.SIBLINGS,
+                                    false,
+                                    ReplicationProtocol.ACTIVE,
+                                    ReadRepair.BLOCKING,
+                                    false),
+                            new Namespace(
+                                    "last",
+                                    2,
+                                    2,
+                                    ConflictRule.LAST_WRITER,
+                                    true,
+                                    ReplicationProtocol.ACTIVE,
+                                    ReadRepair.BLOCKING,
+                                    false),
+                            TestNamespace.passive("passive", 1),
+                            TestNamespace.active("sloppy", 2, 2, true),
+                            Namespace.led("led", 2, true)))
+            .changing("reserved");
 
     /// The content of the data directory.
     ///

@@ -19,6 +19,8 @@ import io.murmur.node.configuration.BadSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -89,11 +91,11 @@ final class ClusterRulesTest {
     }
 
     @Test
-    void refusesANumberOfReplicasThatIsNoneOrTheSame() {
+    void refusesANumberOfReplicasThatIsNone() {
         for (String number : List.of("0", "65", "-1", "three", "", "99999999999")) {
             assertRefused("a whole number from 1 to 64", () -> ClusterRules.withReplicas(rules, number));
         }
-        assertRefused("that is how it is already", () -> ClusterRules.withReplicas(rules, "3"));
+        assertEquals(rules, ClusterRules.withReplicas(rules, "3"));
     }
 
     @Test
@@ -140,11 +142,47 @@ final class ClusterRulesTest {
     }
 
     @Test
-    void refusesToChangeHowKeysAreStored() {
-        assertRefused("add one under another name", () -> with("all", "protocol=raft"));
-        assertRefused("add one under another name", () -> with("orders", "protocol=active"));
-        assertRefused("add one under another name", () -> with("orders", "together=off"));
-        assertRefused("that is how it is already", () -> with("orders", "protocol=raft"));
+    void reservesTheKeysOfANamespaceWhileTheirStorageChanges() throws BadSettings {
+        assertEquals("all:1", reserved(with("all", "protocol=raft")));
+        assertEquals("orders:1", reserved(with("orders", "protocol=active")));
+        assertEquals("orders:1", reserved(with("orders", "together=off")));
+        assertEquals("plain other:1", reserved(with("default", "protocol=raft")));
+        assertEquals("", reserved(with("all", "protocol=passive")));
+        assertEquals(rules, with("orders", "protocol=raft"));
+        assertRefused("no meaning with protocol = raft", () -> with("orders", "conflict=last-writer"));
+    }
+
+    private String reserved(Rules after) throws BadSettings {
+        Namespaces changing = inForce(rules, after);
+        return Stream.of("plain", "other:1", "all:1", "cache:1", "orders:1")
+                .filter(key -> changing.isReserved(Key.of(key)))
+                .collect(Collectors.joining(" "));
+    }
+
+    /// Logs and rows on disk are found by these numbers.
+    @Test
+    void keepsTheRaftGroupsOfOtherNamespacesAndNeverUsesOnesAgain() throws BadSettings {
+        Rules led = with("default", "protocol=raft");
+        assertEquals(List.of(0, 1, 2, 3), groupRanges(rules, led));
+        assertEquals(List.of(4, 1, 2, 3), groupRanges(led, led));
+        Rules back = ClusterRules.withNamespace(led, "default", List.of("protocol=active"));
+        assertEquals(List.of(4, 1, 2, 3), groupRanges(led, back));
+        Rules added = ClusterRules.withNamespace(back, "jobs", List.of("protocol=raft"));
+        Rules again =
+                ClusterRules.withReplicas(ClusterRules.withNamespace(added, "default", List.of("protocol=raft")), "2");
+        assertEquals(List.of(7, 1, 2, 3, 6), groupRanges(again, again));
+    }
+
+    @Test
+    void addsANamespaceInAFormThatTheReleasedVersionReads() {
+        assertFalse(with("jobs", "protocol=raft").settings().contains(SettingsText.GROUP_RANGE));
+    }
+
+    private List<Integer> groupRanges(Rules before, Rules after) throws BadSettings {
+        Namespaces namespaces = inForce(before, after);
+        return IntStream.range(0, namespaces.all().size())
+                .mapToObj(namespaces::groupRangeAt)
+                .toList();
     }
 
     @Test

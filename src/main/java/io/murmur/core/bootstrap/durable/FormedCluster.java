@@ -8,7 +8,6 @@ import io.murmur.core.ring.ClusterId;
 import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.ring.Partitions;
 import io.murmur.core.ring.Planner;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -85,7 +84,18 @@ public record FormedCluster(
     ///
     /// @param replicas N
     /// @param settings of the namespaces, see [SettingsText]
-    public record Rules(int replicas, String settings) {}
+    public record Rules(int replicas, String settings) {
+
+        /// Whether there is a namespace of this name.
+        public boolean has(String namespace) {
+            return SettingsText.namesIn(settings).contains(namespace);
+        }
+
+        /// The namespace that `next` adds, or stores in another way; null if there is none.
+        public @Nullable String storedDifferentlyBy(Rules next) {
+            return SettingsText.firstStoredDifferently(settings, next.settings);
+        }
+    }
 
     /// The nodes of which a majority decides the next epoch.
     ///
@@ -211,12 +221,11 @@ public record FormedCluster(
         return plan == null || plan.rules().equals(rules) ? null : plan.rules();
     }
 
-    /// The name of the namespace that a plan is about to add; null if none does.
-    public @Nullable String addedNamespace() {
+    /// The namespace that a plan is about to add, or to store in another way; null if there is none. The plan succeeds
+    /// only if that namespace has no keys.
+    public @Nullable String reservedNamespace() {
         Rules next = nextRules();
-        List<String> names = new ArrayList<>(next == null ? List.of() : SettingsText.namesIn(next.settings()));
-        names.removeAll(SettingsText.namesIn(rules.settings()));
-        return names.isEmpty() ? null : names.getFirst();
+        return next == null ? null : rules.storedDifferentlyBy(next);
     }
 
     /// The binary form (`src/docs/formats.md`, "Epochs").

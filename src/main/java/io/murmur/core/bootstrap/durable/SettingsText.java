@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Parses the settings of namespaces as a cluster stores them ([ClusterTerms#settings]): `name{key=value,...}`,
 /// separated by spaces.
@@ -15,6 +16,10 @@ public final class SettingsText {
 
     /// Ends the text of all clusters that this version forms.
     public static final String WITH_DATABASES = " :{databases=16}";
+
+    /// The key for the range of numbers that the Raft groups of a namespace have, if that is not its place in the text.
+    /// No configuration file has this key.
+    public static final String GROUP_RANGE = "group-range";
 
     /// Values of keys that are missing in a text. They never change, since clusters may have been formed before
     /// these keys existed.
@@ -52,6 +57,24 @@ public final class SettingsText {
                 .map(one -> one.substring(0, Math.max(0, one.indexOf('{'))))
                 .filter(name -> !name.isEmpty() && !name.equals(":"))
                 .toList();
+    }
+
+    /// The first namespace that `after` adds, or whose keys it stores in another way than `before`: with or without a
+    /// leader, together or spread. Null if there is none.
+    static @Nullable String firstStoredDifferently(String before, String after) {
+        var old = parse(before);
+        var next = parse(after);
+        return namesIn(after).stream()
+                .filter(name -> !storageOf(old.get(name)).equals(storageOf(next.get(name))))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static String storageOf(@Nullable SortedMap<String, String> values) {
+        if (values == null) {
+            return "none";
+        }
+        return "raft".equals(values.get("protocol")) ? "together=" + values.get("together") : "leaderless";
     }
 
     /// Values by namespace and key; empty if `text` has another format.

@@ -15,6 +15,7 @@ import io.murmur.server.redis.session.Transaction;
 import io.murmur.server.redis.session.UserUsage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Maps command names to handlers. Filled once when the server starts, then read by any thread.
@@ -114,11 +115,17 @@ public final class CommandRegistry {
     }
 
     /// Throws if `commands.txt` calls a command served that has no handler.
-    public CommandRegistry complete() {
+    ///
+    /// @param needsLeader the error for a command that only `raft` namespaces serve, on other keys
+    public CommandRegistry complete(BiFunction<CommandFacts, Call, Reply> needsLeader) {
         for (CommandFacts facts : table.all()) {
             if (facts.state() == CommandState.RAFT) {
                 // What other namespaces say to it.
-                serve(facts.name(), call -> call.answer(call.session().refuse(facts.refusal())), false, false);
+                serve(
+                        facts.name(),
+                        call -> call.answer(call.session().refuse(needsLeader.apply(facts, call))),
+                        false,
+                        false);
             } else if (facts.isServed()
                     && served.get(facts.name()) == null
                     && table.servedUnder(facts).isEmpty()) {
@@ -161,7 +168,8 @@ public final class CommandRegistry {
 
     private @Nullable Entry routed(Request request, Session session) {
         CommandRoute elsewhere = route;
-        CommandFacts facts = elsewhere == null || !elsewhere.isOpen() ? null : factsOf(request);
+        boolean asks = elsewhere != null && (elsewhere.isOpen() || session.transaction() != null);
+        CommandFacts facts = asks ? factsOf(request) : null;
         if (elsewhere == null || facts == null || !facts.accepts(request.size())) {
             return null;
         }

@@ -7,6 +7,7 @@ import io.murmur.consensus.partition.Served;
 import io.murmur.core.access.Refusal;
 import io.murmur.core.access.User;
 import io.murmur.core.machine.Key;
+import io.murmur.core.namespace.Namespace;
 import io.murmur.core.operation.message.Failure;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.trace.Span;
@@ -47,22 +48,18 @@ public final class RaftCommands implements CommandRoute {
 
     static final Reply WATCH_INSIDE = Reply.error("WATCH inside MULTI is not allowed");
 
-    private static final Reply MIXED = new Reply.Failure(
-            "CROSSSLOT", "some of the keys are in a namespace with protocol = raft, others are not; not executed");
-    private static final Reply ELSEWHERE = new Reply.Failure(
-            "CROSSSLOT", "in this namespace the keys of another database are in other slots; not executed");
-    private static final Reply WATCHED_IN_VAIN = new Reply.Failure(
-            "EXECABORT",
+    private static final String WATCHED_IN_VAIN =
             "Transaction discarded, nothing of it was done: a watched key is in a namespace without protocol = raft,"
-                    + " where nobody can tell whether it has changed.");
+                    + " where nobody can tell whether it has changed.";
+    private static final Reply PROTOCOL_CHANGED = new Reply.Failure(
+            "EXECABORT", "Transaction discarded, nothing of it was done: the protocol of its namespace has changed.");
     private static final Reply MAY_HAVE_RUN = new Reply.Failure(
             "UNKNOWN", "the command may or may not have been carried out; look at the key before you repeat it");
     private static final Reply NOT_ONCE = new Reply.Failure(
             "NOTSUPPORTED",
             "KV.ONCE is for single commands on keys of namespaces with protocol = raft; not executed. Elsewhere KV.SET"
                     + " and KV.DEL take an ID.");
-    private static final Reply RESERVED = new Reply.Failure(
-            "TRYAGAIN", "a namespace for this key is being added; not executed, try again in a moment");
+
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
     private static final long WATCHED_BYTES_MAX = 2 << 20;
     private static final long WATCHED_KEY_BYTES = 24;
@@ -120,9 +117,21 @@ public final class RaftCommands implements CommandRoute {
         if (plan.hasReserved()
                 && placesOfKeys(facts, request).stream()
                         .anyMatch(at -> plan.isReserved(arguments.key(request, at, 0)))) {
-            return refusal(facts, RESERVED);
+            return refusal(facts, NamespaceErrors.reserved(plan.reserved()));
+        }
+        if (session.transaction() != null || facts.name().equals(WATCH)) {
+            noteLeaderless(facts, request, session, plan);
         }
         return plan.isEmpty() ? null : entryOf(facts, request, session, plan);
+    }
+
+    /// `EXEC` refuses such keys later, and names their namespace.
+    private void noteLeaderless(CommandFacts facts, Request request, Session session, PartitionPlan plan) {
+        placesOfKeys(facts, request).stream()
+                .map(at -> plan.namespaceOf(arguments.key(request, at, 0)))
+                .filter(namespace -> !namespace.isLed())
+                .findFirst()
+                .ifPresent(namespace -> session.noteLeaderless(NamespaceErrors.whereIs(namespace)));
     }
 
     private CommandRegistry.@Nullable Entry entryOf(
@@ -148,14 +157,17 @@ public final class RaftCommands implements CommandRoute {
             int one = plan.partitionOf(keys.get(i));
             partition = i == 0 ? one : partition;
             if (one != partition) {
-                fault = one == PartitionPlan.NONE || partition == PartitionPlan.NONE ? MIXED : Transaction.SPREAD;
+                fault = NamespaceErrors.apart(plan.namespaceOf(keys.getFirst()), plan.namespaceOf(keys.get(i)));
             }
         }
         if (fault == null && partition == PartitionPlan.NONE) {
             return null;
         }
         if (fault == null && !plan.isTogether(partition)) {
-            fault = faultOfSpread(facts, request, keys);
+            fault = faultOfSpread(facts, request, keys, plan.namespaceOf(partition));
+        }
+        if (fault == null && open != null && open.partition() != WatchedKeys.ANY && open.partition() != partition) {
+            fault = apart(open.partition(), partition);
         }
         if (fault != null) {
             return refusal(facts, fault);
@@ -163,16 +175,23 @@ public final class RaftCommands implements CommandRoute {
             int watched = partition;
             return new CommandRegistry.Entry(facts, facts.shownName(), call -> watch(call, watched, keys), true, false);
         } else if (!isKnown) {
-            return facts.isServed() ? refusal(facts, notServed(facts)) : null;
+            return facts.isServed()
+                    ? refusal(facts, NamespaceErrors.notServed(facts, plan.namespaceOf(partition)))
+                    : null;
         }
         return open != null ? queued(facts, partition) : plain(facts, partition);
+    }
+
+    private Reply apart(int partition, int other) {
+        PartitionPlan plan = plans.get();
+        return NamespaceErrors.apart(plan.namespaceOf(partition), plan.namespaceOf(other));
     }
 
     private boolean exists(long database) {
         return database >= 0 && database < databases.getAsInt();
     }
 
-    private static List<Integer> placesOfKeys(CommandFacts facts, Request request) {
+    static List<Integer> placesOfKeys(CommandFacts facts, Request request) {
         try {
             // Sharded channels stand where keys do, and belong to no namespace.
             return facts.group().equals("pubsub") ? List.of() : facts.keys().in(request);
@@ -190,13 +209,17 @@ public final class RaftCommands implements CommandRoute {
         } else if (facts.isSubcommand()) {
             return new CommandRegistry.Entry(facts, facts.shownName(), this::sendToAll, true, false);
         }
-        return facts.keys().hasAny() ? plain(facts, plans.get().members().firstKey()) : null;
+        return facts.keys().hasAny() ? plain(facts, plans.get().partitionWithoutKeys()) : null;
     }
 
     /// `SCRIPT`: each partition has scripts of its own.
     private void sendToAll(Call call) {
         PartitionPlan plan = plans.get();
         List<Reply> replies = new ArrayList<>();
+        if (plan.isEmpty()) {
+            // The last namespace with a leader has lost it since the command was read.
+            call.answer(FailureReplies.of(Failure.TRY_AGAIN));
+        }
         for (int partition : plan.members().keySet()) {
             // Like reads they may run beside each other, and be repeated.
             send(call, partition, true, callOf(call, false, List.of(), List.of(call.request())), reply -> {
@@ -219,7 +242,8 @@ public final class RaftCommands implements CommandRoute {
     }
 
     /// The rules of Redis Cluster, so that what works does not depend on how many partitions there are.
-    private static @Nullable Reply faultOfSpread(CommandFacts facts, Request request, List<Key> keys) {
+    private static @Nullable Reply faultOfSpread(
+            CommandFacts facts, Request request, List<Key> keys, Namespace namespace) {
         for (Key key : keys) {
             if (key.slot() != keys.getFirst().slot()) {
                 return Transaction.SPREAD;
@@ -229,13 +253,7 @@ public final class RaftCommands implements CommandRoute {
         for (int i = 3; facts.name().equals("COPY") && i < request.size(); i++) {
             namesDatabase |= request.is(i, "DB");
         }
-        return namesDatabase ? ELSEWHERE : null;
-    }
-
-    private static Reply notServed(CommandFacts facts) {
-        return new Reply.Failure(
-                "NOTSUPPORTED",
-                facts.name() + " is not served in namespaces with protocol = raft. Use a key of another namespace.");
+        return namesDatabase ? NamespaceErrors.otherDatabase(namespace) : null;
     }
 
     private static CommandRegistry.Entry refusal(CommandFacts facts, Reply reply) {
@@ -314,7 +332,11 @@ public final class RaftCommands implements CommandRoute {
         }
         WatchedKeys before = session.watched();
         if (before.partition() != WatchedKeys.ANY && before.partition() != partition) {
-            call.answer(Transaction.SPREAD);
+            call.answer(
+                    before.equals(WatchedKeys.VAIN)
+                            ? new Reply.Failure(
+                                    "CROSSSLOT", "a key without a leader is watched already." + session.unwatchable())
+                            : apart(before.partition(), partition));
             return;
         }
         if (call.request().weight()
@@ -342,7 +364,8 @@ public final class RaftCommands implements CommandRoute {
     /// Carries out a transaction, unless a watched key has changed.
     void execute(Call call, Transaction transaction, WatchedKeys watched) {
         if (watched.equals(WatchedKeys.VAIN)) {
-            call.answer(WATCHED_IN_VAIN);
+            call.answer(new Reply.Failure(
+                    "EXECABORT", WATCHED_IN_VAIN + call.session().unwatchable()));
             return;
         }
         User user = call.session().checked();
@@ -357,7 +380,13 @@ public final class RaftCommands implements CommandRoute {
         }
         int partition = transaction.partition() == WatchedKeys.ANY ? watched.partition() : transaction.partition();
         if (watched.partition() != WatchedKeys.ANY && watched.partition() != partition) {
-            call.answer(Transaction.SPREAD);
+            call.answer(apart(watched.partition(), partition));
+            return;
+        }
+        PartitionPlan plan = plans.get();
+        partition = partition == WatchedKeys.ANY ? plan.partitionWithoutKeys() : partition;
+        if (!plan.members().containsKey(partition)) {
+            call.answer(PROTOCOL_CHANGED);
             return;
         }
         List<Request> requests =
@@ -366,7 +395,7 @@ public final class RaftCommands implements CommandRoute {
         // An empty transaction still tells whether watched keys have changed.
         send(
                 call,
-                partition == WatchedKeys.ANY ? plans.get().members().firstKey() : partition,
+                partition,
                 false,
                 callOf(call, true, watched.keys(), requests.isEmpty() ? List.of(Request.of("PING")) : requests),
                 reply -> {

@@ -61,7 +61,7 @@ public final class TransactionCommands {
         session.endTransaction(refusal != null);
         if (isEmpty && watched.keys().isEmpty()) {
             call.answer(Replies.EMPTY);
-        } else if (refusal == null && raft != null && raft.isInUse()) {
+        } else if (refusal == null && raft != null) {
             raft.execute(call, open, watched);
         } else if (refusal != null) {
             call.answer(session.database() == 0 ? refusal : eachRefused(open, refusal));

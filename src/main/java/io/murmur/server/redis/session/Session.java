@@ -50,6 +50,7 @@ public final class Session {
     private volatile WatchedKeys watched = WatchedKeys.NONE;
     private final SessionBuffers buffers = new SessionBuffers();
     private volatile boolean isBlocked;
+    private String unwatchable = "";
 
     /// A new session.
     ///
@@ -311,6 +312,23 @@ public final class Session {
     /// The order of commands on keys of `raft` namespaces.
     public PartitionOrder order() {
         return order;
+    }
+
+    /// Notes that a key of `WATCH`, or of the open transaction, has no leader.
+    ///
+    /// @param sentence names its namespace
+    public void noteLeaderless(String sentence) {
+        Transaction open = transaction;
+        if (open != null) {
+            open.noteLeaderless(sentence);
+        } else {
+            unwatchable = " " + sentence;
+        }
+    }
+
+    /// The end of an error about the last watched key without a leader.
+    public String unwatchable() {
+        return unwatchable;
     }
 
     /// The keys that must not change before `EXEC`.

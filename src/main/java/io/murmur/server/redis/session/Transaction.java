@@ -38,6 +38,7 @@ public final class Transaction {
     private Reply.@Nullable Failure fault;
     private String foreign = "";
     private int foreigners;
+    private String leaderless = "";
 
     /// @param database of the connection at `MULTI`
     Transaction(int database) {
@@ -104,6 +105,11 @@ public final class Transaction {
         }
     }
 
+    /// @param sentence names the namespace of a key that no transaction can have
+    void noteLeaderless(String sentence) {
+        leaderless = " " + sentence;
+    }
+
     void refuse(Reply.Failure failure) {
         if (!isToldAtOnce(failure)) {
             add();
@@ -132,12 +138,12 @@ public final class Transaction {
         } else if (foreigners > 0 && commands.size() + foreigners == queued()) {
             return aborted(", nothing of it was done: " + foreign + " cannot be in one. Send it without MULTI.");
         }
-        return aborted(
-                partition == WatchedKeys.ANY
+        return aborted((partition == WatchedKeys.ANY
                         ? ", nothing of it was done: only keys of namespaces with protocol = raft can be in one. Sent"
                                 + " without MULTI, its commands are carried out one by one."
                         : ", nothing of it was done: a transaction takes only commands on keys of one namespace with"
-                                + " protocol = raft, scripts, SELECT, PUBLISH, PING, ECHO and TIME.");
+                                + " protocol = raft, scripts, SELECT, PUBLISH, PING, ECHO and TIME.")
+                + leaderless);
     }
 
     private static Reply aborted(String reason) {

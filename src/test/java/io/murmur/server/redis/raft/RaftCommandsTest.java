@@ -161,6 +161,24 @@ final class RaftCommandsTest {
     }
 
     @Test
+    void namesTheNamespaceThatCausesAnError() throws IOException {
+        String leaderless = "the namespace default (protocol = active)";
+        assertTrue(client.ask("LPUSH", "plain", "1").contains(leaderless));
+        assertTrue(transact("SET plain 1").contains(leaderless));
+        assertEquals("OK", client.ask("WATCH", "plain"));
+        assertTrue(transact("SET raft:a 1").contains(leaderless));
+        assertTrue(client.ask("MGET", "raft:a", "plain")
+                .contains("raft (protocol = raft) and default (protocol = active)"));
+        assertTrue(transact("SET raft:a 1", "SET spread:a 1")
+                .contains("raft (protocol = raft) and spread (protocol = raft)"));
+        assertTrue(client.ask("MOVE", "spread:a", "1").contains("the namespace spread"));
+        assertTrue(client.ask("EVAL", "return redis.call('get', 'spread:a')", "1", "raft:a")
+                .contains("its namespace is spread"));
+        assertEquals(
+                "-CROSSSLOT Keys in request don't hash to the same slot", client.ask("MGET", "spread:a", "spread:b"));
+    }
+
+    @Test
     void namesTheWayOutOfOtherNamespaces() throws IOException {
         String refused = client.ask("SETNX", "plain", "1");
         assertTrue(refused.startsWith("-NOTSUPPORTED SETNX needs keys of a namespace with protocol = raft"), refused);
