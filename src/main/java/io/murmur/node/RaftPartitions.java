@@ -136,7 +136,7 @@ final class RaftPartitions implements AutoCloseable {
             ShardSettings changed = settingsOf(settings, data);
             boolean hasLostData = data.isRebuilding();
             loop.execute(() -> opened.follow(next.replicas(), changed, hasLostData));
-        } else if (!next.isEmpty() || data.file(MARK).read() != null) {
+        } else if (!next.isEmpty() || data.file(RowFiles.MARK).read() != null) {
             // Files of earlier partitions are opened even if none is left. A restored backup is noted in them now, or
             // it would suspend the replicas of a namespace that gets a leader later.
             open(settings, data, around);
