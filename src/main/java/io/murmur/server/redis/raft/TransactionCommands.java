@@ -49,13 +49,13 @@ public final class TransactionCommands {
     private void execute(Call call) {
         Session session = call.session();
         Transaction open = session.transaction();
-        WatchedKeys watched = session.watched();
-        session.watch(WatchedKeys.NONE);
         if (open == null) {
             session.endTransaction(false);
             call.answer(Reply.error("EXEC without MULTI"));
             return;
         }
+        WatchedKeys watched = session.watched();
+        session.watch(WatchedKeys.NONE);
         boolean isEmpty = raft != null && raft.isInUse() && open.isEmpty();
         Reply refusal = isEmpty ? null : open.refusal();
         session.endTransaction(refusal != null);
@@ -80,8 +80,11 @@ public final class TransactionCommands {
     private static void discard(Call call) {
         Session session = call.session();
         boolean isDiscarded = session.transaction() != null || session.wasRefusedAtExec();
+        if (session.transaction() != null) {
+            // Outside a transaction the keys stay watched: the client still relies on them at its next EXEC.
+            session.watch(WatchedKeys.NONE);
+        }
         session.endTransaction(false);
-        session.watch(WatchedKeys.NONE);
         call.answer(isDiscarded ? Replies.OK : Reply.error("DISCARD without MULTI"));
     }
 

@@ -83,6 +83,22 @@ final class RaftCommandsTest {
     }
 
     @Test
+    void keepsWatchingAfterExecOrDiscardWithoutMulti() throws IOException {
+        for (String stray : List.of("EXEC", "DISCARD")) {
+            client.ask("WATCH", "raft:a");
+            other.ask("SET", "raft:a", "theirs");
+            assertEquals("-ERR " + stray + " without MULTI", client.ask(stray));
+            assertEquals("[OK, QUEUED, nil]", transact("SET raft:a mine"), stray);
+        }
+
+        assertTrue(transact("SET plain 1").contains("EXECABORT"));
+        client.ask("WATCH", "raft:a");
+        other.ask("SET", "raft:a", "theirs");
+        assertEquals("OK", client.ask("DISCARD"), "accepted once after a refused EXEC");
+        assertEquals("[OK, QUEUED, nil]", transact("SET raft:a mine"));
+    }
+
+    @Test
     void keepsScriptsAndMovedKeysOutOfDatabasesThatAreOff() throws IOException {
         String script = "redis.call('select', ARGV[1]); return redis.call('set', KEYS[1], ARGV[1])";
         server.databases(false);
