@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The facts about every command that Murmur serves or refuses by name, in the order of `commands.txt`. Immutable.
@@ -21,6 +23,8 @@ public final class CommandTable {
     private final List<CommandFacts> all;
     private final NameTable<CommandFacts> byName;
 
+    private final Set<String> containers = new TreeSet<>();
+
     private CommandTable(List<CommandFacts> all) {
         this.all = Collections.unmodifiableList(all);
         this.byName = new NameTable<>(all.size());
@@ -31,6 +35,8 @@ public final class CommandTable {
             int space = facts.name().indexOf(' ');
             if (space > 0 && byName.get(facts.name().substring(0, space)) == null) {
                 throw new IllegalArgumentException("the container of " + facts.name() + " is missing");
+            } else if (space > 0) {
+                containers.add(facts.name().substring(0, space));
             }
         }
     }
@@ -127,6 +133,11 @@ public final class CommandTable {
         return all.stream()
                 .filter(facts -> facts.name().startsWith(container.name() + " "))
                 .toList();
+    }
+
+    /// Whether the command has subcommands.
+    public boolean isContainer(CommandFacts facts) {
+        return containers.contains(facts.name());
     }
 
     /// The served commands, without subcommands.

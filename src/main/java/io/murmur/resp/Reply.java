@@ -15,8 +15,8 @@ public sealed interface Reply {
     /// A double, which may be infinite. In RESP2 it is sent as a bulk string.
     record Real(double value) implements Reply {
 
-        /// Integers up to this size are exact in a double, and are written without a fraction.
-        private static final double WHOLE_MAX = 0x1p52;
+        /// Redis writes integers up to this size with all their digits.
+        private static final double WHOLE_MAX = 0x1p62;
         private static final int ZEROS_BEHIND_MAX = 7;
         private static final int ZEROS_BEFORE_MAX = 4;
 
@@ -25,7 +25,7 @@ public sealed interface Reply {
             if (Double.isInfinite(value)) {
                 return value > 0 ? "inf" : "-inf";
             }
-            if (value == Math.rint(value) && Math.abs(value) < WHOLE_MAX) {
+            if (value == Math.rint(value) && Math.abs(value) <= WHOLE_MAX) {
                 return Long.toString((long) value);
             }
             BigDecimal shortest = new BigDecimal(Double.toString(value)).stripTrailingZeros();
@@ -52,7 +52,13 @@ public sealed interface Reply {
     ///
     /// @param code first word of the error, in capitals, for programs
     /// @param sentence the rest of the error, for people
-    record Failure(String code, String sentence) implements Reply {}
+    record Failure(String code, String sentence) implements Reply {
+
+        /// The error as the client gets it.
+        public String text() {
+            return sentence.isEmpty() ? code : code + " " + sentence;
+        }
+    }
 
     record Truth(boolean value) implements Reply {}
 

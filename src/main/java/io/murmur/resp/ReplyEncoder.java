@@ -53,7 +53,7 @@ public final class ReplyEncoder {
         switch (reply) {
             case Reply.Bulk bulk -> bulk('$', bulk.bytes(), sink);
             case Reply.Simple(var text) -> simple(text, sink);
-            case Reply.Failure(var code, var sentence) -> line('-', code + " " + sentence, sink);
+            case Reply.Failure failure -> line('-', failure.text(), sink);
             case Reply.Whole(var value) -> header(':', value, sink);
             case Reply.Real real when three -> line(',', real.text(), sink);
             case Reply.Real real -> bulk('$', ascii(real.text()), sink);
@@ -95,7 +95,7 @@ public final class ReplyEncoder {
 
     private static void line(char marker, String text, ByteSink sink) {
         sink.put(marker);
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = ReplyText.encode(text);
         for (int i = 0; i < bytes.length; i++) {
             if (bytes[i] == '\r' || bytes[i] == '\n') {
                 bytes[i] = ' ';
@@ -106,7 +106,7 @@ public final class ReplyEncoder {
     }
 
     private static void verbatim(String text, boolean three, ByteSink sink) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = ReplyText.encode(text);
         if (!three) {
             bulk('$', bytes, sink);
             return;

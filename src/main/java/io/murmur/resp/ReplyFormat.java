@@ -3,7 +3,6 @@ package io.murmur.resp;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +40,7 @@ public final class ReplyFormat {
             case Reply.Simple(var text) -> text(SIMPLE, text, out);
             case Reply.Failure(var code, var sentence) -> {
                 text(FAILURE, code, out);
-                out.bytes(sentence.getBytes(StandardCharsets.UTF_8));
+                out.bytes(ReplyText.encode(sentence));
             }
             case Reply.Truth(var value) -> out.u8(value ? TRUE : FALSE);
             case Reply.Null _ -> out.u8(NULL);
@@ -55,7 +54,7 @@ public final class ReplyFormat {
     }
 
     private static void text(int kind, String text, BytesWriter out) {
-        out.u8(kind).bytes(text.getBytes(StandardCharsets.UTF_8));
+        out.u8(kind).bytes(ReplyText.encode(text));
     }
 
     private static void elements(int kind, List<Reply> elements, BytesWriter out) {
@@ -89,7 +88,7 @@ public final class ReplyFormat {
     }
 
     private static String text(BytesReader in) {
-        return new String(in.bytes(), StandardCharsets.UTF_8);
+        return ReplyText.decode(in.bytes());
     }
 
     private static Reply pairs(List<Reply> elements) {

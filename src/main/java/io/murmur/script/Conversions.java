@@ -5,11 +5,11 @@ import static io.murmur.script.lua.Values.NIL;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.resp.ReplyText;
 import io.murmur.script.lua.Budget;
 import io.murmur.script.lua.Numbers;
 import io.murmur.script.lua.Table;
 import io.murmur.script.lua.Values;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ final class Conversions {
             }
             case Reply.Whole(var number) -> (double) number;
             case Reply.Simple(var text) -> wrap("ok", encode(text));
-            case Reply.Failure(var code, var sentence) -> wrap("err", encode(code + " " + sentence));
+            case Reply.Failure failure -> wrap("err", encode(failure.text()));
             case Reply.Null _, Reply.NoListing _ -> isResp3 ? NIL : false;
             case Reply.Real real -> isResp3 ? wrap("double", real.value()) : encode(real.text());
             case Reply.Truth(var truth) -> isResp3 ? Boolean.valueOf(truth) : Double.valueOf(truth ? 1 : 0);
@@ -57,7 +57,7 @@ final class Conversions {
     }
 
     private String encode(String text) {
-        return budget.counted(Values.text(text.getBytes(StandardCharsets.UTF_8)));
+        return budget.counted(Values.text(ReplyText.encode(text)));
     }
 
     private Table verbatim(String text) {
@@ -149,19 +149,33 @@ final class Conversions {
 
     /// An error whose code is the first word of `message`.
     Reply toFailure(String message, String suffix) {
-        String text = line(message) + suffix;
+        String text = withoutLineEnds(line(message) + suffix);
         int space = text.indexOf(' ');
-        return space < 0
+        return space < 0 || space == text.length() - 1
                 ? new Reply.Failure(text, "")
                 : new Reply.Failure(text.substring(0, space), text.substring(space + 1));
     }
 
+    /// Removes line breaks from the end of an error, as Redis does.
+    static String withoutLineEnds(String text) {
+        int to = text.length();
+        while (to > 0 && isLineEnd(text.charAt(to - 1))) {
+            to--;
+        }
+        return text.substring(0, to);
+    }
+
+    static boolean isLineEnd(char letter) {
+        return letter == '\r' || letter == '\n';
+    }
+
+    /// Redis reads a status or an error as a string of C, which ends at a zero byte.
     private String line(String text) {
-        return decode(text.substring(0, Math.min(text.length(), LINE_BYTES_MAX)));
+        return decode(Numbers.beforeZero(text.substring(0, Math.min(text.length(), LINE_BYTES_MAX))));
     }
 
     private String decode(String text) {
         budget.retain((long) Character.BYTES * text.length());
-        return new String(Values.bytes(text), StandardCharsets.UTF_8);
+        return ReplyText.decode(Values.bytes(text));
     }
 }

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class RedisLibrary {
     private static final List<String> LOG_LEVELS = List.of("LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING");
     private static final List<String> REPLICATION_MODES = List.of("REPL_NONE", "REPL_AOF", "REPL_REPLICA", "REPL_ALL");
-    /// A number in a command keeps all its bits.
-    private static final int ARGUMENT_DIGITS = 17;
+    private static final int FRACTION_STEPS = 150;
     private static final int ARGUMENT_STEPS = 20;
     private static final int DIGEST_STEPS = 40;
     private static final String NO_COMMAND = "Please specify at least one argument for this redis lib call";
@@ -70,9 +69,7 @@ final class RedisLibrary {
         byte[][] words = new byte[in.size()][];
         long bytes = 0;
         for (int i = 0; i < words.length; i++) {
-            Object value = in.at(i) instanceof Double number
-                    ? Numbers.general(number, ARGUMENT_DIGITS, in.budget())
-                    : in.at(i);
+            Object value = in.at(i) instanceof Double number ? wordOf(number, in) : in.at(i);
             if (!(value instanceof String word)) {
                 return null;
             }
@@ -82,6 +79,15 @@ final class RedisLibrary {
             words[i] = Values.bytes(word);
         }
         return words.length == 0 ? null : Request.ofBytes(words);
+    }
+
+    /// The shortest text that keeps all bits of the number.
+    private static String wordOf(double number, Arguments in) {
+        if (Double.isNaN(number)) {
+            return Numbers.general(number, Numbers.DIGITS, in.budget());
+        }
+        in.budget().work(number == (long) number ? 0 : FRACTION_STEPS);
+        return new Reply.Real(number).text();
     }
 
     private boolean isAllowed(Arguments in) {
@@ -113,8 +119,15 @@ final class RedisLibrary {
         if (!isError) {
             return conversions.wrap("ok", text);
         }
-        String message = text.startsWith("-") ? text.substring(1) : text;
-        return conversions.wrap("err", in.budget().counted(message.contains(" ") ? message : "ERR " + message));
+        String message = Numbers.beforeZero(text.startsWith("-") ? text.substring(1) : text);
+        int space = message.indexOf(' ');
+        String code = space < 0 ? "ERR " : message.substring(0, space + 1);
+        int from = space + 1;
+        while (from < message.length() && Conversions.isLineEnd(message.charAt(from))) {
+            from++;
+        }
+        return conversions.wrap(
+                "err", in.budget().counted(code + Conversions.withoutLineEnds(message.substring(from))));
     }
 
     private Object[] setProtocol(Arguments in) {

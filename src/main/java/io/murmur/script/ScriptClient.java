@@ -51,8 +51,11 @@ final class ScriptClient {
     @Nullable
     CommandFacts find(Request request) {
         CommandFacts facts = table.find(request.at(0));
-        CommandFacts subcommand = facts == null || facts.keys().hasAny() ? null : table.findSubcommand(request);
-        return subcommand == null ? facts : subcommand;
+        if (facts == null || facts.keys().hasAny() || request.size() == 1) {
+            return facts;
+        }
+        CommandFacts subcommand = table.findSubcommand(request);
+        return subcommand == null && !table.isContainer(facts) ? facts : subcommand;
     }
 
     /// The error if the user may not send `request`, else null.

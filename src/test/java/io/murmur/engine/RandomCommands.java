@@ -16,9 +16,8 @@ import java.util.stream.IntStream;
 /// Draws commands, with arguments that are right, at the limit, or wrong.
 ///
 /// A template names the kind of each argument; what follows a `|` is a list of options of which some are drawn. Left
-/// out, since Redis 7.0 differs from later versions: wrong ranges of `BITCOUNT` and `BITPOS` where the range does not
-/// matter. Left out, too: hexadecimal floats, numbers far below what `BITFIELD` can hold, which Redis saturates to the
-/// greatest one, and times so short that a key ends meanwhile.
+/// out: hexadecimal floats, numbers far below what `BITFIELD` can hold, which Redis saturates to the greatest one, and
+/// times so short that a key ends meanwhile.
 final class RandomCommands {
 
     private static final String[] TEMPLATES = {
@@ -52,6 +51,11 @@ final class RandomCommands {
         "APPEND bits value",
         "BITCOUNT bits small small",
         "BITCOUNT bits small small unit",
+        "BITCOUNT key small small | unit",
+        "BITCOUNT key small",
+        "BITPOS key bit small | small; unit",
+        "GETBIT key far",
+        "BITFIELD_RO key GET type far",
         "BITPOS bits bit",
         "BITPOS bits bit small",
         "BITPOS bits bit small small",
@@ -81,7 +85,8 @@ final class RandomCommands {
         "PEXPIRETIME key",
     };
 
-    /// Sorted sets with the key `lex` have one score only, or their order by name would not be defined.
+    /// Sorted sets with the key `lex` have one score only, and in `rising` scores rise with the names. Else their
+    /// order by name would not be defined.
     private static final String[] OF_COLLECTIONS = """
         LPUSH list members
         RPUSH list members
@@ -152,8 +157,8 @@ final class RandomCommands {
         ZCARD zset
         ZSCORE zset member
         ZMSCORE zset members
-        ZRANK zset member
-        ZREVRANK zset member
+        ZRANK zset member | WITHSCORE
+        ZREVRANK zset member | WITHSCORE; WITHSCORES
         ZPOPMIN zset | small
         ZPOPMAX zset | small
         BZPOPMIN zset zset timeout
@@ -175,6 +180,10 @@ final class RandomCommands {
         ZRANGE lex name name BYLEX | REV; WITHSCORES; LIMIT small small
         ZRANGEBYLEX lex name name | LIMIT small small
         ZREVRANGEBYLEX lex name name | LIMIT small small
+        ZADD rising 1 m1 2 m2 2 m20 3 m3 4 m4 5 m5
+        ZRANGEBYLEX rising name name | LIMIT small small
+        ZREVRANGEBYLEX rising name name
+        ZREMRANGEBYLEX rising name name
         ZLEXCOUNT lex name name
         ZREMRANGEBYLEX lex name name
         ZUNION two zset set | WEIGHTS score score; AGGREGATE aggregate; WITHSCORES
@@ -283,6 +292,8 @@ final class RandomCommands {
         "1.",
         ".5",
         "1e-30",
+        "-1e-18",
+        "1e18",
     };
     private static final String[] TYPES = {
         "u1", "u2", "u8", "i8", "u16", "i5", "i64", "u63", "i63", "u64", "i65", "u0", "x8", "i", "i1",
@@ -372,6 +383,7 @@ final class RandomCommands {
             case "float" -> one(FLOATS);
             case "small" -> random.nextInt(20) == 0 ? one(NUMBERS) : Integer.toString(random.nextInt(40) - 20);
             case "place" -> random.nextInt(20) == 0 ? "-1" : Integer.toString(random.nextInt(200));
+            case "far" -> one("4294967295", "4294967296", "#536870911", "#4294967295", "134217728");
             case "offset" -> (random.nextBoolean() ? "#" : "") + random.nextInt(20);
             case "bit" -> random.nextInt(20) == 0 ? "2" : Integer.toString(random.nextInt(2));
             case "unit" -> one("BYTE", "BIT", "bit");

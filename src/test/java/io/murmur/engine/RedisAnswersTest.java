@@ -2,8 +2,8 @@ package io.murmur.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.core.machine.Key;
 import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Notice;
@@ -12,23 +12,19 @@ import io.murmur.resp.CommandState;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import io.murmur.resp.ReplyEncoder;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
-import io.murmur.server.redis.fixture.ReplyReader;
-import java.io.ByteArrayInputStream;
+import io.murmur.server.redis.fixture.ExactClient;
+import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.server.redis.fixture.RealRedis;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,66 +32,36 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.opentest4j.AssertionFailedError;
 
-/// Sends the same random commands to the engine and to a real Redis, and compares all answers and keyspace events. At
-/// each `DUMP` both sides restore the payload of the other one, and go on with that.
+/// Sends the same random commands to the engine and to a real Redis, and compares all answers, keyspace events, and
+/// which commands change a watched key. At each `DUMP` both sides restore both payloads.
 ///
-/// `-Dmurmur.commands=100000` sends more, `-Dmurmur.seed=7` those of one seed. What may differ: [#DIFFERENCES],
-/// remaining times by some seconds, and what [RandomCommands] leaves out.
+/// `-Dmurmur.commands=100000` sends more, `-Dmurmur.seed=7` those of one seed. What may differ: [RedisDifferences],
+/// and what [RandomCommands] leaves out.
 @Execution(ExecutionMode.CONCURRENT)
 final class RedisAnswersTest {
+
     private static final int COMMANDS = Integer.getInteger("murmur.commands", 20_000);
     private static final int COMMANDS_PER_SEED = 500;
-    private static final long SECONDS_APART_MAX = 60;
-
-    /// Takes what may differ out of the answers to commands that begin in some way.
-    private record Difference(Pattern commands, UnaryOperator<String> without) {
-        static Difference in(String commands, String part, UnaryOperator<String> replacement) {
-            Pattern parts = Pattern.compile(part, Pattern.DOTALL);
-            return new Difference(
-                    Pattern.compile(commands),
-                    answer -> parts.matcher(answer)
-                            .replaceAll(found -> Matcher.quoteReplacement(replacement.apply(found.group()))));
-        }
-    }
-
-    private static final List<Difference> DIFFERENCES = List.of(
-            // Doubles have the fewest digits, as since Redis 7.2.
-            Difference.in(
-                    "B?Z", "(?<=[\",])-?[0-9][0-9.e+-]*", real -> Double.toString(Double.parseDouble(real) + 0.0)),
-            Difference.in(
-                    "GEO",
-                    "(?<=,)-?[0-9][0-9.e+-]*",
-                    real -> Long.toString(Math.round(Double.parseDouble(real) * 1e11))),
-            // The order is not defined.
-            Difference.in(
-                    "(KEYS|HGETALL|HKEYS|HVALS|.SCAN|.RAND\\w*|SMEMBERS|SPOP|SUNION|SINTER|SDIFF) ",
-                    ".+",
-                    RedisAnswersTest::unordered),
-            Difference.in("GEO(RADIUS|SEARCH)(?!.*(ASC|DESC|COUNT \\d\\d?\\b))", ".+", RedisAnswersTest::unordered),
-            // Each side has looked at the clock.
-            Difference.in(
-                    "XINFO|XPENDING", "(?<=(idle|seen-time)\"[,:] )\\d+|\\d+(?=, -?\\d+])", RedisAnswersTest::roughly),
-            // Keys are stored in another way. The encoding in Redis also depends on what a key held earlier.
-            Difference.in("XINFO", "(?<=radix-tree-(keys|nodes)\"[,:] )\\d+", _ -> "some"),
-            Difference.in("MEMORY|OBJECT|DUMP", "^[\"1-9].*", _ -> "some"));
+    private static final Pattern KEY =
+            Pattern.compile("(k|list|hash|z?set|stream|sketch)\\d|bits|lex|capped|places\\d?");
 
     @Test
     void answersAsRedisDoes(@TempDir Path folder) throws IOException {
-        assumeTrue(Files.isExecutable(RealRedis.PROGRAM), "redis-server is not installed");
         Integer only = Integer.getInteger("murmur.seed");
         int to = only == null ? COMMANDS / COMMANDS_PER_SEED : only + 1;
         List<String> failures = new ArrayList<>();
-        try (RealRedis redis = new RealRedis(folder)) {
+        try (RealRedis server = new RealRedis(folder)) {
             for (int seed = only == null ? 0 : only; seed < to; seed++) {
-                try {
-                    new Comparison(redis, new MemoryKeys(), seed % 2 == 0 ? RespVersion.RESP2 : RespVersion.RESP3)
-                            .run(seed);
+                try (ExactClient redis = new ExactClient(new RawClient(server.port()));
+                        ExactClient watcher = new ExactClient(new RawClient(server.port()));
+                        EventCollector events = new EventCollector(new RawClient(server.port()))) {
+                    RespVersion protocol = seed % 2 == 0 ? RespVersion.RESP2 : RespVersion.RESP3;
+                    new Comparison(redis, watcher, events, new MemoryKeys(), protocol, new Random(seed)).run(seed);
                 } catch (AssertionFailedError | CommandDefect failure) {
                     failures.add("seed " + seed + ": " + failure.getMessage());
                 }
             }
         }
-
         assertTrue(failures.isEmpty(), String.join("\n", failures));
     }
 
@@ -119,16 +85,23 @@ final class RedisAnswersTest {
         }
     }
 
-    private record Comparison(RealRedis redis, MemoryKeys keys, RespVersion protocol) {
+    private record Comparison(
+            ExactClient redis,
+            ExactClient watcher,
+            EventCollector told,
+            MemoryKeys keys,
+            RespVersion protocol,
+            Random random) {
+
         void run(int seed) throws IOException {
             redis.ask("FLUSHALL");
-            redis.takeEvents();
             redis.ask("HELLO", Integer.toString(protocol.number()));
             RandomCommands commands = new RandomCommands(new Random(seed));
             for (int count = 0; count < COMMANDS_PER_SEED; count++) {
-                String[] command = commands.next().toArray(String[]::new);
-                if (compare(command) instanceof Reply.Bulk payload && command[0].equals("DUMP")) {
-                    swap(command[1], payload.bytes());
+                List<String> command = commands.next();
+                if (compareWhileWatching(command) instanceof Reply.Bulk payload
+                        && command.getFirst().equals("DUMP")) {
+                    swap(command.get(1), payload.bytes());
                 }
             }
             compare("KEYS", "*");
@@ -137,26 +110,33 @@ final class RedisAnswersTest {
             assertEquals(List.of(), keys.pagesLeftWithoutKeys());
         }
 
-        private Reply compare(String... command) throws IOException {
+        /// A watch breaks here when the row of its key is written.
+        private Reply compareWhileWatching(List<String> command) throws IOException {
+            List<String> named = command.stream().filter(KEY.asMatchPredicate()).toList();
+            String watched = named.isEmpty() ? "k0" : named.get(random.nextInt(named.size()));
+            // Deletes the key if it has expired, as WATCH does.
+            keys.run("EXISTS", watched);
+            watcher.ask("WATCH", watched);
+            Reply reply = compare(command.toArray(String[]::new));
+            watcher.ask("MULTI");
+            boolean breaksThere = watcher.ask("EXEC").startsWith("*-1");
+            boolean breaksHere = keys.last().changes().containsKey(Key.of(watched));
+            if (!RedisDifferences.mayBreakWatchAlone(command, breaksHere)) {
+                assertEquals(breaksThere, breaksHere, "whether " + command + " breaks WATCH " + watched);
+            }
+            return reply;
+        }
+
+        private Reply compare(String... words) throws IOException {
+            List<String> command = List.of(words);
             String line = String.join(" ", command);
-            Request request = Request.of(command);
+            Request request = Request.of(words);
             Reply reply = keys.run(request, new Client(0, protocol == RespVersion.RESP3, "", ""));
-            for (String event : events()) {
-                // A read that finds nothing creates its consumer, too, as since Redis 7.2.
-                if (line.startsWith("XREADGROUP")) {
-                    redis.ask("XGROUP", "CREATECONSUMER", event.split(" ", -1)[1], command[2], command[3]);
-                }
-            }
-            String ours = textOf(ReplyEncoder.encode(reply, protocol));
-            String theirs =
-                    textOf(keys.last().takeBlocked() == null ? redis.ask(request) : redis.askWithoutWaiting(request));
-            if (!isAboutTime(command[0], ours, theirs)) {
-                assertEquals(comparable(line, theirs), comparable(line, ours), line);
-            }
-            List<String> told = redis.takeEvents();
-            // Redis also tells of a BITFIELD whose changes undo each other.
-            if (!command[0].equals("BITFIELD")) {
-                assertEquals(told, events(), line);
+            String theirs = keys.last().takeBlocked() == null ? redis.ask(request) : askWithoutWaiting(request);
+            RedisDifferences.assertSameReply(command, theirs, ExactClient.sent(reply, protocol), line);
+            List<String> theirEvents = told.take(redis);
+            if (!RedisDifferences.mayCauseOtherEvents(command)) {
+                assertEquals(theirEvents, events(), line);
             }
             // Only what has expired may go.
             assertTrue(
@@ -166,14 +146,35 @@ final class RedisAnswersTest {
             return reply;
         }
 
-        private void swap(String key, byte[] payload) throws IOException {
-            assertEquals(Replies.OK, keys.run(MemoryKeys.restoring(key, redis.dump(key)), Client.in(0)), key);
-            assertEquals("OK", textOf(redis.ask(MemoryKeys.restoring(key, payload))), key);
-            assertEquals(redis.takeEvents(), events(), key);
+        /// A blocking command answers at once in a transaction.
+        private String askWithoutWaiting(Request request) throws IOException {
+            redis.ask("MULTI");
+            redis.ask(request);
+            return ExactClient.elementsOf(redis.ask("EXEC")).getFirst();
+        }
+
+        private void swap(String key, byte[] ours) throws IOException {
+            String dumped = redis.ask("DUMP", key);
+            byte[] theirs = dumped.substring(dumped.indexOf('\n') + 1, dumped.length() - 2)
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            restoreOnBothSides(key, theirs);
+            compareContent(key);
+            restoreOnBothSides(key, ours);
+            // After loading our payload, Redis chooses the encoding anew.
             assertEquals(
-                    textOf(redis.ask("OBJECT", "ENCODING", key)),
-                    "\"" + keys.run("OBJECT", "ENCODING", key) + "\"",
+                    redis.ask("OBJECT", "ENCODING", key),
+                    ExactClient.sent(keys.run("OBJECT", "ENCODING", key), protocol),
                     key);
+            compareContent(key);
+        }
+
+        private void restoreOnBothSides(String key, byte[] payload) throws IOException {
+            assertEquals(Replies.OK, keys.run(MemoryKeys.restoring(key, payload), Client.in(0)), key);
+            assertEquals("+OK\r\n", redis.ask(MemoryKeys.restoring(key, payload)), key);
+            assertEquals(told.take(redis), events(), key);
+        }
+
+        private void compareContent(String key) throws IOException {
             // The header of a HyperLogLog of Redis may have a count.
             compare(key.startsWith("sketch") ? "PFCOUNT" : "GET", key);
             compare("LRANGE", key, "0", "-1");
@@ -188,46 +189,9 @@ final class RedisAnswersTest {
             return keys.last().notices().stream()
                     .map(Notice.KeyEvent.class::cast)
                     .filter(one -> one.kind() != Notice.EXPIRED)
-                    .map(one -> one.event() + " " + Value.ofOwned(one.key().name()))
+                    .map(one -> "__keyevent@" + one.key().database() + "__:" + one.event() + " "
+                            + Value.ofOwned(one.key().name()))
                     .toList();
         }
-    }
-
-    /// Tells a missing array from a missing string.
-    private static String textOf(byte[] answer) throws IOException {
-        String marked = new String(answer, StandardCharsets.ISO_8859_1).replace("*-1\r\n", "+nix\r\n");
-        return new ReplyReader(new ByteArrayInputStream(marked.getBytes(StandardCharsets.ISO_8859_1))).read();
-    }
-
-    private static String comparable(String command, String answer) {
-        String text = answer;
-        for (Difference difference : DIFFERENCES) {
-            text = difference.commands().matcher(command).lookingAt()
-                    ? difference.without().apply(text)
-                    : text;
-        }
-        return text;
-    }
-
-    /// The shape, and then the words in it.
-    private static String unordered(String answer) {
-        return answer.replaceAll("[^\\[\\]{}]", "")
-                + Arrays.stream(answer.split("[\\[\\]{} ,]+", -1)).sorted().toList();
-    }
-
-    /// Tells moments, hours and dates apart.
-    private static String roughly(String millis) {
-        return "1e" + Math.max(6, millis.length());
-    }
-
-    /// Whether both answers are times that may differ, since each side has looked at the clock.
-    private static boolean isAboutTime(String command, String ours, String theirs) {
-        if (!command.endsWith("TTL") && !command.endsWith("EXPIRETIME")) {
-            return false;
-        }
-        long unit = command.startsWith("P") ? 1_000 : 1;
-        long own = Long.parseLong(ours);
-        long other = Long.parseLong(theirs);
-        return own > 0 && other > 0 && Math.abs(own - other) < SECONDS_APART_MAX * unit;
     }
 }

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.bytes.BytesWriter;
 import io.murmur.core.machine.Key;
+import io.murmur.core.value.dump.Checksums;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Client;
@@ -69,6 +71,51 @@ final class StreamsTest {
         keys.run(Objects.requireNonNull(keys.last().takeBlocked()).again(), Client.in(0));
         assertEquals(0, keys.last().changedBytes());
         assertEquals(Replies.ZERO, run("XGROUP CREATECONSUMER s g c"));
+    }
+
+    @Test
+    void tellsWhetherAConsumerEverGotAnEntry() {
+        fill(1);
+        run("XGROUP CREATECONSUMER s g c");
+        assertEquals(Reply.number(-1), firstField("XINFO CONSUMERS s g", "inactive"));
+
+        run("XREADGROUP GROUP g c STREAMS s >");
+        assertTrue(((Reply.Whole) firstField("XINFO CONSUMERS s g", "inactive")).value() >= 0);
+    }
+
+    /// Redis 7.2 reads this format but cannot write it, so no comparison finds it.
+    @Test
+    void infersWhatAGroupHasReadFromAPayloadOfRedis6() {
+        for (int lastRead = 0; lastRead <= 4; lastRead++) {
+            keys.run(MemoryKeys.restoring("s", payloadOfRedis6(lastRead)), Client.in(0));
+            run("XADD s 9 job 9");
+
+            boolean isKnown = lastRead != 2 && lastRead != 4;
+            assertEquals(isKnown ? Reply.number(lastRead) : Replies.NULL, firstField("XINFO GROUPS s", "entries-read"));
+            assertEquals(isKnown ? Reply.number(4 - lastRead) : Replies.NULL, firstField("XINFO GROUPS s", "lag"));
+        }
+    }
+
+    /// A stream with the ids 1 to 3 and one group, made by cutting the counters out of a payload of today.
+    private byte[] payloadOfRedis6(int lastRead) {
+        run("DEL s");
+        IntStream.rangeClosed(1, 3).forEach(i -> run("XADD s " + i + " job " + i));
+        byte[] modern = ((Reply.Bulk) run("DUMP s")).bytes();
+        // First id, greatest deleted id, entries added, number of groups, version, checksum.
+        int behindLastId = 2 + 2 + 1 + 1 + 2 + Long.BYTES;
+        BytesWriter old = new BytesWriter(modern.length).u8(15).raw(modern, 1, modern.length - 1 - behindLastId);
+        // One group without pending entries or consumers, the version, and room for the checksum.
+        byte[] payload = old.raw(new byte[] {1, 1, 'g', (byte) lastRead, 0, 0, 0, 9, 0})
+                .i64(0)
+                .toByteArray();
+        Checksums.sign(payload);
+        return payload;
+    }
+
+    private Reply firstField(String command, String name) {
+        List<Reply> fields =
+                ((Reply.Pairs) ((Reply.Listing) run(command)).elements().getFirst()).elements();
+        return fields.get(fields.indexOf(Reply.bulk(name)) + 1);
     }
 
     @Test

@@ -30,7 +30,7 @@ final class RandomScripts {
     }
 
     String next() {
-        String call = switch (random.nextInt(12)) {
+        String call = switch (random.nextInt(15)) {
             case 0, 1 -> "cjson.decode(" + quoted(damaged(json(3))) + ")";
             case 2 -> pick("cjson.encode cmsgpack.pack") + "(" + value(3) + ")";
             case 3 -> "cmsgpack.unpack(" + quoted(bytes(random.nextInt(8))) + ")";
@@ -42,6 +42,11 @@ final class RandomScripts {
                         + "', " + number() + ")";
             case 8 -> "string." + pick("find match") + "(" + search() + ", " + (random.nextInt(8) - 3) + ")";
             case 9 -> "string.gsub(" + search() + ", " + pick("'<%0>' '%1%%' '%2' {a=1} string.len") + ")";
+            case 10 -> "redis.call('echo', " + number() + ")";
+            case 11 ->
+                "tonumber('" + some("+ - 0x 0 1 7 f z . e \\032 \\009 \\028 \\000", 5) + "', " + pick("2 10 10 16 36")
+                        + ")";
+            case 12 -> pick("1 (-1) 0 2 0.5 math.huge") + " ^ " + pick("0 -1 0.5 math.huge -math.huge (0/0)");
             default -> expression(4);
         };
         return SHOW + "return show({" + call + "})";

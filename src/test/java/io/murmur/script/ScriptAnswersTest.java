@@ -1,96 +1,64 @@
 package io.murmur.script;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.engine.keyspace.Client;
-import io.murmur.load.target.Ports;
+import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.server.redis.fixture.RealRedis;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the same scripts here and in a real Redis, and compares the answers, errors included.
+/// Runs the same scripts here and in a real Redis, and compares the answers byte for byte, errors included.
 ///
 /// `-Dmurmur.scripts=100000` runs more random ones, `-Dmurmur.seed=7` others.
 final class ScriptAnswersTest {
-    private static final Path REDIS = Path.of("/usr/bin/redis-server");
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int DIFFERENCES_SHOWN = 25;
-
-    private static Process server;
-    private static int port;
 
     private final ScriptedKeys ours = new ScriptedKeys();
     private final List<String> differences = new ArrayList<>();
-    private RawClient redis;
-
-    @BeforeAll
-    static void start(@TempDir Path folder) throws IOException {
-        assumeTrue(Files.isExecutable(REDIS), "redis-server is not installed");
-        port = Ports.free(1).getFirst();
-        ProcessBuilder builder = new ProcessBuilder(
-                REDIS.toString(), "--port", Integer.toString(port), "--bind", "127.0.0.1", "--save", "");
-        builder.environment().put("LC_ALL", "C");
-        server = builder.directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("redis.log").toFile())
-                .start();
-    }
-
-    @AfterAll
-    static void stop() {
-        if (server != null) {
-            server.destroyForcibly().onExit().join();
-        }
-    }
+    private RealRedis server;
+    private ExactClient redis;
 
     @BeforeEach
-    void connect() throws IOException {
-        long until = System.nanoTime() + PATIENCE_NANOS;
-        while (redis == null) {
-            try {
-                redis = new RawClient(port);
-            } catch (ConnectException early) {
-                assertTrue(System.nanoTime() < until, early::toString);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-            }
-        }
-        redis.ask("FLUSHALL");
-        redis.ask("SCRIPT", "FLUSH");
+    void start(@TempDir Path folder) throws IOException {
+        server = new RealRedis(folder);
+        redis = new ExactClient(new RawClient(server.port()));
     }
 
     @AfterEach
     void expectNoDifference() throws IOException {
-        redis.close();
+        if (server != null) {
+            server.close();
+            redis.close();
+        }
         assertTrue(differences.isEmpty(), () -> String.join("\n", differences));
     }
 
     private void compare(String... command) throws IOException {
-        // The sign of NaN depends on the processor.
-        String expected = redis.ask(command).replace("-nan", "nan");
-        String actual = ours.ask(command).replace("-nan", "nan");
+        String expected = withoutSignOfNan(redis.ask(command));
+        String actual = withoutSignOfNan(ours.askExactly(command));
         if (!expected.equals(actual) && differences.size() < DIFFERENCES_SHOWN) {
             differences.add(List.of(command) + "\n  Redis: " + expected + "\n  here:  " + actual);
         }
+    }
+
+    /// The sign of NaN depends on the processor, and with it the length of a string.
+    private static String withoutSignOfNan(String reply) {
+        return reply.contains("nan") ? reply.replace("-nan", "nan").replaceAll("\\$\\d+", "\\$") : reply;
     }
 
     private void compareExamples() throws IOException {

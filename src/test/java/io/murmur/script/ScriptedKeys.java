@@ -8,9 +8,9 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Reply;
-import io.murmur.resp.ReplyEncoder;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
+import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.ReplyReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -42,14 +42,19 @@ final class ScriptedKeys {
 
     /// Runs a command, keeps its changes, and shows its answer as [ReplyReader] does.
     String ask(String... words) {
-        Workspace keys = new Workspace(new SortedKeys(stored), wallMillis);
-        Reply reply = engine.run(Request.of(words), keys, client);
-        keys.changes().forEach((key, item) -> stored.compute(key, (_, _) -> item));
-        byte[] bytes = ReplyEncoder.encode(reply, client.isResp3() ? RespVersion.RESP3 : RespVersion.RESP2);
+        byte[] bytes = askExactly(words).getBytes(StandardCharsets.ISO_8859_1);
         try {
             return new ReplyReader(new ByteArrayInputStream(bytes)).read();
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }
+    }
+
+    /// The same, with the answer as [ExactClient] shows it.
+    String askExactly(String... words) {
+        Workspace keys = new Workspace(new SortedKeys(stored), wallMillis);
+        Reply reply = engine.run(Request.of(words), keys, client);
+        keys.changes().forEach((key, item) -> stored.compute(key, (_, _) -> item));
+        return ExactClient.sent(reply, client.isResp3() ? RespVersion.RESP3 : RespVersion.RESP2);
     }
 }

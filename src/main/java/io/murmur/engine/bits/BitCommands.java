@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// Bits of strings. Bit 0 is the most significant bit of the first byte.
 public final class BitCommands {
 
+    static final String BAD_PLACE = "bit offset is not an integer or out of range";
+
+    private static final long PLACE_MAX = (1L << 32) - 1;
     private static final Reply ONE = Reply.number(1);
     private static final Reply NONE = Reply.number(-1);
     private static final byte[] NOTHING = new byte[0];
@@ -36,12 +39,15 @@ public final class BitCommands {
         return value == null ? NOTHING : value.bytes();
     }
 
-    /// The place of a bit at argument `index`, which must lie in the largest string.
-    static long placeAt(Call call, int index) {
-        String fault = "bit offset is not an integer or out of range";
-        long place = call.request().number(index, fault);
-        if (place < 0 || place / Byte.SIZE >= call.valueBytesMax()) {
-            throw new MalformedBytes(fault);
+    /// The place of a bit at argument `index`.
+    private static long placeAt(Call call, int index) {
+        return checkedPlace(call.request().number(index, BAD_PLACE));
+    }
+
+    /// Any place that Redis takes may be read. A write also needs room for the string that it makes.
+    static long checkedPlace(long place) {
+        if (place < 0 || place > PLACE_MAX) {
+            throw new MalformedBytes(BAD_PLACE);
         }
         return place;
     }
@@ -61,6 +67,7 @@ public final class BitCommands {
         Key key = call.key(1);
         byte[] before = bytesOf(call.text(key));
         int at = (int) (place / Byte.SIZE);
+        call.requireRoom(at + 1L);
         byte[] after = Arrays.copyOf(before, Math.max(before.length, at + 1));
         int mask = 0x80 >>> (place % Byte.SIZE);
         after[at] = (byte) (bit == 1 ? after[at] | mask : after[at] & ~mask);
@@ -71,11 +78,7 @@ public final class BitCommands {
     }
 
     private static Reply count(Call call) {
-        Request request = call.request();
-        if (request.size() == 3) {
-            throw Call.syntaxError();
-        }
-        BitRange range = BitRange.parse(request, 2);
+        BitRange range = BitRange.ofCount(call.request());
         byte[] bytes = bytesOf(call.text(call.key(1)));
         return bytes.length == 0 || range.isTurned()
                 ? Replies.ZERO
@@ -88,7 +91,7 @@ public final class BitCommands {
         if (bit != 0 && bit != 1) {
             throw new MalformedBytes("The bit argument must be 1 or 0.");
         }
-        BitRange range = BitRange.parse(call.request(), 3);
+        BitRange range = BitRange.ofSearch(call.request());
         Value value = call.text(call.key(1));
         if (value == null) {
             return bit == 0 ? Replies.ZERO : NONE;

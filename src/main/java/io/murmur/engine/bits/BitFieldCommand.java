@@ -52,6 +52,7 @@ final class BitFieldCommand {
                     length = Math.max(length, (int) (last / Byte.SIZE) + 1);
                 }
             }
+            call.requireRoom(length);
             bytes = Arrays.copyOf(bytes, length);
         }
         List<Reply> replies = new ArrayList<>(operations.size());
@@ -125,14 +126,9 @@ final class BitFieldCommand {
     /// A place in bits, or behind `#` in numbers of this size.
     private static long placeAt(Call call, int index, BitNumber field) {
         byte[] given = call.request().at(index);
-        String fault = "bit offset is not an integer or out of range";
         boolean isCounted = given.length > 0 && given[0] == '#';
         Request plain = Request.ofBytes(isCounted ? Arrays.copyOfRange(given, 1, given.length) : given);
-        long number = plain.number(0, fault);
-        long place = isCounted && number <= Integer.MAX_VALUE * (long) Byte.SIZE ? number * field.bits() : number;
-        if (place < 0 || place > call.valueBytesMax() * (long) Byte.SIZE - field.bits()) {
-            throw new MalformedBytes(fault);
-        }
-        return place;
+        long number = BitCommands.checkedPlace(plain.number(0, BitCommands.BAD_PLACE));
+        return isCounted ? BitCommands.checkedPlace(number * field.bits()) : number;
     }
 }

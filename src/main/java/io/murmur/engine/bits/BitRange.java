@@ -10,17 +10,33 @@ public record BitRange(long first, long last, boolean isInBits, boolean hasEnd) 
 
     static final BitRange ALL = new BitRange(0, -1, false, false);
 
-    /// Parses `[start [end [BYTE | BIT]]]` from the argument `at` on.
-    public static BitRange parse(Request request, int at) {
-        int given = request.size() - at;
-        if (given <= 0) {
-            return ALL;
-        }
-        boolean isInBits = given == 3 && request.is(at + 2, "BIT");
-        if (given > 3 || (given == 3 && !isInBits && !request.is(at + 2, "BYTE"))) {
+    /// Parses `[start end [BYTE | BIT]]` of `BITCOUNT`. Of several errors it finds the same one first as Redis.
+    public static BitRange ofCount(Request request) {
+        int given = request.size() - 2;
+        if (given == 1 || given > 3) {
             throw Call.syntaxError();
         }
-        return new BitRange(request.number(at), given > 1 ? request.number(at + 1) : -1, isInBits, given > 1);
+        return given == 0 ? ALL : new BitRange(request.number(2), request.number(3), isInBits(request, 4), true);
+    }
+
+    /// Parses `[start [end [BYTE | BIT]]]` of `BITPOS`.
+    public static BitRange ofSearch(Request request) {
+        int given = request.size() - 3;
+        if (given > 3) {
+            throw Call.syntaxError();
+        }
+        long first = given == 0 ? 0 : request.number(3);
+        boolean isInBits = isInBits(request, 5);
+        return new BitRange(first, given > 1 ? request.number(4) : -1, isInBits, given > 1);
+    }
+
+    private static boolean isInBits(Request request, int unitAt) {
+        if (unitAt >= request.size() || request.is(unitAt, "BYTE")) {
+            return false;
+        } else if (!request.is(unitAt, "BIT")) {
+            throw Call.syntaxError();
+        }
+        return true;
     }
 
     /// Whether both ends count from the end of the value, and are in the wrong order.

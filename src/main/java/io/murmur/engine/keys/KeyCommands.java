@@ -14,6 +14,9 @@ import io.murmur.resp.Request;
 /// Deleting, counting, copying and moving keys.
 public final class KeyCommands {
 
+    /// `KV.FLUSH key` deletes a key without a keyspace event. Nodes send it for `FLUSHDB`; clients cannot.
+    public static final String FLUSH_KEY = "KV.FLUSH";
+
     private static final Reply ONE = Reply.number(1);
 
     private KeyCommands() {}
@@ -21,6 +24,7 @@ public final class KeyCommands {
     public static void addTo(NameTable<Command> commands) {
         commands.put("DEL", KeyCommands::delete);
         commands.put("UNLINK", KeyCommands::delete);
+        commands.put(FLUSH_KEY, call -> call.keys().delete(call.key(1)) ? ONE : Replies.ZERO);
         commands.put("EXISTS", KeyCommands::count);
         commands.put("TOUCH", KeyCommands::count);
         commands.put("TYPE", KeyCommands::type);

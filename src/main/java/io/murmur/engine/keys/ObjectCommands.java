@@ -14,13 +14,15 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.function.Predicate;
 
-/// `OBJECT` and `MEMORY USAGE`. The encoding is the one that Redis 7.0 would choose on loading the key; here all
+/// `OBJECT` and `MEMORY USAGE`. The encoding is the one that Redis 7.2 would choose on loading the key; here all
 /// collections are stored alike.
 final class ObjectCommands {
     private static final int EMBEDDED_BYTES_MAX = 44;
     private static final int PACKED_BYTES_MAX = 64;
     private static final int PACKED_ELEMENTS_MAX = 512;
-    private static final int PACKED_SCORES_MAX = 128;
+    private static final int PACKED_MEMBERS_MAX = 128;
+    private static final int PACKED_LIST_BYTES_MAX = 8 << 10;
+    private static final int PACKED_ELEMENT_BYTES = 2;
     private static final int SAMPLES_DEFAULT = 5;
 
     private ObjectCommands() {}
@@ -41,18 +43,23 @@ final class ObjectCommands {
         }
         Elements elements = Elements.of(call.keys(), call.key(2), type);
         return switch (type) {
-            case LIST -> "quicklist";
+            case LIST -> isPackedList(elements) ? "listpack" : "quicklist";
             case STREAM -> "stream";
             case SET ->
                 areFew(elements, PACKED_ELEMENTS_MAX, one -> Members.isWhole(HashedNames.memberOf(one)))
                         ? "intset"
-                        : "hashtable";
+                        : areFew(
+                                        elements,
+                                        PACKED_MEMBERS_MAX,
+                                        one -> HashedNames.memberOf(one).length <= PACKED_BYTES_MAX)
+                                ? "listpack"
+                                : "hashtable";
             case HASH ->
                 areFew(elements, PACKED_ELEMENTS_MAX, one -> isShort(Hash.fieldOf(one))) ? "listpack" : "hashtable";
             case SORTED_SET ->
                 areFew(
                                 elements,
-                                2 * PACKED_SCORES_MAX,
+                                2 * PACKED_MEMBERS_MAX,
                                 one -> Ranking.scored(one).member().length() <= PACKED_BYTES_MAX)
                         ? "listpack"
                         : "skiplist";
@@ -62,6 +69,15 @@ final class ObjectCommands {
     /// Whether there are at most so many, and all of them fit.
     private static boolean areFew(Elements elements, int max, Predicate<Element> fits) {
         return elements.size() <= max && elements.visit(0, elements.size(), false, (_, one) -> fits.test(one));
+    }
+
+    /// The size of the listpack is estimated, so a list near the limit may get the other name than in Redis.
+    private static boolean isPackedList(Elements list) {
+        long[] bytes = {0};
+        return areFew(list, PACKED_LIST_BYTES_MAX / PACKED_ELEMENT_BYTES, one -> {
+            bytes[0] += PACKED_ELEMENT_BYTES + one.value().length;
+            return bytes[0] <= PACKED_LIST_BYTES_MAX;
+        });
     }
 
     private static boolean isShort(Element field) {

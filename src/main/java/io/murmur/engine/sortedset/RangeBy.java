@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 enum RangeBy {
     RANK,
     SCORE,
-    /// By the members themselves, which all have the same score.
+    /// By the members themselves, whose order must be that of their ranks.
     LEX;
 
     /// Parses the two ends from argument `at` on. Errors in them come before that of a wrong type.
@@ -50,8 +50,6 @@ enum RangeBy {
         }
         // A zero behind a member makes the next greater one.
         byte[] member = Arrays.copyOfRange(end, 1, end.length + ((mark == '(') != isUpper ? 1 : 0));
-        return set -> set.size() == 0
-                ? 0
-                : set.rankOf(Ranking.scored(set.elements().at(0)).score(), member);
+        return set -> set.countBefore(member);
     }
 }

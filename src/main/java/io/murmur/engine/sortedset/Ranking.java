@@ -11,6 +11,7 @@ import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Reply;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,29 @@ public record Ranking(Elements elements) {
     /// How many stand before a member with this score.
     long rankOf(double score, byte[] member) {
         return elements.rankOf(nameOf(bitsOf(score), member));
+    }
+
+    /// How many members are smaller than `member`, provided that members rise with their ranks. They do if all have
+    /// one score.
+    long countBefore(byte[] member) {
+        if (size() == 0) {
+            return 0;
+        }
+        double lowest = scored(elements.at(0)).score();
+        if (countBelow(lowest, true) == size()) {
+            return rankOf(lowest, member);
+        }
+        long from = 0;
+        long to = size();
+        while (from < to) {
+            long middle = (from + to) >>> 1;
+            if (Arrays.compareUnsigned(scored(elements.at(middle)).member().bytes(), member) < 0) {
+                from = middle + 1;
+            } else {
+                to = middle;
+            }
+        }
+        return from;
     }
 
     /// How many have a smaller score, or with `orEqual` no greater one.

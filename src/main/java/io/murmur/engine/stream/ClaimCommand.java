@@ -48,10 +48,11 @@ final class ClaimCommand {
         if (group.lastId().isBefore(lastId)) {
             group.moveTo(lastId, group.entriesRead());
         }
+        Group.Reader reader = group.see(request.at(3), nowMillis);
         for (int at = IDS_AT; at < optionsAt; at++) {
-            claim(group, EntryId.at(request, at));
+            claim(group, reader, EntryId.at(request, at));
         }
-        group.save();
+        save(group, reader);
         return new Reply.Listing(claimed);
     }
 
@@ -98,28 +99,35 @@ final class ClaimCommand {
             }
         }
         Group group = Group.at(call, 1, 2, "");
+        Group.Reader reader = group.see(request.at(3), nowMillis);
         List<Element> next = group.pending.first(1, group.pending.between(start, EntryId.MAX));
         for (long looks = count * LOOKS_PER_ENTRY;
                 looks > 0 && !next.isEmpty() && claimed.size() + deleted.size() < count;
                 looks--) {
             EntryId id = EntryId.of(next.getFirst());
-            claim(group, id);
+            claim(group, reader, id);
             next = group.pending.first(1, group.pending.after(id));
         }
-        group.save();
+        save(group, reader);
         EntryId cursor = next.isEmpty() ? EntryId.MIN : EntryId.of(next.getFirst());
         return Reply.listing(cursor.shown(), new Reply.Listing(claimed), new Reply.Listing(deleted));
     }
 
-    private void claim(Group group, EntryId id) {
+    private void save(Group group, Group.Reader reader) {
+        if (!claimed.isEmpty()) {
+            group.activate(reader, nowMillis);
+        }
+        group.save();
+    }
+
+    private void claim(Group group, Group.Reader reader, EntryId id) {
         Group.Delivery before = group.delivery(id);
         if (!group.stream.has(id)) {
             group.acknowledge(id);
             deleted.add(id.shown());
         } else if (before == null ? isForced : before.idleMillis(nowMillis) >= idleMillisMin) {
             long counted = (before == null ? 1 : before.count()) + (showsIdsOnly ? 0 : 1);
-            group.deliver(
-                    id, group.see(request.at(3), nowMillis), deliveredMillis, deliveries < 0 ? counted : deliveries);
+            group.deliver(id, reader, deliveredMillis, deliveries < 0 ? counted : deliveries);
             claimed.add(showsIdsOnly ? id.shown() : group.stream.shown(id));
         }
     }

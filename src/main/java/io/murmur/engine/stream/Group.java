@@ -13,8 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /// A consumer group while a command works on it. Mutable.
 final class Group {
+    /// The active time of a consumer that has not got an entry yet.
+    static final long NEVER_ACTIVE = -1;
+
     /// A consumer of the group.
-    record Reader(long number, Value name, long seenMillis) {}
+    ///
+    /// @param seenMillis when it last tried to read or claim
+    /// @param activeMillis when an entry last became pending for it, or [#NEVER_ACTIVE]
+    record Reader(long number, Value name, long seenMillis, long activeMillis) {}
 
     /// An entry that was delivered and not acknowledged.
     record Delivery(EntryId id, long readerNumber, Value readerName, long atMillis, long count) {
@@ -140,23 +146,37 @@ final class Group {
 
     private static Reader readerOf(byte[] name, byte[] stored) {
         BytesReader in = new BytesReader(stored);
-        return new Reader(in.varint(), Value.ofOwned(name), in.i64());
+        long number = in.varint();
+        long seenMillis = in.i64();
+        // Earlier versions store no active time, and ignore it when they read.
+        return new Reader(number, Value.ofOwned(name), seenMillis, in.isAtEnd() ? seenMillis : in.i64());
     }
 
     /// Notes when a consumer was seen, and adds it if it is new.
     Reader see(byte[] readerName, long millis) {
         Reader known = reader(readerName);
-        Reader seen =
-                new Reader(known == null ? stream.nextNumber() : known.number(), Value.ofOwned(readerName), millis);
-        consumers.put(
-                readerName,
-                new BytesWriter(2 * Long.BYTES)
-                        .varint(seen.number())
-                        .i64(millis)
-                        .toByteArray());
         hasNewConsumer |= known == null;
+        return store(
+                known == null
+                        ? new Reader(stream.nextNumber(), Value.ofOwned(readerName), millis, NEVER_ACTIVE)
+                        : new Reader(known.number(), known.name(), millis, known.activeMillis()));
+    }
+
+    /// Notes when a consumer got an entry.
+    void activate(Reader reader, long millis) {
+        store(new Reader(reader.number(), reader.name(), reader.seenMillis(), millis));
+    }
+
+    private Reader store(Reader reader) {
+        consumers.put(
+                reader.name().bytes(),
+                new BytesWriter(3 * Long.BYTES)
+                        .varint(reader.number())
+                        .i64(reader.seenMillis())
+                        .i64(reader.activeMillis())
+                        .toByteArray());
         isChanged = true;
-        return seen;
+        return reader;
     }
 
     /// Removes a consumer with its pending entries, and returns how many those were.

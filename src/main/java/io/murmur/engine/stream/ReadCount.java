@@ -13,13 +13,17 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
         return new ReadCount(stream, stream.entries.size(), stream.entries.idAtEnd(true));
     }
 
-    /// The count of a group that had `before`, and now gets the entry `id`.
-    long afterReading(EntryId id, long before) {
-        return before == UNKNOWN || hasGapFrom(id) ? upTo(id) : before + 1;
+    /// The count of a group that had `before` at the id `last`, and now gets the entry `id`.
+    long afterReading(EntryId id, EntryId last, long before) {
+        return before == UNKNOWN || last.isBefore(firstId) || hasGapFrom(last) ? upTo(id) : before + 1;
     }
 
     /// How many entries a group has still to read; nil if that is unknown.
     Reply lagOf(Group group) {
+        if (length == 0 || (group.lastId().isBefore(firstId) && !hasGap())) {
+            // Entries that were trimmed before the group read them do not count.
+            return Reply.number(length);
+        }
         boolean isCounted = stream.entriesAdded > 0 && group.entriesRead() != UNKNOWN && !hasGapFrom(group.lastId());
         long read = isCounted ? group.entriesRead() : upTo(group.lastId());
         return read == UNKNOWN ? Replies.NULL : Reply.number(stream.entriesAdded - read);

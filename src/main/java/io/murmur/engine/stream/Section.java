@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// |---|---|---|
 /// | 0 | id | fields and values of an entry |
 /// | 1 | name of a group | its number, last delivered id, entries read |
-/// | 2, group | name of a consumer | its number, when it was seen |
+/// | 2, group | name of a consumer | its number, when it was seen, when it was active |
 /// | 3, group | id of a pending entry | number and name of its consumer, time and count of deliveries |
 /// | 4, group, consumer | id of a pending entry | nothing |
 ///

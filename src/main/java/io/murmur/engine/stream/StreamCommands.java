@@ -164,6 +164,7 @@ public final class StreamCommands {
         }
         StoredStream stream = StoredStream.existingAt(call, 1);
 
+        requireNotBefore(id, stream.deletedIdMax, "current max_deleted_entry_id");
         requireNotBefore(id, stream.entries.idAtEnd(false), "the target stream top item");
         if (added >= 0 && added < stream.entries.size()) {
             throw new MalformedBytes("The entries_added specified in XSETID is smaller than the target stream length");

@@ -70,8 +70,15 @@ final class StreamDescription {
                 group.readers(),
                 reader -> named(reader.name().bytes())
                         .with("pending", group.pendingOf(reader.number()).size())
-                        .with("idle", Math.max(0, call.keys().wallMillis() - reader.seenMillis()))
+                        .with("idle", since(reader.seenMillis()))
+                        .with(
+                                "inactive",
+                                reader.activeMillis() == Group.NEVER_ACTIVE ? -1 : since(reader.activeMillis()))
                         .shown());
+    }
+
+    private long since(long millis) {
+        return Math.max(0, call.keys().wallMillis() - millis);
     }
 
     private Reply ofGroups() {
@@ -150,6 +157,7 @@ final class StreamDescription {
         });
         return named(reader.name().bytes())
                 .with("seen-time", reader.seenMillis())
+                .with("active-time", reader.activeMillis())
                 .with("pel-count", owned.size())
                 .with("pending", pending)
                 .shown();

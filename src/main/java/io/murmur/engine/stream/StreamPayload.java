@@ -35,7 +35,8 @@ public final class StreamPayload {
                     .map(group::deliveryOf)
                     .map(one -> new StreamContent.Pending(carried(one.id()), one.atMillis(), one.count()))
                     .toList();
-            consumers.add(new StreamContent.Consumer(reader.name(), reader.seenMillis(), pending));
+            consumers.add(
+                    new StreamContent.Consumer(reader.name(), reader.seenMillis(), reader.activeMillis(), pending));
         }
         return new StreamContent.Group(
                 Value.ofOwned(group.name), carried(group.lastId()), group.entriesRead(), consumers);
@@ -63,6 +64,7 @@ public final class StreamPayload {
             Group group = Group.create(stream, carried.name().bytes(), stored(carried.lastId()), carried.entriesRead());
             for (StreamContent.Consumer consumer : carried.consumers()) {
                 Group.Reader reader = group.see(consumer.name().bytes(), consumer.seenMillis());
+                group.activate(reader, consumer.activeMillis());
                 consumer.pending().forEach(one -> group.deliver(stored(one.id()), reader, one.atMillis(), one.count()));
             }
         }

@@ -39,8 +39,8 @@ final class StreamRead {
             at += takeOption(at);
         }
         if ((request.size() - keysAt) % 2 != 0) {
-            throw new MalformedBytes(
-                    "Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.");
+            throw new MalformedBytes("Unbalanced '" + call.name() + "' list of streams: for each stream key an ID or '"
+                    + (isOfGroup ? '>' : '$') + "' must be specified.");
         } else if (isOfGroup && groupAt == 0) {
             throw new MalformedBytes("Missing GROUP option for XREADGROUP");
         }
@@ -156,13 +156,18 @@ final class StreamRead {
         Group.Reader reader = seeReader(group);
         ReadCount counter = ReadCount.of(group.stream);
         long read = group.entriesRead();
+        EntryId last = group.lastId();
         for (Element entry : found) {
-            read = counter.afterReading(EntryId.of(entry), read);
+            read = counter.afterReading(EntryId.of(entry), last, read);
+            last = EntryId.of(entry);
             if (keepsPending) {
                 group.deliver(EntryId.of(entry), reader, call.keys().wallMillis(), 1);
             }
         }
-        group.moveTo(EntryId.of(found.getLast()), read);
+        if (keepsPending) {
+            group.activate(reader, call.keys().wallMillis());
+        }
+        group.moveTo(last, read);
         return group.stream.shown(found);
     }
 

@@ -97,6 +97,6 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
             return "inf";
         }
         BigDecimal shown = exact.setScale(DECIMALS, RoundingMode.HALF_EVEN).stripTrailingZeros();
-        return shown.signum() == 0 ? (exact.signum() < 0 ? "-0" : "0") : shown.toPlainString();
+        return shown.signum() == 0 ? "0" : shown.toPlainString();
     }
 }

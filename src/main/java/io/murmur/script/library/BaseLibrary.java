@@ -82,19 +82,23 @@ final class BaseLibrary {
             return number == null ? NIL : number;
         }
         in.budget().work(in.text(0).length());
-        String digits = in.text(0).strip();
+        String digits = Numbers.trimmed(in.text(0));
         in.require(base >= 2 && base <= Character.MAX_RADIX, 1, "base out of range");
-        int start = base == 16 && digits.regionMatches(true, 0, "0x", 0, 2) ? 2 : 0;
+        // As strtoul of C: a minus sign negates modulo 2^64, unless the digits overflow.
+        boolean isNegative = digits.startsWith("-");
+        int sign = isNegative || digits.startsWith("+") ? 1 : 0;
+        int start = sign + (base == 16 && digits.regionMatches(true, sign, "0x", 0, 2) ? 2 : 0);
         long number = 0;
+        boolean overflows = false;
         for (int i = start; i < digits.length(); i++) {
             int digit = Character.digit(digits.charAt(i), base);
             if (digit < 0) {
                 return NIL;
             }
-            boolean overflows = Long.compareUnsigned(number, Long.divideUnsigned(-1L - digit, base)) > 0;
+            overflows |= Long.compareUnsigned(number, Long.divideUnsigned(-1L - digit, base)) > 0;
             number = overflows ? -1 : number * base + digit;
         }
-        return start == digits.length() ? NIL : Numbers.fromUnsigned(number);
+        return start == digits.length() ? NIL : Numbers.fromUnsigned(isNegative && !overflows ? -number : number);
     }
 
     private static Object[] select(Arguments in) {

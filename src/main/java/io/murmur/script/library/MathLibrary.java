@@ -43,7 +43,7 @@ final class MathLibrary {
         unary(library, "deg", Math::toDegrees);
         unary(library, "rad", Math::toRadians);
         binary(library, "atan2", Math::atan2);
-        binary(library, "pow", Math::pow);
+        binary(library, "pow", Numbers::power);
         binary(library, "ldexp", (number, exponent) -> Math.scalb(number, (int) exponent));
         library.function("fmod", MathLibrary::remainder);
         library.function("mod", MathLibrary::remainder);

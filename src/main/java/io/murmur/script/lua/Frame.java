@@ -237,7 +237,7 @@ final class Frame {
             case Lua.OP_MOD -> left - Math.floor(left / right) * right;
             case Lua.OP_POW -> {
                 budget.work(4);
-                yield Math.pow(left, right);
+                yield Numbers.power(left, right);
             }
             default -> -left;
         };

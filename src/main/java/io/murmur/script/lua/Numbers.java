@@ -37,6 +37,31 @@ public final class Numbers {
         return letter == ' ' || (letter >= '\t' && letter <= '\r');
     }
 
+    /// The part of `text` that a function of C sees.
+    public static String beforeZero(String text) {
+        int zero = text.indexOf(0);
+        return zero < 0 ? text : text.substring(0, zero);
+    }
+
+    /// The part of `text` that C parses as a number. [String#strip] would remove more kinds of spaces.
+    public static String trimmed(String text) {
+        String seen = beforeZero(text);
+        int from = 0;
+        int to = seen.length();
+        while (from < to && isSpace(seen.charAt(from))) {
+            from++;
+        }
+        while (from < to && isSpace(seen.charAt(to - 1))) {
+            to--;
+        }
+        return seen.substring(from, to);
+    }
+
+    /// `pow` of C. Where it gives 1 for the bases 1 and -1, [Math#pow] gives NaN.
+    public static double power(double base, double exponent) {
+        return base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
+    }
+
     /// The number that `text` spells, with spaces around it or without; null if it is none.
     public static @Nullable Double parse(String text, Budget budget) {
         budget.work(2 + text.length() / 4);
@@ -48,7 +73,7 @@ public final class Numbers {
             return (double) Long.parseLong(text);
         }
         budget.work(CONVERSION_STEPS + 4L * text.length());
-        String word = text.strip().toLowerCase(Locale.ROOT);
+        String word = trimmed(text).toLowerCase(Locale.ROOT);
         if (DECIMAL.matcher(word).matches()) {
             return Double.parseDouble(word);
         }

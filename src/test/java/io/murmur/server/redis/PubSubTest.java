@@ -5,14 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.HeldOperations;
-import io.murmur.server.redis.fixture.InstalledTool;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.server.redis.fixture.RealRedis;
 import io.murmur.server.redis.fixture.ServerFixture;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,25 +29,11 @@ class PubSubTest {
     @ParameterizedTest
     @ValueSource(strings = {"2", "3"})
     void answersAsRedisDoes(String protocol, @TempDir Path folder) throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        Process redis = new ProcessBuilder(
-                        InstalledTool.find("redis-server").path().toString(),
-                        "--bind",
-                        "127.0.0.1",
-                        "--port",
-                        "" + port)
-                .directory(folder.toFile())
-                .start();
-        try (ServerFixture fixture = server();
-                BufferedReader log = redis.inputReader(StandardCharsets.UTF_8)) {
-            assertTrue(log.lines().anyMatch(line -> line.contains("Ready to accept")));
+        try (RealRedis redis = new RealRedis(folder);
+                ServerFixture fixture = server()) {
             assertIterableEquals(
-                    transcript(port, protocol), transcript(fixture.server(0).singlePort(), protocol));
-        } finally {
-            redis.destroyForcibly().waitFor();
+                    transcript(redis.port(), protocol),
+                    transcript(fixture.server(0).singlePort(), protocol));
         }
     }
 

@@ -24,7 +24,8 @@ public record StreamContent(
     /// A consumer group. Its count of entries read is -1 if it is not known
     public record Group(Value name, StreamId lastId, long entriesRead, List<Consumer> consumers) {}
 
-    public record Consumer(Value name, long seenMillis, List<Pending> pending) {}
+    /// Its active time is when it last got an entry, or -1.
+    public record Consumer(Value name, long seenMillis, long activeMillis, List<Pending> pending) {}
 
     /// When an entry was last delivered, and how often.
     public record Pending(StreamId id, long atMillis, long count) {}

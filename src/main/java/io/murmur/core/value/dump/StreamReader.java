@@ -49,7 +49,7 @@ final class StreamReader {
             added = in.count();
         }
         require(StreamId.ORDER.compare(greatest, lastId) <= 0);
-        return new StreamContent(entries, lastId, deletedIdMax, added, named(this::group));
+        return new StreamContent(entries, lastId, deletedIdMax, added, named(name -> group(name, lastId)));
     }
 
     private StreamId id() {
@@ -109,9 +109,19 @@ final class StreamReader {
         return List.copyOf(found.values());
     }
 
-    private StreamContent.Group group(Value name) {
+    /// The format of Redis 5 and 6 lacks the count of entries read. Like Redis, this infers it at the ends of the
+    /// stream, and gives -1 elsewhere.
+    private long entriesUpTo(StreamId id, StreamId lastOfStream) {
+        if (entries.isEmpty() || id.equals(lastOfStream)) {
+            return entries.size();
+        }
+        int order = StreamId.ORDER.compare(id, entries.getFirst().id());
+        return order < 0 ? 0 : order == 0 ? 1 : -1;
+    }
+
+    private StreamContent.Group group(Value name, StreamId lastOfStream) {
         StreamId lastId = id();
-        long entriesRead = type == RdbType.STREAM ? -1 : in.count();
+        long entriesRead = type == RdbType.STREAM ? entriesUpTo(lastId, lastOfStream) : in.count();
         TreeMap<StreamId, StreamContent.Pending> unowned = new TreeMap<>(StreamId.ORDER);
         for (long left = in.count(); left != 0; left--) {
             in.countElement();
@@ -125,17 +135,14 @@ final class StreamReader {
 
     private StreamContent.Consumer consumer(Value name, Map<StreamId, StreamContent.Pending> unowned) {
         long seenMillis = Long.reverseBytes(in.i64());
-        if (type == RdbType.STREAM_3) {
-            // When it last got an entry.
-            in.i64();
-        }
+        long activeMillis = type == RdbType.STREAM_3 ? Long.reverseBytes(in.i64()) : seenMillis;
         List<StreamContent.Pending> pending = new ArrayList<>();
         for (long left = in.count(); left != 0; left--) {
             StreamContent.Pending one = unowned.remove(new StreamId(in.i64(), in.i64()));
             require(one != null);
             pending.add(one);
         }
-        return new StreamContent.Consumer(name, seenMillis, pending);
+        return new StreamContent.Consumer(name, seenMillis, activeMillis, pending);
     }
 
     private static void require(boolean fits) {

@@ -6,7 +6,8 @@ import io.murmur.core.value.dump.StreamContent.StreamId;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Writes what [StreamReader] reads, in the format of Redis 7.0: older ones lack the counters.
+/// Writes what [StreamReader] reads, in the format of Redis 7.0. Older formats lack the counters, and Redis 7.0 cannot
+/// read that of 7.2, which adds the active times of consumers.
 final class StreamWriter {
     static final int VERSION = 10;
 

@@ -8,14 +8,17 @@ import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.server.redis.session.UserUsage;
+import io.murmur.server.redis.session.WatchedKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Maps command names to handlers. Filled once when the server starts, then read by any thread.
@@ -41,6 +44,13 @@ public final class CommandRegistry {
             "QUIT",
             "RESET");
 
+    /// Commands without keys that a transaction can have. They change nothing that other clients rely on, so they
+    /// need not be atomic with the rest.
+    private static final Pattern ABOUT_NODE =
+            Pattern.compile("INFO|LOLWUT|CONFIG GET|(COMMAND|PUBSUB|SLOWLOG|LATENCY).*"
+                    + "|CLIENT (ID|INFO|LIST|GETNAME|SETNAME|SETINFO|GETREDIR|TRACKINGINFO|NO-EVICT|NO-TOUCH)"
+                    + "|ACL (CAT|DRYRUN|GENPASS|GETUSER|LIST|USERS|WHOAMI)|CLUSTER (?!.*KEYSINSLOT).*");
+
     private static final Reply NOT_LOGGED_IN = new Reply.Failure("NOAUTH", "Authentication required.");
     private static final int QUOTED_MAX = 64;
     private static final int QUOTED_ARGUMENTS_MAX = 4;
@@ -50,7 +60,7 @@ public final class CommandRegistry {
     /// @param facts about the command; null if there is nothing to carry out
     /// @param shownName for `CLIENT LIST`
     /// @param waitsForEarlier whether all earlier commands of the connection must be answered first
-    /// @param isQueued whether it is answered `QUEUED` in an open transaction, which `EXEC` then refuses
+    /// @param isQueued whether it is answered `QUEUED` in an open transaction, and is not executed before `EXEC`
     public record Entry(
             @Nullable CommandFacts facts,
             String shownName,
@@ -60,10 +70,18 @@ public final class CommandRegistry {
 
         /// How to handle the request between `MULTI` and `EXEC`.
         public Entry asQueued() {
-            return isQueued
-                    ? new Entry(
-                            facts, shownName, call -> call.answer(call.session().queue(facts)), false, true)
-                    : this;
+            return isQueued ? new Entry(facts, shownName, this::queue, false, true) : this;
+        }
+
+        private void queue(Call call) {
+            Transaction open = call.session().transaction();
+            // Only HELP has no facts.
+            if (open != null && (facts == null || isAboutNode(facts.name()))) {
+                open.addForNode(call.request());
+                call.answer(Replies.QUEUED);
+            } else {
+                call.answer(call.session().queue(facts));
+            }
         }
     }
 
@@ -141,13 +159,20 @@ public final class CommandRegistry {
         Entry entry = routed(request, session);
         entry = entry == null ? entryOf(request) : entry;
         Transaction open = session.transaction();
-        if (open != null && open.database() != session.database() && request.is(0, "EXEC")) {
-            // Its outcome decides in which database later commands run.
+        if (open != null
+                && (open.database() != session.database()
+                        || !open.nodeCommands().isEmpty())
+                && request.is(0, "EXEC")) {
+            // Later commands depend on what it does to the connection, such as selecting a database.
             entry = new Entry(entry.facts(), entry.shownName(), entry.handler(), true, false);
         }
         User user = session.checked();
         entry = user == null ? entry : guarded(entry, request, session, user);
         return session.isInSubscriberMode() ? forSubscriber(entry) : entry;
+    }
+
+    private static boolean isAboutNode(String name) {
+        return ABOUT_NODE.matcher(name).matches();
     }
 
     private static Entry forSubscriber(Entry entry) {
@@ -184,10 +209,10 @@ public final class CommandRegistry {
         }
     }
 
+    /// Null for an unknown command or subcommand, and for a command that is not served.
     private @Nullable CommandFacts factsOf(Request request) {
         Served known = served.get(request.at(0));
-        CommandFacts subcommand = known == null || known.isContainer() ? table.findSubcommand(request) : null;
-        return subcommand == null ? table.find(request.at(0)) : subcommand;
+        return known == null || known.isContainer() ? table.findSubcommand(request) : known.facts();
     }
 
     private Entry guarded(Entry entry, Request request, Session session, User user) {
@@ -251,13 +276,15 @@ public final class CommandRegistry {
             return badArity(container);
         }
         CommandFacts facts = table.findSubcommand(request);
-        if (facts == null) {
+        if (facts == null && request.is(1, "HELP")) {
+            String name = container.shownName() + "|help";
+            return request.size() == 2
+                    ? new Entry(null, name, call -> call.answer(help(container)), false, true)
+                    : badArity(name);
+        } else if (facts == null) {
             return refusal(
                     container.shownName(),
-                    request.is(1, "HELP")
-                            ? help(container)
-                            : Reply.error("unknown subcommand '" + quoted(request, 1) + "'. Try " + container.name()
-                                    + " HELP."));
+                    Reply.error("unknown subcommand '" + quoted(request, 1) + "'. Try " + container.name() + " HELP."));
         }
         if (!facts.isServed()) {
             return refusal(facts.shownName(), facts.refusal());
@@ -270,7 +297,9 @@ public final class CommandRegistry {
         List<String> lines = new ArrayList<>();
         for (CommandFacts facts : table.servedUnder(container)) {
             lines.add(facts.name());
-            lines.add("    " + (facts.summary() + " " + facts.meaning()).strip());
+            // For a command of raft namespaces, the meaning is what other namespaces answer when they refuse it.
+            String details = facts.state() == CommandState.RAFT ? "Needs protocol = raft." : facts.meaning();
+            lines.add("    " + (facts.summary() + " " + details).strip());
         }
         return Reply.texts(lines);
     }
@@ -280,8 +309,21 @@ public final class CommandRegistry {
     }
 
     private static Entry badArity(CommandFacts facts) {
-        String sentence = "wrong number of arguments for '" + facts.shownName() + "' command";
-        return refusal(facts.shownName(), Reply.error(sentence));
+        return badArity(facts.shownName());
+    }
+
+    private static Entry badArity(String shownName) {
+        String sentence = "wrong number of arguments for '" + shownName + "' command";
+        if (!shownName.equals("exec")) {
+            return refusal(shownName, Reply.error(sentence));
+        }
+        // As in Redis, a client that has sent EXEC is never left in its transaction.
+        CommandHandler abort = call -> {
+            call.session().endTransaction(false);
+            call.session().watch(WatchedKeys.NONE);
+            call.answer(new Reply.Failure("EXECABORT", "Transaction discarded because of: " + sentence));
+        };
+        return new Entry(null, shownName, abort, false, false);
     }
 
     /// The error begins as in Redis, because clients look for that text.

@@ -224,6 +224,7 @@ final class Connection implements Subscriber.Outlet {
         PendingCommand command = newCommand(request);
         command.keep(input.takeReservation());
         command.describe(entry.facts(), entry.shownName());
+        pushes.begin(command);
         barrier = entry.waitsForEarlier() && !command.publishes() ? command : null;
         if (session.replyMode() == ReplyMode.SKIP_NEXT) {
             session.want(ReplyMode.SKIP_THIS);
@@ -352,7 +353,7 @@ final class Connection implements Subscriber.Outlet {
             if (reply == null || !pushes.admitsReply()) {
                 break;
             }
-            pushes.replied(head.protocol());
+            pushes.replied(head);
             if (!head.isSilent()) {
                 writer.write(reply, head.protocol());
             }

@@ -44,6 +44,8 @@ final class PendingCommand implements Call {
     /// Estimated memory of a command and its operation, without request and reply.
     private static final int WEIGHT = 500;
 
+    private static final List<String> RUNNING_OTHERS = List.of("EXEC", "EVAL", "EVALSHA", "KV.ONCE", "KV.DELAYS");
+
     private final Connection connection;
     private final Request request;
     private final long arrivedNanos;
@@ -104,6 +106,16 @@ final class PendingCommand implements Call {
 
     boolean publishes() {
         return CommandRegistry.publishes(facts);
+    }
+
+    /// Whether it may publish a message or cause a keyspace event, and ends within the command timeout.
+    boolean mayCausePushes() {
+        if (facts == null || isBlocking()) {
+            return false;
+        }
+        return publishes()
+                || RUNNING_OTHERS.contains(facts.name())
+                || (facts.flags().contains("write") && facts.keys().hasAny());
     }
 
     void releaseReservation() {

@@ -4,11 +4,14 @@ import io.murmur.pubsub.Mailbox;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.session.Session;
+import java.util.ArrayDeque;
 
 /// Writes the pushes of a subscriber between the replies of its connection. Runs on the event loop only.
 ///
-/// A reply follows the pushes that were there when it was ready. Pushes are copied only while the socket takes them:
-/// in the mailbox all subscribers share one copy.
+/// A reply follows the pushes that were there when it was ready. The exception is a command that may cause pushes
+/// itself: as in Redis, its reply comes before all pushes that arrive after the command began.
+///
+/// Pushes are copied only while the socket takes them: in the mailbox all subscribers share one copy.
 final class PushWriter {
 
     /// Written at a time, so that other connections have their turn.
@@ -22,9 +25,23 @@ final class PushWriter {
     /// The position in the mailbox at which the next reply is due.
     private long replyAt = NO_REPLY;
 
+    /// The unanswered commands that later pushes wait for, in order.
+    private final ArrayDeque<Hold> holds = new ArrayDeque<>(1);
+
+    /// @param position in the mailbox when the command began
+    private record Hold(PendingCommand command, long position) {}
+
     PushWriter(Session session, ReplyWriter writer) {
         this.session = session;
         this.writer = writer;
+    }
+
+    /// A command is about to run.
+    void begin(PendingCommand command) {
+        Subscriber subscriber = session.subscriber();
+        if (subscriber != null && command.mayCausePushes()) {
+            holds.add(new Hold(command, subscriber.mailbox().end()));
+        }
     }
 
     /// Writes a portion of the pushes that come before the next reply.
@@ -41,7 +58,10 @@ final class PushWriter {
     }
 
     private long limitOf(Mailbox mailbox) {
-        return replyAt == NO_REPLY ? mailbox.end() : replyAt;
+        if (replyAt != NO_REPLY) {
+            return replyAt;
+        }
+        return holds.isEmpty() ? mailbox.end() : holds.getFirst().position();
     }
 
     /// Whether the next reply, which is ready, may be written now.
@@ -54,8 +74,11 @@ final class PushWriter {
         return subscriber.mailbox().written() >= replyAt;
     }
 
-    void replied(RespVersion in) {
-        protocol = in;
+    void replied(PendingCommand command) {
+        if (!holds.isEmpty() && holds.getFirst().command() == command) {
+            holds.removeFirst();
+        }
+        protocol = command.protocol();
         replyAt = NO_REPLY;
     }
 
@@ -94,6 +117,7 @@ final class PushWriter {
     }
 
     void close() {
+        holds.clear();
         Subscriber subscriber = session.subscriber();
         if (subscriber != null) {
             subscriber.close();

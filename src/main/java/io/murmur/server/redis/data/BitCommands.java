@@ -45,11 +45,7 @@ final class BitCommands {
     }
 
     private void count(Call call) {
-        Request request = call.request();
-        if (request.size() == 3) {
-            throw Arguments.syntaxError();
-        }
-        BitRange range = BitRange.parse(request, 2);
+        BitRange range = BitRange.ofCount(call.request());
         supplies.readValue(call, value -> {
             int length = value == null ? 0 : value.length();
             return value == null || range.isTurned()
@@ -65,7 +61,7 @@ final class BitCommands {
         if (bit != 0 && bit != 1) {
             throw new MalformedBytes("The bit argument must be 1 or 0.");
         }
-        BitRange range = BitRange.parse(request, 3);
+        BitRange range = BitRange.ofSearch(request);
         supplies.readValue(call, value -> {
             if (value == null) {
                 return bit == 0 ? Replies.ZERO : NONE;

@@ -361,11 +361,17 @@ public final class RaftCommands implements CommandRoute {
         });
     }
 
+    /// The answer to `EXEC` after a `WATCH` of keys without a leader.
+    static Reply watchedInVain(Session session) {
+        return new Reply.Failure("EXECABORT", WATCHED_IN_VAIN + session.unwatchable());
+    }
+
     /// Carries out a transaction, unless a watched key has changed.
-    void execute(Call call, Transaction transaction, WatchedKeys watched) {
+    ///
+    /// @param then receives the outcome if the transaction was sent; if it was refused here, `call` is answered
+    void execute(Call call, Transaction transaction, WatchedKeys watched, Consumer<Reply> then) {
         if (watched.equals(WatchedKeys.VAIN)) {
-            call.answer(new Reply.Failure(
-                    "EXECABORT", WATCHED_IN_VAIN + call.session().unwatchable()));
+            call.answer(watchedInVain(call.session()));
             return;
         }
         User user = call.session().checked();
@@ -402,7 +408,7 @@ public final class RaftCommands implements CommandRoute {
                     if (selects && reply instanceof Reply.Listing) {
                         call.session().select(transaction.database());
                     }
-                    call.answer(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
+                    then.accept(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
                 });
     }
 

@@ -22,6 +22,7 @@ import io.murmur.core.value.change.Mutation;
 import io.murmur.core.version.ActorId;
 import io.murmur.core.version.Dot;
 import io.murmur.core.version.VersionVector;
+import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.Lookups;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -171,21 +172,27 @@ public final class RaftOperations implements ClientOperations {
                                     : new Outcome.Failed(failure),
                             null));
         } else if (operation instanceof ClientOperation.Put put && put.mutation() instanceof Mutation.Delete) {
-            Request delete = Request.ofBytes(Value.of("DEL").bytes(), key.name());
-            ask(
-                    partition,
-                    database,
-                    delete,
-                    timeout,
-                    (reply, failure) -> receiver.answered(
-                            reply instanceof Reply.Whole(var deleted)
-                                    ? new Outcome.Written(CausalPast.of(VersionVector.EMPTY), deleted == 1)
-                                    : new Outcome.Failed(failure),
-                            null));
+            delete(KeyCommands.FLUSH_KEY, key, timeout, receiver);
         } else {
             // A command that does not know this kind of namespace. It must not write beside the log.
             receiver.answered(new Outcome.Failed(Failure.WRONG_TYPE), null);
         }
+    }
+
+    private void delete(String command, Key key, int timeout, OutcomeReceiver receiver) {
+        Request delete = Request.ofBytes(Value.of(command).bytes(), key.name());
+        ask(plans.get().partitionOf(key), key.database(), delete, timeout, (reply, failure) -> {
+            if (reply instanceof Reply.Whole(var deleted)) {
+                receiver.answered(new Outcome.Written(CausalPast.of(VersionVector.EMPTY), deleted == 1), null);
+            } else if (reply instanceof Reply.Failure(var code, _)
+                    && code.equals("NOTSUPPORTED")
+                    && !command.equals("DEL")) {
+                // A leader of an earlier version knows only DEL, which causes a keyspace event.
+                delete("DEL", key, timeout, receiver);
+            } else {
+                receiver.answered(new Outcome.Failed(failure), null);
+            }
+        });
     }
 
     private static StoredObject shown(Reply type, long end) {

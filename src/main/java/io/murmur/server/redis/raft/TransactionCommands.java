@@ -10,8 +10,8 @@ import io.murmur.server.redis.session.WatchedKeys;
 import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 
-/// `MULTI`, `EXEC` and related commands. A transaction on keys of `raft` namespaces is carried out at `EXEC`; any
-/// other is accepted command by command, and refused there as a whole.
+/// `MULTI`, `EXEC` and related commands. A transaction on keys of `raft` namespaces is executed at `EXEC`, and may
+/// also ask about the server ([NodeReplies]). Any other is accepted command by command, and refused there as a whole.
 ///
 /// Clients send a transaction without waiting for replies. If `MULTI` were refused at once, the following commands
 /// would be executed one by one, and again with each retry of the transaction.
@@ -27,7 +27,7 @@ public final class TransactionCommands {
     /// Registers them.
     public void writeInto(CommandRegistry registry) {
         registry.serveInTransaction("MULTI", TransactionCommands::begin)
-                .serveInTransaction("EXEC", this::execute)
+                .serveInTransaction("EXEC", call -> execute(call, registry))
                 .serveInTransaction("DISCARD", TransactionCommands::discard)
                 .serveInTransaction("WATCH", TransactionCommands::watch)
                 .serve(RaftCommands.ONCE, call -> RaftCommands.once(call, registry))
@@ -46,7 +46,7 @@ public final class TransactionCommands {
         call.answer(Replies.OK);
     }
 
-    private void execute(Call call) {
+    private void execute(Call call, CommandRegistry registry) {
         Session session = call.session();
         Transaction open = session.transaction();
         if (open == null) {
@@ -59,12 +59,17 @@ public final class TransactionCommands {
         boolean isEmpty = raft != null && raft.isInUse() && open.isEmpty();
         Reply refusal = isEmpty ? null : open.refusal();
         session.endTransaction(refusal != null);
-        if (isEmpty && watched.keys().isEmpty()) {
-            call.answer(Replies.EMPTY);
-        } else if (refusal == null && raft != null) {
-            raft.execute(call, open, watched);
-        } else if (refusal != null) {
+        if (refusal != null) {
             call.answer(session.database() == 0 ? refusal : eachRefused(open, refusal));
+            return;
+        }
+        NodeReplies replies = new NodeReplies(call, registry, open.nodeCommands());
+        if (open.commands().isEmpty() && watched.equals(WatchedKeys.NONE)) {
+            replies.addTo(Replies.EMPTY);
+        } else if (raft != null) {
+            raft.execute(call, open, watched, replies::addTo);
+        } else {
+            call.answer(RaftCommands.watchedInVain(session));
         }
     }
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// The commands since `MULTI`. Those on keys of `raft` namespaces are kept for `EXEC`; a transaction with any
-/// others is refused there. Written by the event loop of the connection only.
+/// The commands since `MULTI`. Those on keys of `raft` namespaces and those that describe the server are kept for
+/// `EXEC`; a transaction with any others is refused there. Written by the event loop of the connection only.
 ///
 /// A command that is refused is answered with `QUEUED`, too, and `EXEC` tells the reason. After an error for a
 /// queued command, clients such as phpredis send neither `EXEC` nor `DISCARD`, so all later commands would be
@@ -30,7 +30,13 @@ public final class Transaction {
     /// A command that waits for `EXEC`.
     public record Queued(CommandFacts facts, Request request) {}
 
+    /// A command that the client's node executes when the leader has executed the others.
+    ///
+    /// @param position of its reply in the reply to `EXEC`
+    public record NodeCommand(int position, Request request) {}
+
     private final List<Queued> commands = new ArrayList<>();
+    private final List<NodeCommand> nodeCommands = new ArrayList<>();
     private int partition = WatchedKeys.ANY;
     private long bytes;
     private int database;
@@ -65,7 +71,12 @@ public final class Transaction {
         return Collections.unmodifiableList(commands);
     }
 
-    /// The partition of their keys; [WatchedKeys#ANY] if they have none.
+    /// The commands about the server or the connection, in order.
+    public List<NodeCommand> nodeCommands() {
+        return Collections.unmodifiableList(nodeCommands);
+    }
+
+    /// The partition of the keys; [WatchedKeys#ANY] if they have none.
     public int partition() {
         return partition;
     }
@@ -110,6 +121,17 @@ public final class Transaction {
         leaderless = " " + sentence;
     }
 
+    /// Adds a command about the server or the connection, such as `INFO`.
+    public void addForNode(Request request) {
+        int position = queued.getAndIncrement();
+        bytes += request.weight();
+        if (bytes > BYTES_MAX) {
+            note(TOO_LARGE);
+        } else {
+            nodeCommands.add(new NodeCommand(position, request));
+        }
+    }
+
     void refuse(Reply.Failure failure) {
         if (!isToldAtOnce(failure)) {
             add();
@@ -120,6 +142,7 @@ public final class Transaction {
     private void note(Reply.Failure failure) {
         fault = fault == null ? failure : fault;
         commands.clear();
+        nodeCommands.clear();
     }
 
     static boolean isToldAtOnce(Reply.Failure failure) {
@@ -130,19 +153,20 @@ public final class Transaction {
     /// clients that nothing was executed. No client retries it automatically.
     public @Nullable Reply refusal() {
         Reply.Failure known = fault;
+        int accepted = commands.size() + nodeCommands.size();
         if (known != null) {
             String reason = isToldAtOnce(known) ? "." : ": " + known.code() + " " + known.sentence();
             return aborted(" because of previous errors" + reason);
-        } else if (!commands.isEmpty() && commands.size() == queued()) {
+        } else if (accepted > 0 && accepted == queued()) {
             return null;
-        } else if (foreigners > 0 && commands.size() + foreigners == queued()) {
+        } else if (foreigners > 0 && accepted + foreigners == queued()) {
             return aborted(", nothing of it was done: " + foreign + " cannot be in one. Send it without MULTI.");
         }
         return aborted((partition == WatchedKeys.ANY
                         ? ", nothing of it was done: only keys of namespaces with protocol = raft can be in one. Sent"
                                 + " without MULTI, its commands are carried out one by one."
                         : ", nothing of it was done: a transaction takes only commands on keys of one namespace with"
-                                + " protocol = raft, scripts, SELECT, PUBLISH, PING, ECHO and TIME.")
+                                + " protocol = raft, scripts, SELECT, PUBLISH, and commands that describe the server.")
                 + leaderless);
     }
 

@@ -8,6 +8,7 @@ import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -99,6 +100,99 @@ final class RaftCommandsTest {
     }
 
     @Test
+    void answersAboutTheServerBetweenTheRepliesOfTheLeader() throws IOException {
+        String replies = transact("INCR raft:a", "INFO keyspace", "CLIENT LIST TYPE x", "INCR raft:a", "XINFO HELP");
+
+        assertTrue(
+                replies.startsWith("[OK, QUEUED, QUEUED, QUEUED, QUEUED, QUEUED, [1, \"# Keyspace\r\ndb0:keys=1,"),
+                replies);
+        assertTrue(replies.contains("\", -ERR Unknown client type 'x', 2, [\"XINFO STREAM\""), replies);
+        assertEquals("[OK, QUEUED, [\"default\"]]", transact("ACL WHOAMI"));
+    }
+
+    @Test
+    void namesTheConnectionOnlyIfItsTransactionIsExecuted() throws IOException {
+        client.ask("WATCH", "raft:a");
+        other.ask("SET", "raft:a", "1");
+        assertEquals("[OK, QUEUED, nil]", transact("CLIENT SETNAME early"));
+        assertEquals("nil", client.ask("CLIENT", "GETNAME"));
+
+        client.send("MULTI\r\nCLIENT SETNAME late\r\nINCR raft:a\r\nEXEC\r\nCLIENT GETNAME\r\n");
+        for (String expected : List.of("OK", "QUEUED", "QUEUED", "[OK, 2]", "\"late\"")) {
+            assertEquals(expected, client.read());
+        }
+    }
+
+    @Test
+    void limitsWhatOneTransactionIsToldAboutTheServer() throws IOException {
+        String replies = transact(Collections.nCopies(400, "COMMAND").toArray(String[]::new));
+
+        assertTrue(replies.endsWith("this command was not executed]]"));
+        assertEquals("PONG", client.ask("PING"));
+    }
+
+    @Test
+    void sendsTheReplyBeforeTheMessagesThatItsCommandCaused() throws IOException {
+        client.ask("CONFIG", "SET", "notify-keyspace-events", "E$");
+        client.ask("HELLO", "3");
+        client.ask("PSUBSCRIBE", "*");
+        for (int round = 0; round < 20; round++) {
+            assertEquals("[OK, QUEUED, [1]]", transact("PUBLISH news a"));
+            assertTrue(client.read().endsWith("\"a\"]"));
+            assertEquals("1", client.ask("EVAL", "return redis.call('publish', 'news', 'b')", "0"));
+            assertTrue(client.read().endsWith("\"b\"]"));
+            assertEquals("1", client.ask("PUBLISH", "news", "c"));
+            assertTrue(client.read().endsWith("\"c\"]"));
+            assertEquals("OK", client.ask("SET", "raft:d", "1"));
+            assertTrue(client.read().endsWith("\"raft:d\"]"));
+        }
+
+        client.send("BLPOP raft:list 0\r\n");
+        other.ask("PUBLISH", "news", "e");
+        assertTrue(client.read().endsWith("\"e\"]"), "a waiting command holds nothing back");
+    }
+
+    @Test
+    void flushesWithoutKeyspaceEvents() throws IOException {
+        client.ask("SET", "raft:a", "1");
+        client.ask("CONFIG", "SET", "notify-keyspace-events", "Eg");
+        other.ask("PSUBSCRIBE", "*");
+
+        assertEquals("OK", client.ask("FLUSHDB"));
+
+        assertEquals("[OK, QUEUED, QUEUED, [0, 1]]", transact("EXISTS raft:a", "PUBLISH news done"));
+        assertEquals("[\"pmessage\", \"*\", \"news\", \"done\"]", other.read());
+        assertTrue(client.ask("KV.FLUSH", "raft:a").startsWith("-ERR unknown command"));
+    }
+
+    @Test
+    void explainsSubcommandsWithoutAdviceForOtherNamespaces() throws IOException {
+        String help = client.ask("XGROUP", "HELP");
+
+        assertTrue(help.contains("Adds a group. Needs protocol = raft.\""), help);
+        assertEquals("-ERR wrong number of arguments for 'xgroup|help' command", client.ask("XGROUP", "HELP", "x"));
+    }
+
+    @Test
+    void namesTheLimitOfValuesForABitBeyondIt() throws IOException {
+        String tooLarge = "-ERR string exceeds maximum allowed size (proto-max-bulk-len)";
+        assertEquals(tooLarge, client.ask("SETBIT", "raft:a", "4294967295", "1"));
+        assertEquals(tooLarge, client.ask("BITFIELD", "raft:a", "SET", "u8", "#100000000", "1"));
+        assertEquals("0", client.ask("GETBIT", "raft:a", "4294967295"));
+        assertEquals("[0]", client.ask("BITFIELD", "raft:a", "GET", "u8", "#100000000"));
+        assertEquals("0", client.ask("EXISTS", "raft:a"));
+    }
+
+    /// Redis 7.2 executes the command again, too. Redis 7.0 took the key that was filled first.
+    @Test
+    void servesBlockedClientFromTheFirstKeyThatItNamed() throws IOException {
+        client.send("BLPOP raft:a raft:b 0\r\n");
+        transactAt(other, "RPUSH raft:b 1", "RPUSH raft:a 2");
+
+        assertEquals("[\"raft:a\", \"2\"]", client.read());
+    }
+
+    @Test
     void keepsScriptsAndMovedKeysOutOfDatabasesThatAreOff() throws IOException {
         String script = "redis.call('select', ARGV[1]); return redis.call('set', KEYS[1], ARGV[1])";
         server.databases(false);
@@ -134,7 +228,7 @@ final class RaftCommandsTest {
         assertEquals("[OK, QUEUED, nil]", transact("SELECT 0"));
         assertEquals("\"2\"", client.ask("GET", "raft:a"));
         assertTrue(transact("SELECT 16").contains("out of range"));
-        assertTrue(transact("SELECT 0", "INFO").contains("INFO cannot be in one"));
+        assertTrue(transact("SELECT 0", "SUBSCRIBE news").contains("SUBSCRIBE cannot be in one"));
     }
 
     @Test
@@ -151,6 +245,10 @@ final class RaftCommandsTest {
 
     /// Sends all at once, as clients do.
     private String transact(String... commands) throws IOException {
+        return transactAt(client, commands);
+    }
+
+    private static String transactAt(RawClient client, String... commands) throws IOException {
         StringBuilder all = new StringBuilder("MULTI\r\n");
         for (String command : commands) {
             all.append(command).append("\r\n");
@@ -346,6 +444,8 @@ final class RaftCommandsTest {
         String refused = transact("SET raft:a 1");
         assertTrue(refused.contains("-EXECABORT") && refused.contains("a watched key"), refused);
         assertEquals("[OK, QUEUED, [OK]]", transact("SET raft:a 1"));
+        client.ask("WATCH", "plain");
+        assertTrue(transact().contains("a watched key"));
     }
 
     @Test

@@ -1,0 +1,64 @@
+package io.murmur.resp;
+
+import io.murmur.bytes.BytesWriter;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
+
+/// Converts between bytes and the text of a status, an error or a verbatim string, without loss.
+///
+/// The text is UTF-8, but a script may return any bytes. Each byte that is not valid UTF-8 becomes a lone low
+/// surrogate from U+DC80 to U+DCFF, which valid UTF-8 never decodes to, and is encoded as that byte again.
+public final class ReplyText {
+
+    private static final int ESCAPE = 0xDC00;
+    private static final int ESCAPE_MIN = 0xDC80;
+    private static final int ESCAPE_MAX = 0xDCFF;
+    private static final char REPLACEMENT = 0xFFFD;
+
+    private ReplyText() {}
+
+    public static String decode(byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        if (text.indexOf(REPLACEMENT) < 0) {
+            return text;
+        }
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CharBuffer out = CharBuffer.allocate(bytes.length);
+        while (decoder.decode(in, out, true).isError()) {
+            out.put((char) (ESCAPE + Byte.toUnsignedInt(in.get())));
+        }
+        return out.flip().toString();
+    }
+
+    public static byte[] encode(String text) {
+        byte[] plain = text.getBytes(StandardCharsets.UTF_8);
+        if (!hasEscape(text)) {
+            return plain;
+        }
+        BytesWriter out = new BytesWriter(plain.length);
+        text.codePoints().forEachOrdered(letter -> {
+            if (isEscape(letter)) {
+                out.u8(letter - ESCAPE);
+            } else {
+                out.raw(Character.toString(letter).getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        return out.toByteArray();
+    }
+
+    private static boolean hasEscape(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (isEscape(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isEscape(int letter) {
+        return letter >= ESCAPE_MIN && letter <= ESCAPE_MAX;
+    }
+}
