@@ -52,8 +52,25 @@ final class ArchiveIT {
             """.formatted(
                         home.resolve("config/laptop.conf"), Files.createDirectory(folder.resolve("data"))));
         assertEquals(
-                file + " is a good configuration for n1\n",
-                Tools.output(home.resolve("bin/murmur"), "config", "check", file.toString()));
+                file + " is a good configuration for n1",
+                Tools.output(home.resolve("bin/murmur"), "config", "check", file.toString())
+                        .lines()
+                        .toList()
+                        .getLast());
+    }
+
+    @Test
+    void findsTheIncludesOfAFileThatIsNamedWithoutAFolder() throws Exception {
+        Files.writeString(folder.resolve("name.conf"), "murmur.node.name = included");
+        Files.writeString(folder.resolve("murmur.conf"), "include \"name.conf\"");
+        String line = "cd \"$0\" && \"$1\" config print murmur.conf";
+        String printed = Tools.output(
+                Path.of("/bin/sh"),
+                "-c",
+                line,
+                folder.toString(),
+                home.resolve("bin/murmur").toString());
+        assertTrue(printed.contains("murmur.node.name = included"), printed);
     }
 
     /// Runs the second and third step, with the folders of the first machine below the one of this test.
@@ -77,8 +94,11 @@ final class ArchiveIT {
         Tools.output(Path.of("/bin/sh"), "-e", script.toString());
         Path file = etc.resolve("murmur.conf");
         assertEquals(
-                file + " is a good configuration for n1\n",
-                Tools.output(home.resolve("bin/murmur"), "config", "check", file.toString()));
+                file + " is a good configuration for n1",
+                Tools.output(home.resolve("bin/murmur"), "config", "check", file.toString())
+                        .lines()
+                        .toList()
+                        .getLast());
     }
 
     @Test

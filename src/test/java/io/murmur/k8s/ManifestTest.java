@@ -72,6 +72,26 @@ final class ManifestTest {
         }
     }
 
+    /// The budget counts the pods that the StatefulSet wants, so it would let one of the remaining two be evicted.
+    @Test
+    void backupOfThePageAllowsNoEvictionWhileAPodIsScaledAway() throws IOException {
+        String page = Files.readString(Path.of("k8s/README.md"));
+        List<String> steps = Pattern.compile("\"maxUnavailable\":[0-9]|--replicas=[0-9]|rollout status")
+                .matcher(page.substring(page.indexOf("## Backup"), page.indexOf("## Restore")))
+                .results()
+                .map(step -> step.group().replace("\"", ""))
+                .toList();
+        assertEquals(
+                List.of(
+                        "maxUnavailable:0",
+                        "rollout status",
+                        "--replicas=2",
+                        "--replicas=3",
+                        "rollout status",
+                        "maxUnavailable:1"),
+                steps);
+    }
+
     /// The certificates of the page are for this namespace.
     @Test
     void commandsOfThePageNameTheirNamespace() throws IOException {

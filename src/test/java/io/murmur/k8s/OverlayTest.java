@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.typesafe.config.ConfigFactory;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import java.io.IOException;
@@ -34,7 +35,7 @@ final class OverlayTest {
     private static final Pattern METRIC = Pattern.compile("(?:murmur|jvm|process|system)_[a-z0-9_]+");
 
     @ParameterizedTest
-    @ValueSource(strings = {"dev", "shared-machines", "zones", "monitoring", "open"})
+    @ValueSource(strings = {"dev", "shared-machines", "zones", "monitoring", "open", "raft"})
     void overlaysPassChecksOfTheBase(String name) {
         boolean shares = List.of("dev", "shared-machines").contains(name);
         Meaning meaning = new Meaning(manifests(name));
@@ -43,6 +44,22 @@ final class OverlayTest {
                         !shares || !question.name().equals(ManifestTest.NEVER_SHARE),
                         question.answer().test(meaning),
                         question.name()));
+    }
+
+    @Test
+    void baseAndOverlayChooseTheProtocolOfTheDefaultNamespace() {
+        assertEquals("active", protocolOf(Manifests.strictly(rendered(Path.of("k8s/base")))));
+        assertEquals("raft", protocolOf(manifests("raft")));
+    }
+
+    /// A variable wins over the file.
+    private static String protocolOf(Manifests manifests) {
+        String file = manifests.configMaps().getFirst().getData().get("murmur.conf");
+        return manifests.pod().getContainers().getFirst().getEnv().stream()
+                .filter(variable -> variable.getName().equals("MURMUR_NAMESPACES_DEFAULT_PROTOCOL"))
+                .map(variable -> String.valueOf(variable.getValue()))
+                .findFirst()
+                .orElseGet(() -> ConfigFactory.parseString(file).getString("murmur.namespaces.default.protocol"));
     }
 
     @Test

@@ -62,14 +62,14 @@ public final class ConfigCommand implements Callable<Integer> {
         List<String> warnings = new ArrayList<>(settings.warnings());
         warnings.addAll(CertificateWatch.require(settings));
         warnings.addAll(OpenNodeCheck.require(settings, Network.OF_SYSTEM));
+        List<EffectiveValue> values = EffectiveValue.all(file, environment);
         NodeFiles files = NodeFiles.of(
-                file.toAbsolutePath().normalize(),
-                EffectiveValue.all(file, environment),
-                settings.tls().files());
+                file.toAbsolutePath().normalize(), values, settings.tls().files());
         warnings.addAll(files.exposed());
         checkRights(files, settings.place().data(), warnings);
         PrintWriter out = spec.commandLine().getOut();
         warnings.forEach(warning -> out.println("warning: " + warning));
+        ProtocolNote.of(settings, values).forEach(out::println);
         out.println(file + " is a good configuration for " + settings.place().name());
         return ExitCode.OK;
     }

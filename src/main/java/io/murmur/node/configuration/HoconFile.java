@@ -35,7 +35,9 @@ final class HoconFile {
     /// @param options must not allow missing files
     static Config parse(File file, ConfigParseOptions options) {
         if (!needsLineEnds(file)) {
-            return ConfigFactory.parseFile(file, options.setIncluder(new RequiredIncludes(null)));
+            // The library finds nothing beside a file that is named without a folder.
+            File located = file.getParentFile() == null ? file.getAbsoluteFile() : file;
+            return ConfigFactory.parseFile(located, options.setIncluder(new RequiredIncludes(null)));
         }
         String text = LINE_END.matcher(textOf(file)).replaceAll("\n");
         return ConfigFactory.parseReader(

@@ -52,7 +52,35 @@ class ConfigCommandTest {
     void acceptsAConfigurationWithWhichANodeStarts() throws Exception {
         String file = write("");
         assertEquals(ExitCode.OK, run(Map.of(), "check", file), err::toString);
-        assertEquals(file + " is a good configuration for a", out.toString().strip());
+        assertEquals(
+                file + " is a good configuration for a",
+                out.toString().lines().toList().getLast());
+    }
+
+    @Test
+    void saysWhatTheProtocolOfTheDefaultNamespaceMeans() throws Exception {
+        assertSays("protocol is not set, so it is active: keys have no leader", "");
+        assertSays("protocol is active: keys have no leader", "murmur.namespaces.default.protocol = active");
+        assertSays("protocol is raft: a leader orders", "murmur.namespaces.default.protocol = raft");
+        assertSays(
+                "joins a cluster",
+                "murmur { node { name = d, host = \"127.0.0.1\" }, ports.internal = 7358, cluster.join-token = t }");
+    }
+
+    /// The component `raft` for Kubernetes chooses the protocol in this way.
+    @Test
+    void takesTheProtocolFromTheEnvironment() throws Exception {
+        run(
+                Map.of("MURMUR_NAMESPACES_DEFAULT_PROTOCOL", "raft"),
+                "check",
+                write("murmur.namespaces.default.protocol = active"));
+        assertTrue(out.toString().contains("protocol is raft"), err::toString);
+    }
+
+    private void assertSays(String part, String more) throws IOException {
+        out.getBuffer().setLength(0);
+        assertEquals(ExitCode.OK, run(Map.of(), "check", write(more)), err::toString);
+        assertTrue(out.toString().contains(part), out::toString);
     }
 
     @Test

@@ -1,0 +1,42 @@
+package io.murmur.cli.config;
+
+import io.murmur.core.namespace.ReplicationProtocol;
+import io.murmur.node.configuration.EffectiveValue;
+import io.murmur.node.settings.NodeSettings;
+import java.util.List;
+import java.util.Locale;
+
+/// What `config check` says about the protocol of the default namespace, which is hard to change once it has keys.
+final class ProtocolNote {
+
+    private static final String KEY = "murmur.namespaces.default.protocol";
+    private static final String NEEDS_RAFT =
+            " Lists, streams, scripts, transactions and conditional writes such as SET NX need protocol = raft.";
+
+    private ProtocolNote() {}
+
+    /// The lines to print.
+    static List<String> of(NodeSettings settings, List<EffectiveValue> values) {
+        if (!settings.cluster().terms().nodes().contains(settings.place().name())) {
+            return List.of("This node joins a cluster, and takes the protocols of its namespaces from there.");
+        }
+        ReplicationProtocol protocol = settings.namespaces().fallback().protocol();
+        boolean isChosen = values.stream()
+                .anyMatch(value -> value.key().equals(KEY) && !value.source().equals("default"));
+        return List.of(
+                KEY + (isChosen ? " is " : " is not set, so it is ")
+                        + protocol.name().toLowerCase(Locale.ROOT) + ": " + meaningOf(protocol),
+                "Once the cluster is formed, murmur plan namespace changes to or from raft only while the namespace"
+                        + " has no keys.");
+    }
+
+    private static String meaningOf(ReplicationProtocol protocol) {
+        return switch (protocol) {
+            case RAFT ->
+                "a leader orders all commands, as in a single Redis. Keys are served only while a majority of their"
+                        + " replicas is reachable.";
+            case ACTIVE -> "keys have no leader, and concurrent writes are merged." + NEEDS_RAFT;
+            case PASSIVE -> "keys have no leader, and a write is acknowledged when one replica has it." + NEEDS_RAFT;
+        };
+    }
+}
