@@ -28,6 +28,13 @@ spec:
             severity: warning
           annotations:
             summary: "a node is down or cut off: bin/murmur status names it"
+        - alert: MurmurReplicaMissing
+          expr: max by (namespace) (murmur_partitions_degraded) > 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $value }} partitions lack the replica of a lost node: bin/murmur plan says what they wait for"
         - alert: MurmurDiskNearlyFull
           expr: murmur_disk_free_bytes < 2 * murmur_disk_reserve_bytes
           for: 5m

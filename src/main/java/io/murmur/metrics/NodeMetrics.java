@@ -102,6 +102,10 @@ public final class NodeMetrics implements AutoCloseable {
                 "murmur.partitions.short",
                 "Partitions with fewer replicas available than writes need, as this node sees it",
                 asDouble(node.partitionsShort()));
+        bindings.gauge(
+                "murmur.partitions.degraded",
+                "Partitions that lack the replica of a node that was declared lost",
+                asDouble(node.partitionsWithLostReplica()));
         bindings.gauge("murmur.keys", "Living keys in the partitions this node owns", asDouble(node.keys()));
         bindings.gauge(
                 "murmur.keys.first",

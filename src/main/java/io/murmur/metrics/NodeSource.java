@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 /// @param peersReachable number of those that are reachable
 /// @param partitionMapEpoch epoch of its partition map; 0 if it has none
 /// @param partitionsShort partitions with fewer available replicas than writes need
+/// @param partitionsWithLostReplica partitions with a replica on a node that was declared lost
 /// @param keys keys with a visible value in all partitions with a replica on this node
 /// @param keysFirst those in partitions whose first replica it is
 /// @param clockLeadSeconds how far its clock is ahead of those of its peers; negative if it is behind
@@ -20,6 +21,7 @@ public record NodeSource(
         LongSupplier peersReachable,
         LongSupplier partitionMapEpoch,
         LongSupplier partitionsShort,
+        LongSupplier partitionsWithLostReplica,
         LongSupplier keys,
         LongSupplier keysFirst,
         DoubleSupplier clockLeadSeconds) {}

@@ -157,6 +157,7 @@ final class NodeReport implements NodeView {
                 () -> members().stream().filter(Member::reachable).count() - 1,
                 this::partitionMapEpoch,
                 this::partitionsShort,
+                this::partitionsWithLostReplica,
                 () -> keys().owned(),
                 () -> keys().ownedFirst(),
                 () -> clock().leadSeconds()));
@@ -320,6 +321,12 @@ final class NodeReport implements NodeView {
                         "none",
                         null))
                 .toList();
+    }
+
+    private long partitionsWithLostReplica() {
+        Membership now = inCluster;
+        FormedCluster formed = now == null ? null : now.tracker().formed();
+        return formed == null ? 0 : formed.partitionMap().partitionsWithLostReplica(formed.nodes());
     }
 
     private long partitionMapEpoch() {

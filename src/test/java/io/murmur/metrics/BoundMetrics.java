@@ -22,8 +22,8 @@ final class BoundMetrics {
 
     static NodeMetrics create() {
         NodeMetrics metrics = new NodeMetrics();
-        metrics.bindNode(
-                new NodeSource(() -> true, () -> 2, () -> 1, () -> 7, () -> 4, () -> 300, () -> 100, () -> 0.25));
+        metrics.bindNode(new NodeSource(
+                () -> true, () -> 2, () -> 1, () -> 7, () -> 4, () -> 9, () -> 300, () -> 100, () -> 0.25));
         metrics.bindServer(() -> 11, served());
         metrics.bindFrames(exchanged(), () -> 45);
         metrics.bindStorage(committed());

@@ -46,6 +46,7 @@ final class NodeMetricsTest {
         assertSample("murmur_peers_reachable", 1);
         assertSample("murmur_placement_epoch", 7);
         assertSample("murmur_partitions_short", 4);
+        assertSample("murmur_partitions_degraded", 9);
         assertSample("murmur_keys", 300);
         assertSample("murmur_keys_first", 100);
         assertSample("murmur_clock_lead_seconds", 0.25);

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +60,19 @@ record ClusterPicture(List<Row> rows) {
         return rows.stream().anyMatch(Row::isThere);
     }
 
-    boolean allReady() {
-        return !rows.isEmpty() && rows.stream().allMatch(Row::isReady);
+    /// Whether all nodes answer and are ready, and no partition lacks a replica.
+    boolean isHealthy() {
+        return !rows.isEmpty() && rows.stream().allMatch(Row::isReady) && partitionsWithLostReplica() == 0;
+    }
+
+    /// A lost node is no member, so it has no row.
+    int partitionsWithLostReplica() {
+        return answered().stream()
+                .map(NodeStatus::partitions)
+                .mapToInt(partitions ->
+                        partitions == null ? 0 : Objects.requireNonNullElse(partitions.withLostReplica(), 0))
+                .max()
+                .orElse(0);
     }
 
     /// How `viewer` sees the node `seen`; null if it does not know the node.

@@ -18,15 +18,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `murmur status`: shows the state of all nodes. Exit code 0 when every node answers and is ready, 1 when not, 2 when
-/// the command is wrong.
+/// `murmur status`: shows the state of all nodes. Exit code 0 when every node answers and is ready and no partition
+/// lacks a replica, 1 when not, 2 when the command is wrong.
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
             "Shows how every node sees itself and the others.",
-            "Asks the given nodes, then the members they name. Exit code 0 when all of them answer and are ready, else"
-                    + " 1."
+            "Asks the given nodes, then the members they name. Exit code 0 when all of them answer and are ready, and"
+                    + " no partition lacks the replica of a lost node, else 1."
         })
 public final class StatusCommand implements Callable<Integer> {
 
@@ -86,6 +86,6 @@ public final class StatusCommand implements Callable<Integer> {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         out.print(json ? StatusDocument.text(picture) : StatusText.text(picture));
         out.flush();
-        return picture.allReady() ? 0 : 1;
+        return picture.isHealthy() ? 0 : 1;
     }
 }

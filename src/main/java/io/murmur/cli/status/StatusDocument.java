@@ -5,7 +5,7 @@ import java.util.List;
 
 /// The JSON output.
 ///
-/// @param healthy whether every node answers and is ready
+/// @param healthy whether every node answers and is ready, and no partition lacks a replica
 /// @param warnings one sentence for each problem
 /// @param nodes each with its status, or the reason why it did not answer
 record StatusDocument(boolean healthy, List<String> warnings, List<ClusterPicture.Row> nodes) {
@@ -16,6 +16,6 @@ record StatusDocument(boolean healthy, List<String> warnings, List<ClusterPictur
     }
 
     static String text(ClusterPicture picture) {
-        return Json.of(new StatusDocument(picture.allReady(), Warnings.of(picture), picture.rows()));
+        return Json.of(new StatusDocument(picture.isHealthy(), Warnings.of(picture), picture.rows()));
     }
 }

@@ -49,6 +49,11 @@ final class Warnings {
                         + " disk: " + row.status().node().detail());
             }
         }
+        if (picture.partitionsWithLostReplica() > 0) {
+            found.add(picture.partitionsWithLostReplica()
+                    + " partitions lack the replica of a lost node; until it is made anew,"
+                    + " fewer nodes may fail. murmur plan says what that waits for");
+        }
         disagreement("the cluster they belong to", NodeStatus.Cluster::id);
         disagreement("the epoch of the partition map", cluster -> String.valueOf(cluster.placementEpoch()));
 

@@ -3,6 +3,7 @@ package io.murmur.core.ring;
 import io.murmur.core.machine.Invariant;
 import io.murmur.core.machine.NodeId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -154,5 +155,13 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
     /// @throws io.murmur.bytes.MalformedBytes when the bytes are not a partition map, or damaged
     public static PartitionMap decode(byte[] encoded) {
         return MapFormat.decode(encoded);
+    }
+
+    /// How many partitions have a replica on a node that is none of these members: one that was declared lost, and
+    /// whose place no other node has filled yet.
+    public int partitionsWithLostReplica(Collection<NodeId> members) {
+        return (int) replicaSets().stream()
+                .filter(set -> !members.containsAll(set.nodes()))
+                .count();
     }
 }

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -138,7 +139,13 @@ final class StatusReport {
                 each.add(new NodeStatus.Partition(partition, partitionMap.epochOf(partition), shown, owning));
             }
         }
-        return new NodeStatus.Partitions(owned, ownedFirst, byAvailable, withEach ? each : null);
+        List<NodeId> ids = members.stream()
+                .map(NodeView.Member::id)
+                .filter(Objects::nonNull)
+                .toList();
+        int lacking = ids.size() < members.size() ? 0 : partitionMap.partitionsWithLostReplica(ids);
+        return new NodeStatus.Partitions(
+                owned, ownedFirst, byAvailable, lacking == 0 ? null : lacking, withEach ? each : null);
     }
 
     private Set<NodeId> availableNodes() {

@@ -28,7 +28,18 @@ final class StatusTextTest {
     void showsHealthyCluster() throws IOException {
         ClusterPicture picture = picture(told(a), told(b), told(c));
         assertGolden("healthy.txt", StatusText.text(picture));
-        assertTrue(picture.allReady());
+        assertTrue(picture.isHealthy());
+    }
+
+    @Test
+    void callsNoClusterHealthyThatLacksTheReplicasOfALostNode() throws IOException {
+        a.declareLost(2);
+        b.declareLost(2);
+        ClusterPicture picture = picture(told(a), told(b));
+        assertFalse(picture.isHealthy());
+        String text = StatusText.text(picture);
+        assertTrue(text.contains("16 partitions lack the replica of a lost node"), text);
+        assertFalse(text.contains("nodes are ready"), text);
     }
 
     @Test
@@ -37,7 +48,7 @@ final class StatusTextTest {
         b.see(2, false, 11_600, "down", SERVER_OF_C);
         ClusterPicture picture = picture(told(a), told(b), silent(2));
         assertGolden("one-away.txt", StatusText.text(picture));
-        assertFalse(picture.allReady());
+        assertFalse(picture.isHealthy());
     }
 
     /// c does not answer. b has a newer report of c by gossip than a has.

@@ -119,6 +119,13 @@ public final class FakeNodeView implements NodeView {
         lost.add(node);
     }
 
+    /// Takes a node out of the members, and leaves it in the partition map, as the commit of `plan replace` does.
+    public void declareLost(int node) {
+        synchronized (members) {
+            members.remove(NAMES.get(node));
+        }
+    }
+
     /// Shows a member that is configured but has never been heard from.
     public void seeNothingOf(int node) {
         String name = NAMES.get(node);

@@ -155,11 +155,13 @@ public record NodeStatus(
     /// @param owned partitions with a replica on this node
     /// @param ownedFirst those of them whose first replica it is
     /// @param byOwnersAvailable number of partitions by number of available replicas
+    /// @param withLostReplica partitions with a replica on a node that was declared lost; null if there are none
     /// @param each listed only on request
     public record Partitions(
             int owned,
             int ownedFirst,
             Map<Integer, Integer> byOwnersAvailable,
+            @Nullable Integer withLostReplica,
             @Nullable List<Partition> each) {
         public Partitions {
             byOwnersAvailable = Collections.unmodifiableMap(new TreeMap<>(byOwnersAvailable));
