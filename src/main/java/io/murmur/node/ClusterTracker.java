@@ -65,6 +65,7 @@ final class ClusterTracker implements ClusterView {
     private volatile @Nullable MembershipView members;
     private volatile SlotOrder.Phase shownPhase = SlotOrder.Phase.BEFORE;
     private volatile ClusterSnapshot snapshot;
+    private volatile Consumer<ClusterSnapshot> snapshotListener = _ -> {};
     private volatile Consumer<MembershipView> listener = _ -> {};
 
     /// @param cluster follows this view, as do `peers` and `clock`
@@ -143,6 +144,7 @@ final class ClusterTracker implements ClusterView {
     private synchronized void refresh() {
         shownPhase = cluster.order().phase();
         snapshot = snapshotOf(members);
+        snapshotListener.accept(snapshot);
     }
 
     private synchronized void noteContacts(MembershipView view) {
@@ -368,6 +370,11 @@ final class ClusterTracker implements ClusterView {
             refresh();
         }
         return snapshot;
+    }
+
+    @Override
+    public void whenChanged(Consumer<ClusterSnapshot> action) {
+        snapshotListener = action;
     }
 
     @Override

@@ -59,6 +59,11 @@ public record RaftContext(
             }
 
             @Override
+            public boolean hasOtherNamespaces() {
+                return plan.get().hasNamed();
+            }
+
+            @Override
             public int databases() {
                 return hasDatabases.getAsBoolean() ? Key.DATABASES : 1;
             }

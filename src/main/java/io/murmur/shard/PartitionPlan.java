@@ -183,6 +183,11 @@ public final class PartitionPlan {
         return nodes;
     }
 
+    /// Whether there are namespaces beside the default one.
+    public boolean hasNamed() {
+        return !namespaces.named().isEmpty();
+    }
+
     /// Whether some namespace has no leader.
     public boolean hasOthers() {
         return !namespaces.all().stream().allMatch(Namespace::isLed);

@@ -2,6 +2,7 @@ package io.murmur.core.namespace;
 
 import io.murmur.core.machine.Invariant;
 import io.murmur.core.value.ConflictRule;
+import java.util.Locale;
 
 /// The settings of a namespace. They are the same on every node of the cluster.
 ///
@@ -60,6 +61,16 @@ public record Namespace(
     /// Whether one replica leads, and decides the order of commands.
     public boolean isLed() {
         return protocol == ReplicationProtocol.RAFT;
+    }
+
+    /// The name with the protocol, for messages.
+    public String described() {
+        return name + " (protocol = " + protocol.name().toLowerCase(Locale.ROOT) + ")";
+    }
+
+    /// How an error ends that a command gets because its key is in this namespace.
+    public String sentenceForErrors() {
+        return "The key is in the namespace " + described() + ".";
     }
 
     /// Whether a write is sent to other replicas before it is acknowledged. With asynchronous replication that is

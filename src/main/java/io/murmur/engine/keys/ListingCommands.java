@@ -5,6 +5,7 @@ import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.FlushPermit;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.resp.GlobPattern;
@@ -38,6 +39,7 @@ final class ListingCommands {
         commands.put("RANDOMKEY", ListingCommands::randomKey);
         commands.put("FLUSHDB", call -> flush(call, false));
         commands.put("FLUSHALL", call -> flush(call, true));
+        commands.put(FlushPermit.COMMAND, FlushPermit::grant);
     }
 
     private static Reply keys(Call call) {
@@ -87,6 +89,7 @@ final class ListingCommands {
             }
             return true;
         });
+        FlushPermit.require(call.keys(), isAll ? FlushPermit.ALL : 1 << call.database());
         found.forEach(call.keys()::delete);
         return Replies.OK;
     }

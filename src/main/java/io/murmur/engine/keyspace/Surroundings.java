@@ -29,6 +29,11 @@ public interface Surroundings {
         return true;
     }
 
+    /// Whether the cluster has more namespaces than that of this partition.
+    default boolean hasOtherNamespaces() {
+        return false;
+    }
+
     /// How many numbered databases may be used: 1 until the others are switched on.
     default int databases() {
         return Key.DATABASES;

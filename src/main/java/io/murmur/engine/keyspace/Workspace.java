@@ -38,6 +38,7 @@ public final class Workspace {
     private long changedBytes;
     private long gatheredBytes;
     private long listedRows;
+    private int flushable;
     private @Nullable Blocked blocked;
 
     /// One without limits, subscribers or chance: a random choice takes the first element.
@@ -226,6 +227,15 @@ public final class Workspace {
                 "TOOLARGE",
                 "in a namespace with protocol = raft one command or transaction may change, and answer with, "
                         + bytesMax + " bytes; nothing was done");
+    }
+
+    /// See [FlushPermit].
+    void permitFlush(int databases) {
+        flushable = databases;
+    }
+
+    boolean mayFlush(int databases) {
+        return (databases & ~flushable) == 0;
     }
 
     /// A blocking command has found nothing. It answers as it does in a transaction, where nobody waits.

@@ -63,6 +63,7 @@ public final class RedisServer {
     private final EventLoopGroup loops;
     private final boolean ownsLoops;
     private final ConnectionGate gate;
+    private final ShownClusterCache slots;
     private final Channel listener;
     private final @Nullable Channel single;
 
@@ -121,8 +122,9 @@ public final class RedisServer {
                 loopsOf("redis-subscribers"),
                 wallClock);
         ServerCommands commands = new ServerCommands(settings, services, supplies, random.nextLong());
-        CommandRegistry ofCluster = commands.of(ServerMode.CLUSTER);
-        CommandRegistry ofSingle = commands.of(ServerMode.STANDALONE);
+        this.slots = new ShownClusterCache(cluster, ServerMode.CLUSTER);
+        CommandRegistry ofCluster = commands.of(slots);
+        CommandRegistry ofSingle = commands.of(new ShownClusterCache(cluster, ServerMode.STANDALONE));
         ServerTls tls = services.tls();
         ClientEncryption encryption =
                 tls == null ? null : new ClientEncryption(tls, services.users().audit());
@@ -208,6 +210,7 @@ public final class RedisServer {
 
     /// Starts to serve clients.
     public void open() {
+        slots.open();
         listener.config().setAutoRead(true);
         if (single != null) {
             single.config().setAutoRead(true);

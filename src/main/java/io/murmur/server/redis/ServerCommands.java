@@ -52,10 +52,10 @@ final class ServerCommands {
         this.accessLog = new AccessLog(services.users().audit(), connections.wallClock());
     }
 
-    /// The commands for a port of this kind.
-    CommandRegistry of(ServerMode mode) {
+    /// The commands for the port that shows this cluster.
+    CommandRegistry of(ShownClusterCache cluster) {
         CommandTable table = services.users().commands();
-        ShownClusterCache cluster = new ShownClusterCache(services.cluster(), mode);
+        ServerMode mode = cluster.mode();
         CommandRegistry registry = new CommandRegistry(table, accessLog);
         new DataCommands(keys, cluster, connections.written()).writeInto(registry);
         RedisServer.RaftServices led = services.raft();
@@ -96,9 +96,8 @@ final class ServerCommands {
         RedisServer.RaftServices raft = services.raft();
         return raft == null
                 ? null
-                : new RaftCommands(
-                        raft.plan(), raft.commands(), raft.meter(), keys.arguments(), cluster::databases, (int)
-                                settings.commandTimeoutMillis());
+                : new RaftCommands(raft.plan(), raft.commands(), raft.meter(), keys.arguments(), cluster, (int)
+                        settings.commandTimeoutMillis());
     }
 
     private static String version() {

@@ -26,7 +26,7 @@ final class ClusterCommands {
     /// has none, and older clients refuse longer lists.
     void slots(Call call) {
         List<Reply> ranges = new ArrayList<>();
-        for (SlotRange range : cluster.current().ranges()) {
+        for (SlotRange range : cluster.readBy(call.session().mapReader()).ranges()) {
             ClusterNode node = range.node();
             ranges.add(Reply.listing(
                     Reply.number(range.first()),
@@ -37,7 +37,7 @@ final class ClusterCommands {
     }
 
     void shards(Call call) {
-        ShownCluster shown = cluster.current();
+        ShownCluster shown = cluster.readBy(call.session().mapReader());
         List<Reply> shards = new ArrayList<>();
         for (ClusterNode node : shown.snapshot().nodes()) {
             List<Reply> slots = new ArrayList<>();
@@ -64,7 +64,7 @@ final class ClusterCommands {
 
     /// One line for each node: id, address, flags, master, ping sent, pong received, epoch, link, slots.
     void nodes(Call call) {
-        ShownCluster shown = cluster.current();
+        ShownCluster shown = cluster.readBy(call.session().mapReader());
         StringBuilder lines = new StringBuilder();
         for (ClusterNode node : shown.snapshot().nodes()) {
             lines.append(node.shownId())

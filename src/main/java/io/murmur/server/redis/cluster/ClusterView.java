@@ -1,11 +1,16 @@
 package io.murmur.server.redis.cluster;
 
+import java.util.function.Consumer;
 /// Gives access to the cluster as this node knows it. Implemented by the node. Thread-safe, and cheap enough for every
 /// command.
+
 public interface ClusterView {
 
     /// The current snapshot. It stays the same object until something changes, so that derived data can be cached.
     ClusterSnapshot current();
+
+    /// Passes each later snapshot to `listener`, in place of an earlier listener.
+    void whenChanged(Consumer<ClusterSnapshot> listener);
 
     /// Whether all members accept values that are larger than the first release accepted.
     boolean takesLargeValues();

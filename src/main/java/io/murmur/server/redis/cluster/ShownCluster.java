@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The slots of Redis Cluster, assigned to nodes. Each partition is assigned to its first reachable replica.
@@ -27,8 +29,21 @@ public final class ShownCluster {
     private final List<SlotRange> ranges;
     private final int slotsWithoutMajority;
     private final SlotShare share;
+    private final Set<NodeId> owners;
+
+    /// Partitions of other nodes that this one covers for a client with an old map.
+    private final BitSet covered;
+
+    /// Whether replicas have moved, so that the share in a cursor no longer means the same partitions.
+    private final boolean hasMoved;
 
     ShownCluster(ClusterSnapshot snapshot, ServerMode mode) {
+        this(snapshot, mode, new BitSet(), false);
+    }
+
+    private ShownCluster(ClusterSnapshot snapshot, ServerMode mode, BitSet covered, boolean hasMoved) {
+        this.covered = covered;
+        this.hasMoved = hasMoved;
         this.snapshot = snapshot;
         this.mode = mode;
         this.self = snapshot.self();
@@ -37,13 +52,67 @@ public final class ShownCluster {
         this.masters = snapshot.replicas().stream()
                 .map(each -> masterOf(each, byId, ClusterNode::isUsable))
                 .toList();
+        this.owners = masters.stream().map(ClusterNode::id).collect(Collectors.toUnmodifiableSet());
         this.listed = listed(byId);
+        listed.or(covered);
         int without = (int) snapshot.replicas().stream()
                 .filter(replicas -> !hasMajority(replicas, byId))
                 .count();
         this.slotsWithoutMajority = without * snapshot.partitions().slotsPer();
         this.ranges = ranges(masters, snapshot.partitions().slotsPer());
-        this.share = ownShare();
+        this.share = hasMoved ? SlotShare.ALL : covered.isEmpty() ? ownShare() : coveringShare();
+    }
+
+    /// The same assignment, with further partitions that this node lists and counts.
+    ShownCluster covering(BitSet more, boolean moved) {
+        more.andNot(assigned());
+        return more.isEmpty() && !moved ? this : new ShownCluster(snapshot, mode, more, moved);
+    }
+
+    /// The nodes that have slots.
+    Set<NodeId> owners() {
+        return owners;
+    }
+
+    /// The partitions whose slots are assigned to this node, as a new set.
+    BitSet assigned() {
+        return partitionsOf(ClusterNode::self);
+    }
+
+    /// The partitions whose slots are assigned to none of these nodes, as a new set.
+    BitSet assignedOutside(Set<NodeId> nodes) {
+        return partitionsOf(master -> !nodes.contains(master.id()));
+    }
+
+    private BitSet partitionsOf(Predicate<ClusterNode> isWanted) {
+        BitSet found = new BitSet();
+        IntStream.range(0, masters.size())
+                .filter(partition -> isWanted.test(masters.get(partition)))
+                .forEach(found::set);
+        return found;
+    }
+
+    boolean reachesAll() {
+        return snapshot.nodes().stream().allMatch(ClusterNode::isUsable);
+    }
+
+    boolean hasMastersOf(ShownCluster other) {
+        return idsOf(masters).equals(idsOf(other.masters));
+    }
+
+    /// Whether members and the places of replicas are the same.
+    boolean hasPlacesOf(ShownCluster other) {
+        return snapshot.replicas().equals(other.snapshot.replicas())
+                && idsOf(snapshot.nodes()).equals(idsOf(other.snapshot.nodes()));
+    }
+
+    private static List<NodeId> idsOf(List<ClusterNode> nodes) {
+        return nodes.stream().map(ClusterNode::id).toList();
+    }
+
+    /// Whether a scan that is under way has to go on with the keys of all nodes.
+    public boolean hasMoved() {
+        return hasMoved;
     }
 
     private static boolean hasMajority(List<NodeId> replicas, Map<NodeId, ClusterNode> byId) {
@@ -112,9 +181,9 @@ public final class ShownCluster {
     }
 
     /// Whether clients of this port find the keys of `partition` at this node. In a cluster, that is the node to which
-    /// its slots are assigned.
+    /// its slots are assigned, or one that covers them for a client with an old map.
     public boolean isMine(int partition) {
-        return mode == ServerMode.STANDALONE || masters.get(partition).self();
+        return mode == ServerMode.STANDALONE || masters.get(partition).self() || covered.get(partition);
     }
 
     /// Whether this node lists the keys of `partition` in `SCAN`. After a change of the assignment it continues for a
@@ -135,6 +204,16 @@ public final class ShownCluster {
         boolean fits = IntStream.range(0, masters.size())
                 .allMatch(partition -> isListed(partition) == isListed(partition, own));
         return fits ? own : SlotShare.ALL;
+    }
+
+    /// A share that has all listed partitions: the one from the time when some node was away, if there is such a one.
+    private SlotShare coveringShare() {
+        int own = snapshot.nodes().indexOf(self);
+        return IntStream.range(0, snapshot.nodes().size())
+                .mapToObj(without -> new SlotShare(own, without))
+                .filter(one -> listed.stream().allMatch(partition -> isListed(partition, one)))
+                .findFirst()
+                .orElse(SlotShare.ALL);
     }
 
     /// What a scan that begins now lists, for its cursor: what [#isListed] says, or all partitions if that cannot be

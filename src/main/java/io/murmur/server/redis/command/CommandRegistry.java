@@ -161,9 +161,11 @@ public final class CommandRegistry {
         Transaction open = session.transaction();
         if (open != null
                 && (open.database() != session.database()
-                        || !open.nodeCommands().isEmpty())
+                        || !open.nodeCommands().isEmpty()
+                        || open.mayFlush())
                 && request.is(0, "EXEC")) {
-            // Later commands depend on what it does to the connection, such as selecting a database.
+            // Later commands depend on what it does to the connection, such as selecting a database. A flush may be
+            // sent to its leader twice.
             entry = new Entry(entry.facts(), entry.shownName(), entry.handler(), true, false);
         }
         User user = session.checked();

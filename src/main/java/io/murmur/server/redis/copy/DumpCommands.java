@@ -55,7 +55,9 @@ final class DumpCommands {
             call.answer(new Reply.Failure(
                     "NOTSUPPORTED",
                     "the payload holds " + what
-                            + ", which this namespace does not keep; src/docs/commands.md says why. Nothing"
+                            + ", which the namespace "
+                            + supplies.namespaces().of(key).name()
+                            + " does not keep; src/docs/commands.md says why. Nothing"
                             + " was written."));
             return;
         }

@@ -16,6 +16,7 @@ import io.murmur.core.value.StoredObject;
 import io.murmur.core.value.change.Lifetime;
 import io.murmur.core.value.change.Mutation;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -118,5 +119,17 @@ public record DataSupplies(
     /// The concurrent values of a key, the one that `GET` returns first. The key must not hold a collection.
     List<Sibling> visible(Key key, StoredObject object) {
         return object.visible(namespaces.of(key).conflict(), expiryOptions.now());
+    }
+
+    /// Adds the namespace of a key to an error that it would not get in every namespace.
+    ///
+    /// @param at the place of the key in `request`
+    public Reply withNamespace(Reply error, Request request, int at) {
+        return error instanceof Reply.Failure(var code, var sentence)
+                ? new Reply.Failure(
+                        code,
+                        sentence + " "
+                                + namespaces.of(Key.in(0, request.at(at))).sentenceForErrors())
+                : error;
     }
 }

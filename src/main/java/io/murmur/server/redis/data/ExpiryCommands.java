@@ -62,7 +62,10 @@ final class ExpiryCommands {
     private void expire(Call call, ExpiryOptions.Unit unit) {
         Request request = call.request();
         if (request.size() > 3) {
-            call.answer(isCondition(request, 3) ? CONDITIONS : Reply.error("Unsupported option " + request.text(3)));
+            call.answer(
+                    isCondition(request, 3)
+                            ? supplies.withNamespace(CONDITIONS, request, 1)
+                            : Reply.error("Unsupported option " + request.text(3)));
             return;
         }
         long end = expiryOptions.at(request, 2, unit);

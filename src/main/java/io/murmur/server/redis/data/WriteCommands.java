@@ -75,7 +75,7 @@ final class WriteCommands {
                 Reply refused = REFUSED_OPTIONS.get(request.at(at));
                 boolean isKept = request.is(at, "KEEPTTL");
                 if (refused != null) {
-                    refusal = refused;
+                    refusal = supplies.withNamespace(refused, request, 1);
                 } else if (expiry == Lifetime.PLAIN && isKept) {
                     expiry = Lifetime.KEPT;
                 } else if (expiry == Lifetime.PLAIN && unit != null && at + 1 < request.size()) {

@@ -12,7 +12,7 @@ import io.murmur.core.version.HybridTime;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
-import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.Arguments;
 import io.murmur.server.redis.data.DataSupplies;
@@ -35,7 +35,7 @@ final class Flush implements KeyWalk.Visitor {
 
     private final Call call;
     private final DataSupplies supplies;
-    private final ShownClusterCache cluster;
+    private final ShownCluster cluster;
     private final int lastDatabase;
     private KeyWalk walk;
     private int database;
@@ -47,7 +47,7 @@ final class Flush implements KeyWalk.Visitor {
     private @Nullable Outcome failed;
     private boolean isOver;
 
-    Flush(Call call, DataSupplies supplies, ShownClusterCache cluster, int firstDatabase, int lastDatabase) {
+    Flush(Call call, DataSupplies supplies, ShownCluster cluster, int firstDatabase, int lastDatabase) {
         this.call = call;
         this.supplies = supplies;
         this.cluster = cluster;

@@ -2,27 +2,23 @@ package io.murmur.server.redis.keyspace;
 
 import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Outcome;
-import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.command.Call;
 import java.util.List;
 import java.util.function.Consumer;
 
 /// Counts the keys that clients of a port can see (`DBSIZE`), in all databases at once. Asks one replica of each
 /// partition, all at the same time.
-public final class KeyCount {
+final class KeyCount {
 
-    private final ShownClusterCache cluster;
-
-    public KeyCount(ShownClusterCache cluster) {
-        this.cluster = cluster;
-    }
+    private KeyCount() {}
 
     /// Counts the keys for `call`.
     ///
     /// @param mayEstimate see [ClientOperation.Count]
     /// @param then gets [Outcome.Counted], or the error of a partition that could not be counted
-    public void count(Call call, boolean mayEstimate, Consumer<Outcome> then) {
-        List<Integer> partitions = cluster.current().mine();
+    static void count(Call call, ShownCluster cluster, boolean mayEstimate, Consumer<Outcome> then) {
+        List<Integer> partitions = cluster.mine();
         Sum sum = new Sum(partitions.size(), then);
         partitions.forEach(partition -> call.submit(new ClientOperation.Count(partition, mayEstimate), sum::add));
         if (partitions.isEmpty()) {

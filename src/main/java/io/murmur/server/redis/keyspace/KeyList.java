@@ -5,7 +5,7 @@ import io.murmur.core.operation.message.Failure;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Reply;
-import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.FailureReplies;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class KeyList implements KeyWalk.Visitor {
     private final List<Reply> found = new ArrayList<>();
     private long bytes;
 
-    KeyList(Call call, ShownClusterCache cluster) {
+    KeyList(Call call, ShownCluster cluster) {
         this.call = call;
         this.walk = new KeyWalk(call, cluster, this, ScanCursor.START);
         this.pattern = new GlobPattern(call.request().at(1));

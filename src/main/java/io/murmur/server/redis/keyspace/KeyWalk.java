@@ -6,7 +6,6 @@ import io.murmur.core.operation.message.ClientOperation;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.ring.Partitions;
 import io.murmur.server.redis.cluster.ShownCluster;
-import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.cluster.SlotShare;
 import io.murmur.server.redis.command.Call;
 import io.murmur.shard.PartitionPlan;
@@ -55,15 +54,15 @@ final class KeyWalk {
     private boolean looksAtOne;
 
     /// An iteration over the selected database from `from`. It starts with the first call of [#goOn].
-    KeyWalk(Call call, ShownClusterCache shown, Visitor visitor, ScanCursor from) {
+    KeyWalk(Call call, ShownCluster shown, Visitor visitor, ScanCursor from) {
         this(call, shown, visitor, from, call.session().database());
     }
 
     /// The same over any database.
-    KeyWalk(Call call, ShownClusterCache shown, Visitor visitor, ScanCursor from, int database) {
+    KeyWalk(Call call, ShownCluster shown, Visitor visitor, ScanCursor from, int database) {
         this.database = database;
         this.call = call;
-        this.cluster = shown.current();
+        this.cluster = shown;
         this.partitions = cluster.snapshot().partitions();
         this.visitor = visitor;
         this.from = from;

@@ -44,21 +44,19 @@ public final class KeyspaceLines {
 
     private final DataSupplies supplies;
     private final ShownClusterCache cluster;
-    private final KeyCount keyCount;
     /// By database.
     private final AtomicReferenceArray<@Nullable Found> last = new AtomicReferenceArray<>(Key.DATABASES);
 
     public KeyspaceLines(DataSupplies supplies, ShownClusterCache cluster) {
         this.supplies = supplies;
         this.cluster = cluster;
-        this.keyCount = new KeyCount(cluster);
     }
 
     /// Creates the lines for `call`.
     ///
     /// @param then gets an empty text if there are no keys, as in Redis; null if they could not be counted
     public void find(Call call, Consumer<@Nullable String> then) {
-        keyCount.count(call, true, outcome -> {
+        KeyCount.count(call, cluster.current(), true, outcome -> {
             if (outcome instanceof Outcome.Counted(var keys)) {
                 addLines(call, keys, 0, "", then);
             } else {
@@ -118,7 +116,7 @@ public final class KeyspaceLines {
         }
 
         void begin() {
-            new KeyWalk(call, cluster, this, ScanCursor.START, database).goOn();
+            new KeyWalk(call, cluster.current(), this, ScanCursor.START, database).goOn();
         }
 
         @Override

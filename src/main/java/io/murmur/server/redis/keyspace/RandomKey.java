@@ -5,7 +5,6 @@ import io.murmur.core.operation.message.Outcome;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ShownCluster;
-import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.FailureReplies;
 import java.util.List;
@@ -19,15 +18,15 @@ final class RandomKey implements KeyWalk.Visitor {
     private static final int CANDIDATES = 16;
 
     private final Call call;
-    private final ShownClusterCache cluster;
+    private final ShownCluster cluster;
     private final TreeSet<Key> candidates = new TreeSet<>();
     private KeyWalk walk;
     private boolean isSecondRound;
 
-    RandomKey(Call call, ShownClusterCache cluster) {
+    RandomKey(Call call, ShownCluster cluster) {
         this.call = call;
         this.cluster = cluster;
-        this.walk = new KeyWalk(call, cluster, this, anywhere(cluster.current()));
+        this.walk = new KeyWalk(call, cluster, this, anywhere(cluster));
     }
 
     private static ScanCursor anywhere(ShownCluster shown) {

@@ -11,7 +11,6 @@ import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownCluster;
-import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.cluster.SlotShare;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.Arguments;
@@ -49,11 +48,11 @@ final class Scan implements KeyWalk.Visitor {
 
     private int listed;
 
-    Scan(Call call, DataSupplies supplies, ShownClusterCache cluster) {
+    Scan(Call call, DataSupplies supplies, ShownCluster cluster) {
         this.call = call;
         this.supplies = supplies;
         Request request = call.request();
-        ScanCursor from = positionOf(ScanCursor.parse(request.text(1)), cluster.current());
+        ScanCursor from = positionOf(ScanCursor.parse(request.text(1)), cluster);
         this.walk = new KeyWalk(call, cluster, this, from);
         if (request.size() % 2 != 0) {
             throw Arguments.syntaxError();
@@ -69,7 +68,10 @@ final class Scan implements KeyWalk.Visitor {
     private static ScanCursor positionOf(ScanCursor cursor, ShownCluster shown) {
         SlotShare share = cursor.share();
         boolean isKnownHere = share == null || share.equals(SlotShare.ALL) || shown.isOwn(share);
-        return isKnownHere ? cursor : ScanCursor.START_OF_ALL;
+        if (!isKnownHere) {
+            return ScanCursor.START_OF_ALL;
+        }
+        return shown.hasMoved() ? new ScanCursor(SlotShare.ALL, cursor.slot(), cursor.hash()) : cursor;
     }
 
     private void readOption(Request request, int at) {

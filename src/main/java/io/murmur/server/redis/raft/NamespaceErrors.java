@@ -1,15 +1,12 @@
 package io.murmur.server.redis.raft;
 
-import io.murmur.core.machine.Key;
 import io.murmur.core.namespace.Namespace;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.DataSupplies;
 import io.murmur.server.redis.session.Transaction;
 import java.util.List;
-import java.util.Locale;
 
 /// Errors that a command gets because of the namespace of a key. Each one names that namespace, since a client sees
 /// only a prefix, and keys without one belong to `default`.
@@ -19,22 +16,10 @@ public final class NamespaceErrors {
 
     /// The error for a command that needs a leader, on keys that have none.
     public static Reply needsLeader(CommandFacts facts, Call call, DataSupplies supplies) {
-        Request request = call.request();
-        List<Integer> places = RaftCommands.placesOfKeys(facts, request);
-        if (places.isEmpty() || !(facts.refusal() instanceof Reply.Failure refusal)) {
-            return facts.refusal();
-        }
-        Namespace namespace = supplies.namespaces().of(Key.in(0, request.at(places.getFirst())));
-        return new Reply.Failure(refusal.code(), refusal.sentence() + " " + whereIs(namespace));
-    }
-
-    /// A sentence for the end of an error.
-    static String whereIs(Namespace namespace) {
-        return "The key is in the namespace " + describe(namespace) + ".";
-    }
-
-    private static String describe(Namespace namespace) {
-        return namespace.name() + " (protocol = " + namespace.protocol().name().toLowerCase(Locale.ROOT) + ")";
+        List<Integer> places = RaftCommands.placesOfKeys(facts, call.request());
+        return places.isEmpty()
+                ? facts.refusal()
+                : supplies.withNamespace(facts.refusal(), call.request(), places.getFirst());
     }
 
     /// The error for keys that are in different partitions, or of which only one has a leader.
@@ -47,14 +32,14 @@ public final class NamespaceErrors {
                 : "some of the keys are in a namespace with protocol = raft, others are not; not executed";
         return new Reply.Failure(
                 "CROSSSLOT",
-                reason + ". They are in the namespaces " + describe(one) + " and " + describe(other) + ".");
+                reason + ". They are in the namespaces " + one.described() + " and " + other.described() + ".");
     }
 
     static Reply notServed(CommandFacts facts, Namespace namespace) {
         return new Reply.Failure(
                 "NOTSUPPORTED",
                 facts.name() + " is not served in namespaces with protocol = raft. Use a key of another namespace. "
-                        + whereIs(namespace));
+                        + namespace.sentenceForErrors());
     }
 
     static Reply otherDatabase(Namespace namespace) {

@@ -20,6 +20,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
+import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
@@ -38,7 +39,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -79,19 +79,19 @@ public final class RaftCommands implements CommandRoute {
     private final CommandMeter meter;
     private final Engine engine;
     private final Arguments arguments;
-    private final IntSupplier databases;
+    private final ShownClusterCache cluster;
     private final int timeoutMillis;
 
-    /// @param databases how many of them clients of this port can select
+    /// @param cluster as clients of this port see it
     /// @param timeoutMillis after which clients are told that nobody has answered
     public RaftCommands(
             Supplier<PartitionPlan> plans,
             ClientCommands commands,
             CommandMeter meter,
             Arguments arguments,
-            IntSupplier databases,
+            ShownClusterCache cluster,
             int timeoutMillis) {
-        this.databases = databases;
+        this.cluster = cluster;
         this.plans = plans;
         this.commands = commands;
         this.meter = meter;
@@ -131,7 +131,7 @@ public final class RaftCommands implements CommandRoute {
                 .map(at -> plan.namespaceOf(arguments.key(request, at, 0)))
                 .filter(namespace -> !namespace.isLed())
                 .findFirst()
-                .ifPresent(namespace -> session.noteLeaderless(NamespaceErrors.whereIs(namespace)));
+                .ifPresent(namespace -> session.noteLeaderless(namespace.sentenceForErrors()));
     }
 
     private CommandRegistry.@Nullable Entry entryOf(
@@ -149,7 +149,7 @@ public final class RaftCommands implements CommandRoute {
         List<Key> keys = new ArrayList<>();
         placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
         if (keys.isEmpty()) {
-            return isKnown ? withoutKeys(facts, session) : null;
+            return isKnown ? withoutKeys(facts, request, session) : null;
         }
         int partition = PartitionPlan.NONE;
         Reply fault = null;
@@ -179,7 +179,7 @@ public final class RaftCommands implements CommandRoute {
                     ? refusal(facts, NamespaceErrors.notServed(facts, plan.namespaceOf(partition)))
                     : null;
         }
-        return open != null ? queued(facts, partition) : plain(facts, partition);
+        return open != null ? queued(facts, partition) : plain(facts, request, partition);
     }
 
     private Reply apart(int partition, int other) {
@@ -188,7 +188,7 @@ public final class RaftCommands implements CommandRoute {
     }
 
     private boolean exists(long database) {
-        return database >= 0 && database < databases.getAsInt();
+        return database >= 0 && database < cluster.databases();
     }
 
     static List<Integer> placesOfKeys(CommandFacts facts, Request request) {
@@ -201,7 +201,7 @@ public final class RaftCommands implements CommandRoute {
         }
     }
 
-    private CommandRegistry.@Nullable Entry withoutKeys(CommandFacts facts, Session session) {
+    private CommandRegistry.@Nullable Entry withoutKeys(CommandFacts facts, Request request, Session session) {
         if (session.transaction() != null) {
             return queued(facts, WatchedKeys.ANY);
         } else if (facts.state() != CommandState.RAFT) {
@@ -209,7 +209,7 @@ public final class RaftCommands implements CommandRoute {
         } else if (facts.isSubcommand()) {
             return new CommandRegistry.Entry(facts, facts.shownName(), this::sendToAll, true, false);
         }
-        return facts.keys().hasAny() ? plain(facts, plans.get().partitionWithoutKeys()) : null;
+        return facts.keys().hasAny() ? plain(facts, request, plans.get().partitionWithoutKeys()) : null;
     }
 
     /// `SCRIPT`: each partition has scripts of its own.
@@ -266,11 +266,15 @@ public final class RaftCommands implements CommandRoute {
                 call -> call.answer(call.session().queue(new Transaction.Queued(facts, call.request()), partition)));
     }
 
-    private CommandRegistry.Entry plain(CommandFacts facts, int partition) {
+    private CommandRegistry.Entry plain(CommandFacts facts, Request request, int partition) {
         boolean isRead = facts.flags().contains("readonly");
         boolean mayBlock = facts.flags().contains("blocking");
         CommandHandler handler = call -> {
             PartitionCaller.Call sent = callOf(call, false, List.of(), List.of(call.sent()));
+            if (facts.name().equals("EVAL") || facts.name().equals("EVALSHA")) {
+                sendGuarded(call, partition, sent, call::answer);
+                return;
+            }
             // Within another command nobody waits, as in a transaction.
             send(
                     call,
@@ -279,7 +283,8 @@ public final class RaftCommands implements CommandRoute {
                     mayBlock && !(call instanceof InnerCall) ? sent.blocking() : sent,
                     call::answer);
         };
-        return new CommandRegistry.Entry(facts, facts.shownName(), new Led(handler), mayBlock, false);
+        return new CommandRegistry.Entry(
+                facts, facts.shownName(), new Led(handler), mayBlock || Transaction.mayFlush(request), false);
     }
 
     private static CommandRegistry.Entry entry(CommandFacts facts, CommandHandler handler) {
@@ -399,10 +404,9 @@ public final class RaftCommands implements CommandRoute {
                 transaction.commands().stream().map(Transaction.Queued::request).toList();
         boolean selects = transaction.database() != call.session().database();
         // An empty transaction still tells whether watched keys have changed.
-        send(
+        sendGuarded(
                 call,
                 partition,
-                false,
                 callOf(call, true, watched.keys(), requests.isEmpty() ? List.of(Request.of("PING")) : requests),
                 reply -> {
                     if (selects && reply instanceof Reply.Listing) {
@@ -410,6 +414,12 @@ public final class RaftCommands implements CommandRoute {
                     }
                     then.accept(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
                 });
+    }
+
+    /// Sends a script or transaction, which may contain a flush.
+    private void sendGuarded(Call call, int partition, PartitionCaller.Call sent, Consumer<Reply> then) {
+        GuardedFlush.Sender sender = (attempt, answered) -> send(call, partition, false, attempt, answered);
+        new GuardedFlush(call, sent, sender, cluster, plans.get(), then).begin();
     }
 
     private void send(Call call, int partition, boolean isRead, PartitionCaller.Call sent, Consumer<Reply> then) {

@@ -10,6 +10,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.causal.CausalSession;
 import io.murmur.server.redis.causal.ConnectionWrites;
+import io.murmur.server.redis.cluster.MapReader;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ public final class Session {
     private final String local;
     private final long createdMillis;
     private final SessionLink link;
+    private final MapReader mapReader;
+    private long commands;
     private volatile User user = NOBODY;
     private volatile @Nullable User checked = NOBODY;
     private volatile @Nullable UserUsage usage;
@@ -64,6 +67,7 @@ public final class Session {
         this.createdMillis = nowMillis;
         this.lastMillis = nowMillis;
         this.link = link;
+        this.mapReader = new MapReader(remote.substring(0, Math.max(0, remote.lastIndexOf(':'))), System.nanoTime());
     }
 
     /// Resets all settings (`RESET`). The connection has the default user again if that needs no password.
@@ -147,6 +151,7 @@ public final class Session {
     synchronized void close() {
         become(NOBODY, null);
         isClosed = true;
+        mapReader.close();
     }
 
     /// Sets what runs, once, when the client closes its side, or the connection is cut or drained. If that has
@@ -309,6 +314,16 @@ public final class Session {
         return Transaction.isToldAtOnce(failure) ? failure : Replies.QUEUED;
     }
 
+    /// What is known about the slot map of the client.
+    public MapReader mapReader() {
+        return mapReader;
+    }
+
+    /// How many commands the connection has begun.
+    public long commands() {
+        return commands;
+    }
+
     /// The order of commands on keys of `raft` namespaces.
     public PartitionOrder order() {
         return order;
@@ -387,6 +402,7 @@ public final class Session {
 
     /// Records the last command, for `CLIENT LIST`.
     public void noteCommand(String shownName, long nowMillis) {
+        commands++;
         if (!Objects.equals(lastCommand, shownName)) {
             lastCommand = shownName;
         }

@@ -3,10 +3,12 @@ package io.murmur.server.redis.session;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The commands since `MULTI`. Those on keys of `raft` namespaces and those that describe the server are kept for
@@ -23,6 +25,8 @@ public final class Transaction {
 
     private static final Reply.Failure TOO_LARGE = new Reply.Failure(
             "TOOLARGE", "a transaction has room for " + (BYTES_MAX >> 20) + " MiB of commands; nothing was done");
+    private static final Pattern FLUSH = Pattern.compile("flush(?:db|all)", Pattern.CASE_INSENSITIVE);
+
     /// For keys that one command or transaction cannot have together.
     public static final Reply.Failure SPREAD =
             new Reply.Failure("CROSSSLOT", "Keys in request don't hash to the same slot");
@@ -44,6 +48,7 @@ public final class Transaction {
     private Reply.@Nullable Failure fault;
     private String foreign = "";
     private int foreigners;
+    private boolean mayFlush;
     private String leaderless = "";
 
     /// @param database of the connection at `MULTI`
@@ -81,6 +86,21 @@ public final class Transaction {
         return partition;
     }
 
+    /// Whether one of the commands [may flush][#mayFlush(Request)].
+    public boolean mayFlush() {
+        return mayFlush;
+    }
+
+    /// Whether a command flushes a database, or is a script whose text mentions that. Such a command may be sent to its
+    /// leader twice, so other commands of its connection wait for it.
+    public static boolean mayFlush(Request request) {
+        return request.is(0, "FLUSHDB")
+                || request.is(0, "FLUSHALL")
+                || (request.is(0, "EVAL")
+                        && FLUSH.matcher(new String(request.at(1), StandardCharsets.ISO_8859_1))
+                                .find());
+    }
+
     /// The memory that the commands take.
     public long bytes() {
         return bytes;
@@ -110,6 +130,7 @@ public final class Transaction {
         } else {
             partition = where == WatchedKeys.ANY ? partition : where;
             commands.add(command);
+            mayFlush |= mayFlush(command.request());
             database = command.facts().name().equals("SELECT")
                     ? (int) command.request().number(1)
                     : database;

@@ -36,10 +36,12 @@ public final class SortedSetCommands {
                     + " replicas hear of them. Count in the smallest unit, or set the score with ZADD. Nothing was"
                     + " written.");
 
+    private final DataSupplies supplies;
     private final ElementAccess sorted;
 
     /// Commands for one start of the server.
     public SortedSetCommands(DataSupplies supplies) {
+        this.supplies = supplies;
         this.sorted = new ElementAccess(supplies, KeyType.SORTED_SET);
     }
 
@@ -69,7 +71,7 @@ public final class SortedSetCommands {
     private void add(Call call) {
         Request request = call.request();
         if (REFUSED_OPTIONS.stream().anyMatch(option -> request.is(2, option))) {
-            call.answer(REFUSAL);
+            call.answer(supplies.withNamespace(REFUSAL, call.request(), 1));
             return;
         }
         if (request.size() % 2 != 0) {
@@ -88,7 +90,7 @@ public final class SortedSetCommands {
     private void increment(Call call) {
         double amount = Reals.parse(call.request().at(2), "value is not a valid float");
         if (amount != Math.rint(amount) || Math.abs(amount) > WHOLE_MAX) {
-            call.answer(FRACTION);
+            call.answer(supplies.withNamespace(FRACTION, call.request(), 1));
             return;
         }
         Value member = Arguments.value(call.request(), 3);

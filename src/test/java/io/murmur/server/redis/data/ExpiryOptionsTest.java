@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ClusterSnapshot;
 import io.murmur.server.redis.cluster.ClusterView;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /// Expiry while two clocks are 90 s apart and either may be right.
@@ -18,6 +19,11 @@ class ExpiryOptionsTest {
     private final ExpiryOptions expiryOptions = new ExpiryOptions(new ClusterView() {
         @Override
         public ClusterSnapshot current() {
+            throw new AssertionError("only the time is asked for");
+        }
+
+        @Override
+        public void whenChanged(Consumer<ClusterSnapshot> listener) {
             throw new AssertionError("only the time is asked for");
         }
 

@@ -278,6 +278,9 @@ final class RaftCommandsTest {
     void namesTheNamespaceThatCausesAnError() throws IOException {
         String leaderless = "the namespace default (protocol = active)";
         assertTrue(client.ask("LPUSH", "plain", "1").contains(leaderless));
+        assertTrue(client.ask("SET", "plain", "1", "NX").contains(leaderless));
+        assertTrue(client.ask("EXPIRE", "plain", "1", "NX").contains(leaderless));
+        assertTrue(client.ask("ZADD", "plain", "NX", "1", "m").contains(leaderless));
         assertTrue(transact("SET plain 1").contains(leaderless));
         assertEquals("OK", client.ask("WATCH", "plain"));
         assertTrue(transact("SET raft:a 1").contains(leaderless));

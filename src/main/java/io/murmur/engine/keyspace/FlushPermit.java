@@ -1,0 +1,62 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.core.machine.Key;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.stream.IntStream;
+
+/// Lets `FLUSHDB` and `FLUSHALL` run in a script or transaction, where they reach one namespace only.
+///
+/// A leader cannot see other namespaces, so it first refuses such a flush and changes nothing. The client's node
+/// then looks for keys in the other namespaces. If there are none, it sends the commands again behind [#COMMAND].
+/// Clients cannot send that command. Databases are given as a number with one bit for each.
+public final class FlushPermit {
+
+    public static final String COMMAND = "KV.FLUSHABLE";
+
+    /// All databases.
+    public static final int ALL = (1 << Key.DATABASES) - 1;
+
+    private static final String CODE = "CROSSSLOT";
+    private static final String REFUSED =
+            "other namespaces may have keys, so nothing was done; send the flush by itself. Databases: ";
+
+    private FlushPermit() {}
+
+    /// The command that permits a flush of these databases for the rest of its transaction.
+    public static Request of(int databases) {
+        return Request.of(COMMAND, Integer.toString(databases));
+    }
+
+    /// Executes [#COMMAND].
+    public static Reply grant(Call call) {
+        call.keys().permitFlush((int) call.request().number(1));
+        return Replies.OK;
+    }
+
+    /// Checks that these databases may be flushed.
+    ///
+    /// @throws Aborted when they may not
+    public static void require(Workspace keys, int databases) {
+        if (keys.surroundings().hasOtherNamespaces() && !keys.mayFlush(databases)) {
+            throw new Aborted(CODE, REFUSED + nameOf(databases));
+        }
+    }
+
+    private static String nameOf(int databases) {
+        return databases == ALL ? "all" : Integer.toString(Integer.numberOfTrailingZeros(databases));
+    }
+
+    /// The databases for which a leader has missed a permit; 0 if the reply is about something else.
+    public static int missedIn(Reply reply) {
+        if (!(reply instanceof Reply.Failure(var code, var sentence)) || !code.equals(CODE)) {
+            return 0;
+        }
+        return IntStream.concat(
+                        IntStream.of(ALL), IntStream.range(0, Key.DATABASES).map(database -> 1 << database))
+                .filter(databases -> sentence.equals(REFUSED + nameOf(databases)))
+                .findFirst()
+                .orElse(0);
+    }
+}

@@ -1,0 +1,67 @@
+package io.murmur.server.redis.keyspace;
+
+import io.murmur.core.machine.Key;
+import io.murmur.core.operation.message.Outcome;
+import io.murmur.server.redis.cluster.ShownCluster;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.data.FailureReplies;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Looks for the first key with some property, in all slots of some databases.
+public final class KeySearch implements KeyWalk.Visitor {
+
+    private static final int PAGE_KEYS = 1_000;
+
+    private final Call call;
+    private final ShownCluster cluster;
+    private final Predicate<Key> isWanted;
+    private final Consumer<@Nullable Key> then;
+    private int databasesLeft;
+    private @Nullable Key found;
+
+    /// @param databases one bit for each
+    /// @param then gets the key, or null if there is none. If the search fails, `call` is answered with the error
+    public KeySearch(
+            Call call, ShownCluster cluster, int databases, Predicate<Key> isWanted, Consumer<@Nullable Key> then) {
+        this.call = call;
+        this.cluster = cluster;
+        this.databasesLeft = databases;
+        this.isWanted = isWanted;
+        this.then = then;
+    }
+
+    /// Searches the databases that are left.
+    public void begin() {
+        if (found != null || databasesLeft == 0) {
+            then.accept(found);
+            return;
+        }
+        int database = Integer.numberOfTrailingZeros(databasesLeft);
+        databasesLeft &= ~(1 << database);
+        new KeyWalk(call, cluster, this, ScanCursor.START_OF_ALL, database).goOn();
+    }
+
+    @Override
+    public void take(List<Key> keys) {
+        keys.stream().filter(isWanted).findFirst().ifPresent(key -> found = key);
+        call.keepOnly(0);
+    }
+
+    @Override
+    public int wanted() {
+        return found == null ? PAGE_KEYS : 0;
+    }
+
+    @Override
+    public void stopped() {
+        begin();
+    }
+
+    @Override
+    public void failed(Outcome outcome) {
+        call.answer(FailureReplies.of(outcome));
+    }
+}

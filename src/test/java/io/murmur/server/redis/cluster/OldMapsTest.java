@@ -1,0 +1,99 @@
+package io.murmur.server.redis.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.ring.Partitions;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/// What node A covers for clients, while time passes and the slots of four partitions change hands.
+class OldMapsTest {
+
+    private static final NodeId A = new NodeId(1);
+    private static final NodeId B = new NodeId(2);
+    private static final List<NodeId> AT_A = List.of(A, B);
+    private static final List<NodeId> AT_B = List.of(B, A);
+    private static final List<List<NodeId>> SHARED = List.of(AT_A, AT_A, AT_B, AT_B);
+    private static final List<Integer> ALL = List.of(0, 1, 2, 3);
+
+    private long nanos;
+
+    private static ShownCluster shown(List<List<NodeId>> replicas, boolean reachesB) {
+        List<ClusterNode> nodes =
+                List.of(new ClusterNode(A, "a", "a", 1, true, true), new ClusterNode(B, "b", "b", 1, false, reachesB));
+        return new ShownCluster(
+                new ClusterSnapshot("c", 1, nodes, new Partitions(4), replicas, List.of()), ServerMode.CLUSTER);
+    }
+
+    private OldMaps opened(ShownCluster first) {
+        OldMaps maps = new OldMaps(first, () -> ++nanos);
+        maps.open();
+        return maps;
+    }
+
+    private MapReader connect() {
+        return new MapReader("host", ++nanos);
+    }
+
+    /// With one leader for all keys, only a client with an old map comes to another node.
+    @Test
+    void nodeWithoutSlotsCoversThoseThatItHad() {
+        List<List<NodeId>> together = Collections.nCopies(4, AT_B);
+        OldMaps maps = opened(shown(together, true));
+        assertEquals(List.of(), maps.toList(connect()).mine());
+        maps.follow(shown(together, false));
+        maps.follow(shown(together, true));
+        MapReader reader = connect();
+        assertEquals(ALL, maps.toList(reader).mine());
+        assertEquals(ALL, maps.toCount(reader).mine());
+        maps.read(reader, shown(together, true));
+        assertEquals(List.of(), maps.toList(reader).mine());
+    }
+
+    @Test
+    void nodesThatStartTogetherCoverNothingForEachOther() {
+        OldMaps maps = opened(shown(SHARED, false));
+        MapReader early = connect();
+        maps.follow(shown(SHARED, true));
+        assertEquals(List.of(0, 1), maps.toList(early).mine());
+    }
+
+    @Test
+    void countsEachKeyOnceAgainForAHostThatKeepsReadingTheMap() {
+        OldMaps maps = opened(shown(SHARED, true));
+        MapReader old = connect();
+        maps.follow(shown(SHARED, false));
+        maps.follow(shown(SHARED, true));
+        maps.read(connect(), shown(SHARED, true));
+        assertEquals(ALL, maps.toCount(old).mine());
+        nanos += TimeUnit.MINUTES.toNanos(1);
+        maps.read(connect(), shown(SHARED, true));
+        assertEquals(List.of(0, 1), maps.toCount(old).mine());
+        assertEquals(ALL, maps.toList(old).mine());
+    }
+
+    /// A partition may move to a node that the client has scanned already.
+    @Test
+    void scansAllKeysForAnHourAfterReplicasHaveMoved() {
+        OldMaps maps = opened(shown(SHARED, true));
+        MapReader scanning = connect();
+        maps.follow(shown(List.of(AT_A, AT_B, AT_B, AT_B), true));
+        assertEquals(SlotShare.ALL, maps.toList(scanning).share());
+        assertEquals(List.of(0, 1), maps.toList(scanning).mine());
+        assertEquals(List.of(0), maps.toList(connect()).mine());
+        nanos += TimeUnit.HOURS.toNanos(1);
+        assertEquals(List.of(0), maps.toList(scanning).mine());
+    }
+
+    @Test
+    void coversTheSlotsOfANodeThatHasJoined() {
+        OldMaps maps = opened(shown(Collections.nCopies(4, AT_A), true));
+        MapReader old = connect();
+        maps.follow(shown(SHARED, true));
+        nanos += TimeUnit.DAYS.toNanos(1);
+        assertEquals(ALL, maps.toList(old).mine());
+    }
+}
