@@ -14,6 +14,11 @@ public interface CallerStep {
     /// Whether a node was heard from lately.
     boolean isReachable(NodeId node);
 
+    /// Whether replies of a node are late because it, or this node, is busy with other commands.
+    default boolean isDelayed(NodeId node) {
+        return false;
+    }
+
     void send(NodeId to, Message message);
 
     /// The answer to a request.

@@ -245,6 +245,10 @@ final class LeaderTerm {
             return;
         }
         if (newestResults.mayHaveForgotten(name.caller(), name.number())) {
+            long start = newestResults.startOf(name.caller().node());
+            if (start > name.caller().start()) {
+                step.send(name.caller().node(), new PartitionMessage.Outdated(name, false, start));
+            }
             return;
         }
         if (!isInTurn(submit) || !hasRoomForAnswer(submit)) {
@@ -258,9 +262,11 @@ final class LeaderTerm {
         }
         seenIndex = 0;
         Workspace keys = open(readsDisk, settings.changeBytesMax(), step);
+        // Later commands of the connection may have run since an earlier attempt, so its reply stands.
+        Reply earlier = safeguards.has(Safeguard.RUN_ONCE_PER_TERM) ? seen.unloggedReply(name, term) : null;
         Reply reply;
         try {
-            reply = answer(submit, keys);
+            reply = earlier != null ? earlier : answer(submit, keys);
             keys.requireRoom(Replies.weightOf(reply));
         } catch (CommandDefect defect) {
             keys = open(false, 0, step);
@@ -269,12 +275,12 @@ final class LeaderTerm {
             keys = open(false, 0, step);
             reply = aborted.reply();
         }
-        if (submit.waiter() != null) {
+        if (submit.waiter() != null && earlier == null) {
             Blocked blocked = keys.takeBlocked();
             lines.attempted(name.caller().node(), submit.waiter(), blocked, submit.client(), step.now());
             reply = blocked == null ? reply : BlockedCalls.replyTo(blocked);
         }
-        if (keys.changedBytes() == 0 && !submit.mayHaveRun()) {
+        if (keys.changedBytes() == 0 && !submit.mayHaveRun() && earlier == null) {
             keys.lookups().report();
             seen.ran(name, term, reply, false);
             newReads.add(new Waiting(name, reply, seenIndex, 0, step.now().nanos()));

@@ -8,11 +8,11 @@ import io.murmur.consensus.partition.PartitionMessage.Watched;
 import io.murmur.core.machine.LookupTable;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Commands of one connection are answered in their order. What is sent again is sent together with all that came
 /// later on its connection; answers that those have had by then do not count, since they may have run before it.
+///
+/// The timeout of a command runs while nothing moves. It starts anew when the oldest open command is answered, and it
+/// rests while the leader is busy. A command that has timed out may still be on its way. The next commands are logged
+/// with a floor above its number, so it takes effect before them or never.
 public final class PartitionCaller {
 
     /// A request of a client.
@@ -79,7 +83,8 @@ public final class PartitionCaller {
         private final Call call;
         private final PartitionMessage.@Nullable Waiter waiter;
         private final long number;
-        private final long untilNanos;
+        private final long sinceNanos;
+        private final int timeoutMillis;
         private @Nullable Open previous;
         private @Nullable Open next;
         private int attempt;
@@ -89,11 +94,12 @@ public final class PartitionCaller {
         private @Nullable Reply reply;
         private @Nullable Served served;
 
-        private Open(Call call, PartitionMessage.@Nullable Waiter waiter, long number, long untilNanos) {
+        private Open(Call call, PartitionMessage.@Nullable Waiter waiter, long number, long sinceNanos, int timeoutMillis) {
             this.waiter = waiter;
             this.call = call;
             this.number = number;
-            this.untilNanos = untilNanos;
+            this.sinceNanos = sinceNanos;
+            this.timeoutMillis = timeoutMillis;
         }
     }
 
@@ -113,7 +119,10 @@ public final class PartitionCaller {
     /// After so many times its patience a caller sends a command again to a leader that answers others.
     private static final int LOST_AFTER = 3;
 
-    private final Caller self;
+    /// A start number that is taken over grows by up to this, so that two processes of a node choose different ones.
+    private static final long START_SPREAD = 1 << 20;
+
+    private Caller self;
 
     private final CallerSettings settings;
     private final TreeMap<Long, Open> open = new TreeMap<>();
@@ -137,6 +146,15 @@ public final class PartitionCaller {
     private long againNanos;
     /// When the target was heard last.
     private long heardNanos;
+
+    /// When the oldest open command was last answered.
+    private long progressNanos;
+
+    /// When the target was last known to be busy, or `progressNanos` if that is later.
+    private long busyNanos;
+
+    /// Commands are logged until one with a greater number is answered; 0 if no command has timed out since.
+    private long fence;
 
     /// @param members the replicas of the partition; the one that leads whenever it can is the first
     public PartitionCaller(Caller self, List<NodeId> members, CallerSettings settings) {
@@ -172,8 +190,9 @@ public final class PartitionCaller {
         if (open.isEmpty()) {
             heardNanos = step.now().nanos();
             againNanos = heardNanos;
+            noteProgress(step);
         }
-        Open one = new Open(call, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis));
+        Open one = new Open(call, waiter, ++lastNumber, step.now().nanos(), timeoutMillis);
         // What may have run is logged, though it changes nothing.
         one.mayHaveRun = call.id() == RELEASE.id();
         Open previous = lastOfConnection.put(call.connection(), one);
@@ -202,12 +221,25 @@ public final class PartitionCaller {
                         new Name(self, one.number, one.attempt),
                         open.firstKey(),
                         one.previous == null ? 0 : one.previous.number,
-                        one.mayHaveRun,
+                        mustBeLogged(one),
                         call.client(),
                         call.isTransaction(),
                         one.waiter,
                         call.watched(),
                         call.commands()));
+    }
+
+    /// Whether an unanswered attempt, of this command or an earlier one, could otherwise run after it.
+    private boolean mustBeLogged(Open one) {
+        Safeguards safeguards = settings.safeguards();
+        return one.mayHaveRun
+                || (fence != 0 && safeguards.has(Safeguard.FENCE_AFTER_TIMEOUT))
+                || (one.previous != null && one.previous.mayHaveRun && safeguards.has(Safeguard.LOG_BEHIND_RESENT));
+    }
+
+    private void noteProgress(CallerStep step) {
+        progressNanos = step.now().nanos();
+        busyNanos = progressNanos;
     }
 
     public void receive(NodeId from, PartitionMessage.ToCaller message, CallerStep step) {
@@ -227,7 +259,18 @@ public final class PartitionCaller {
                 if (one != null) {
                     one.reply = reply;
                     one.served = new Served(from, micros * NANOS_PER_MICRO);
+                    fence = one.number > fence ? 0 : fence;
+                    if (one.number == open.firstKey()) {
+                        noteProgress(step);
+                    }
                     answerInOrder(one, step);
+                }
+            }
+            case PartitionMessage.Outdated(var name, var mayHaveRun, var start) -> {
+                Open one = find(name);
+                if (one != null) {
+                    one.mayHaveRun |= mayHaveRun;
+                    startAbove(start, one, step);
                 }
             }
             case Declined(var name, var mayHaveRun, var leader) -> {
@@ -239,6 +282,20 @@ public final class PartitionCaller {
                 }
             }
         }
+    }
+
+    /// Goes on under a start number above that of an earlier process. A leader would not recognise a command under
+    /// its new name, so only the refused one is sent again, and only if it has surely not run.
+    private void startAbove(long start, Open refused, CallerStep step) {
+        refused.isSent = false;
+        boolean isKept = !refused.mayHaveRun && refused.previous == null;
+        for (Open one : List.copyOf(open.values())) {
+            if (!isKept || one.number != refused.number) {
+                giveUp(one, step);
+            }
+        }
+        self = new Caller(self.node(), start + 1 + self.start() % START_SPREAD);
+        sendOpen(step);
     }
 
     /// A new leader repeats what it does not know to be announced. An entry that is too old to tell is dropped.
@@ -319,17 +376,12 @@ public final class PartitionCaller {
     }
 
     public void tick(CallerStep step) {
-        for (Open one : new ArrayList<>(open.values())) {
-            if (step.now().hasReached(one.untilNanos)) {
-                blocked.end(one.call.id());
-                if (one.call.id() != RELEASE.id()) {
-                    step.giveUp(one.call.id(), one.mayHaveRun || one.isSent);
-                }
-                Open next = remove(one);
-                if (next != null) {
-                    answerInOrder(next, step);
-                }
-            } else if (waitedNanos(one, step) >= LOST_AFTER * patienceNanos()) {
+        if (step.isDelayed(target)) {
+            busyNanos = step.now().nanos();
+        }
+        endOverdue(step);
+        for (Open one : open.values()) {
+            if (waitedNanos(one, step) >= LOST_AFTER * patienceNanos()) {
                 one.mayHaveRun = true;
                 sendAgain(one);
                 isDeclined = true;
@@ -349,12 +401,47 @@ public final class PartitionCaller {
         }
     }
 
+    /// Commands time out in the order of their numbers, so the floor passes each of them at once.
+    private void endOverdue(CallerStep step) {
+        while (!open.isEmpty() && isOverdue(open.firstEntry().getValue(), step)) {
+            Open next = giveUp(open.firstEntry().getValue(), step);
+            if (next != null && next.reply != null) {
+                answerInOrder(next, step);
+            } else if (next != null && next.isSent) {
+                // It was sent with a floor that still lets the abandoned command run.
+                next.mayHaveRun = true;
+                sendAgain(next);
+                isDeclined = true;
+            }
+        }
+    }
+
+    private boolean isOverdue(Open one, CallerStep step) {
+        long now = step.now().nanos();
+        long waited = Math.min(now - one.sinceNanos, now - progressNanos);
+        long timeout = one.timeoutMillis * NANOS_PER_MILLI;
+        return waited >= timeout
+                && (now - busyNanos >= timeout || waited >= timeout + settings.busyMillisMax() * NANOS_PER_MILLI);
+    }
+
+    /// @return the next one on the same connection
+    private @Nullable Open giveUp(Open one, CallerStep step) {
+        blocked.end(one.call.id());
+        if (one.call.id() != RELEASE.id()) {
+            boolean mayHaveRun = one.mayHaveRun || one.isSent;
+            fence = mayHaveRun ? lastNumber : fence;
+            step.giveUp(one.call.id(), mayHaveRun);
+        }
+        return remove(one);
+    }
+
     private long patienceNanos() {
         return settings.patienceMillis() * NANOS_PER_MILLI;
     }
 
-    private static long waitedNanos(Open one, CallerStep step) {
-        return one.isSent && one.reply == null ? step.now().nanos() - one.sentNanos : 0;
+    private long waitedNanos(Open one, CallerStep step) {
+        long now = step.now().nanos();
+        return one.isSent && one.reply == null ? Math.min(now - one.sentNanos, now - busyNanos) : 0;
     }
 
     /// Whether the target has answered nothing for some time, though it was asked.

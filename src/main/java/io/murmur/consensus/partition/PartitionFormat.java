@@ -20,6 +20,7 @@ import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.resp.Reply;
 import io.murmur.resp.ReplyFormat;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -61,6 +62,12 @@ public final class PartitionFormat {
                 writeName(ANSWERED, name, out);
                 ReplyFormat.write(reply, out);
                 out.varint(micros);
+            }
+            case PartitionMessage.Outdated(var name, var mayHaveRun, var start) -> {
+                // Written as the answer to attempt 0, which earlier versions ignore.
+                writeName(ANSWERED, new Name(name.caller(), name.number(), 0), out);
+                ReplyFormat.write(Reply.number(mayHaveRun ? -start : start), out);
+                out.varint(name.attempt());
             }
             case Declined(var name, var mayHaveRun, var leader) -> {
                 writeName(DECLINED, name, out);
@@ -218,7 +225,8 @@ public final class PartitionFormat {
         Name name = new Name(Caller.readFrom(in), in.varint(), in.count(Integer.MAX_VALUE));
         return switch (kind) {
             case SUBMIT -> readSubmit(name, in);
-            case ANSWERED -> new Answered(name, ReplyFormat.read(in), in.varint());
+            case ANSWERED ->
+                name.attempt() == 0 ? readOutdated(name, in) : new Answered(name, ReplyFormat.read(in), in.varint());
             case DECLINED -> {
                 int flags = in.u8();
                 @Nullable NodeId leader = (flags & HAS_LEADER) != 0 ? new NodeId(in.i64()) : null;
@@ -226,6 +234,14 @@ public final class PartitionFormat {
             }
             default -> throw new MalformedBytes("no message to a partition has the number " + kind);
         };
+    }
+
+    private static PartitionMessage readOutdated(Name name, BytesReader in) {
+        if (!(ReplyFormat.read(in) instanceof Reply.Whole(var start))) {
+            throw new MalformedBytes("the answer to attempt 0 has no start number");
+        }
+        Name attempt = new Name(name.caller(), name.number(), in.count(Integer.MAX_VALUE));
+        return new PartitionMessage.Outdated(attempt, start < 0, Math.abs(start));
     }
 
     private static Submit readSubmit(Name name, BytesReader in) {

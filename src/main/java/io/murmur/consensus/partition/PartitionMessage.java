@@ -37,7 +37,8 @@ public sealed interface PartitionMessage extends Message {
     ///
     /// @param floor the caller waits for no answer below this number
     /// @param after the number of the previous command of the same connection; 0 if that was answered
-    /// @param mayHaveRun whether an earlier attempt was left unanswered
+    /// @param mayHaveRun whether an attempt of this command, or of an earlier one, was left unanswered. The leader then
+    ///     logs the command even if it changes nothing
     /// @param waiter who is to be woken if the command blocks; null if nobody waits
     /// @param watched keys on whose versions the commands depend
     /// @param commands one command, or those between `MULTI` and `EXEC`
@@ -72,6 +73,13 @@ public sealed interface PartitionMessage extends Message {
     /// @param mayHaveRun whether this attempt may have run or still run
     /// @param leader whom to ask; null if the replica does not know
     record Declined(Name name, boolean mayHaveRun, @Nullable NodeId leader) implements ToCaller {}
+
+    /// The command was refused because an earlier process of the caller's node had a greater start number. That happens
+    /// when the clocks were ahead at that start, and the node has lost its disk since.
+    ///
+    /// @param mayHaveRun whether a copy of this attempt may have run
+    /// @param start the number to exceed
+    record Outdated(Name name, boolean mayHaveRun, long start) implements ToCaller {}
 
     /// A blocking command should be tried again.
     record Woken(long waiter) implements ToCaller {}

@@ -223,6 +223,10 @@ public final class PartitionReplica {
     public void submit(Submit submit, PartitionStep step) {
         Name name = submit.name();
         if (!seen.add(submit)) {
+            PartitionMessage.Outdated outdated = seen.outdated(name);
+            if (outdated != null) {
+                step.send(name.caller().node(), outdated);
+            }
             return;
         }
         if (led != null && raft.isLeader()) {

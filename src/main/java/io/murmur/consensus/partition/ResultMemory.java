@@ -57,6 +57,12 @@ public final class ResultMemory {
                 && (process.start > caller.start() || (process.start == caller.start() && number < process.floor()));
     }
 
+    /// The greatest start number under which a node has logged a command; 0 if it has logged none.
+    long startOf(NodeId node) {
+        OpenCommands<Known> process = processOf(node);
+        return process == null ? 0 : process.start;
+    }
+
     void writeTo(BytesWriter out) {
         out.varint(processes.size());
         for (OpenCommands<Known> process : processes) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class SeenCommands {
 
     private static final class Seen {
-        private final int attempt;
-        private final long after;
+        private int attempt;
+        private long after;
         /// The term in which it ran here; 0 if it did not.
         private long term;
         private @Nullable Reply unlogged;
@@ -35,9 +35,12 @@ final class SeenCommands {
         private final OpenCommands<Seen> commands;
         /// How much the answers to `commands` take up.
         private long answerBytes;
+        /// The greatest start of the processes that this one has replaced; 0 if there was none.
+        private final long replaced;
 
-        private OfCaller(Caller caller) {
+        private OfCaller(Caller caller, long replaced) {
             this.commands = new OpenCommands<>(caller);
+            this.replaced = replaced;
         }
 
         private void forgetBelow(long floor) {
@@ -57,7 +60,7 @@ final class SeenCommands {
         Name name = submit.name();
         OfCaller process = processes.get(name.caller().node());
         if (process == null || process.commands.start < name.caller().start()) {
-            process = new OfCaller(name.caller());
+            process = new OfCaller(name.caller(), process == null ? 0 : process.commands.start);
             processes.put(name.caller().node(), process);
         }
         if (process.commands.start > name.caller().start()) {
@@ -68,11 +71,29 @@ final class SeenCommands {
         if (name.number() < process.commands.floor() || (seen != null && seen.attempt >= name.attempt())) {
             return false;
         }
-        if (seen != null) {
-            process.answerBytes -= seen.answerBytes;
+        if (seen == null) {
+            process.commands.put(name.number(), new Seen(name.attempt(), submit.after()));
+        } else {
+            seen.attempt = name.attempt();
+            seen.after = submit.after();
         }
-        process.commands.put(name.number(), new Seen(name.attempt(), submit.after()));
         return true;
+    }
+
+    /// The reply to a command if another process of its node has used a greater start number; else null.
+    PartitionMessage.@Nullable Outdated outdated(Name name) {
+        OfCaller process = processes.get(name.caller().node());
+        long start = name.caller().start();
+        return process == null || process.commands.start <= start
+                ? null
+                : new PartitionMessage.Outdated(name, start <= process.replaced, process.commands.start);
+    }
+
+    /// The reply of a command that ran here in `term` and is in no log; else null.
+    @Nullable
+    Reply unloggedReply(Name name, long term) {
+        Seen seen = find(name.caller(), name.number());
+        return seen != null && seen.term == term ? seen.unlogged : null;
     }
 
     private @Nullable Seen find(Caller caller, long number) {
@@ -89,6 +110,7 @@ final class SeenCommands {
         if (process != null && seen != null) {
             seen.term = term;
             seen.unlogged = isLogged ? null : answer;
+            process.answerBytes -= seen.answerBytes;
             seen.answerBytes = Replies.weightOf(answer);
             process.answerBytes += seen.answerBytes;
         }

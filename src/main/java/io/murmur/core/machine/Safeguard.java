@@ -203,6 +203,12 @@ public enum Safeguard {
     KEEP_ORDER_OF_CONNECTION,
     /// With a command that changes something the log has the answers to those before it on its connection.
     LOG_EARLIER_ANSWERS,
+    /// A leader runs a command once in its term. If the command is sent again, it gets the same reply.
+    RUN_ONCE_PER_TERM,
+    /// A command that follows a resent one on its connection is logged, so the resent one cannot run after it.
+    LOG_BEHIND_RESENT,
+    /// After a timeout the next commands of the node are logged, so the abandoned one cannot run after them.
+    FENCE_AFTER_TIMEOUT,
     /// A replica whose disk may have forgotten a vote gives none until it has fetched all rows.
     BLANK_REPLICA_GIVES_NO_VOTE,
     /// It gets rows when a majority without it holds an entry that was appended since it asked.

@@ -138,6 +138,20 @@ final class TestPartition implements PartitionStep {
         replica.endBatch(this);
     }
 
+    void submit(Submit submit) {
+        replica.submit(submit, this);
+        replica.endBatch(this);
+    }
+
+    /// Takes what was sent to the caller at a node.
+    List<PartitionMessage.ToCaller> takeReplies(NodeId to) {
+        List<PartitionMessage.ToCaller> replies = new ArrayList<>();
+        answers.removeIf(one -> one.name().caller().node().equals(to) && replies.add(one));
+        sent.removeIf(one ->
+                one.to().equals(to) && one.message() instanceof PartitionMessage.ToCaller reply && replies.add(reply));
+        return replies;
+    }
+
     /// The answer to a command; null if there is none yet.
     @Nullable
     Reply answer(long caller, long number) {

@@ -354,7 +354,7 @@ final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
 
     @Override
     public void send(NodeId to, Message message) {
-        simulation.network().send(place, members.indexOf(to), message);
+        simulation.send(place, members.indexOf(to), message);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.murmur.consensus.partition.Row;
 import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.LookupTable;
+import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.keyspace.Client;
@@ -77,6 +78,7 @@ public final class RaftSimulation {
     private final RaftQueue queue;
     private final List<RaftNode> nodes = new ArrayList<>();
     private final List<RaftClient> clients = new ArrayList<>();
+    private final List<RaftOrder> orders = new ArrayList<>();
     private final List<Operation> history = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
     private final TreeMap<Long, Operation> lastReads = new TreeMap<>();
@@ -136,9 +138,12 @@ public final class RaftSimulation {
                 clients.add(new RaftClient(this));
             }
             List<RaftCounter> counters = List.of(new RaftCounter(this), new RaftCounter(this));
-            // Odd seeds have no queue, so those that once found a bug run as they did then.
+            // Odd seeds have neither queue nor order checks, so those that once found a bug run as they did then.
             if (seed % 2 == 0) {
                 queue.act();
+                for (int node = 0; node < nodes.size(); node++) {
+                    orders.add(new RaftOrder(this, node, seed, violations::add));
+                }
             }
             settleAgain();
             scheduleFaults();
@@ -370,6 +375,18 @@ public final class RaftSimulation {
 
     void call(int node, PartitionCaller.Call call, int timeoutMillis) {
         nodes.get(node).call(call, timeoutMillis);
+    }
+
+    void send(int from, int to, Message message) {
+        long process = processOf(to);
+        Runnable late = () -> {
+            if (processOf(to) == process) {
+                network.send(from, to, message);
+            }
+        };
+        if (orders.stream().noneMatch(order -> order.intercepts(message, late))) {
+            network.send(from, to, message);
+        }
     }
 
     void record(Operation operation) {

@@ -51,6 +51,16 @@ class RaftSimulationTest {
         }
     }
 
+    /// Within one term either rule is enough. `LateCommandsTest` shows why both are needed.
+    @Test
+    void noticesWhenAResentCommandIsOvertaken() {
+        Safeguards off = Safeguards.without(Safeguard.RUN_ONCE_PER_TERM, Safeguard.LOG_BEHIND_RESENT);
+        assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
+                .mapToObj(seed -> RaftSimulation.run(seed, off))
+                .flatMap(result -> result.violations().stream())
+                .anyMatch(violation -> violation.startsWith("one connection read")));
+    }
+
     @ParameterizedTest
     @EnumSource(
             value = Safeguard.class,

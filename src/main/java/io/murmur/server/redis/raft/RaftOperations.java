@@ -230,7 +230,10 @@ public final class RaftOperations implements ClientOperations {
 
             @Override
             public void gaveUp(boolean mayHaveRun) {
-                taker.take(null, mayHaveRun ? Failure.UNKNOWN : Failure.TOO_FEW_OWNERS);
+                Request first = requests.getFirst();
+                boolean writes = first.is(0, KeyCommands.FLUSH_KEY) || first.is(0, "DEL");
+                Failure late = writes ? Failure.UNKNOWN : Failure.TRY_AGAIN;
+                taker.take(null, mayHaveRun ? late : Failure.TOO_FEW_OWNERS);
             }
 
             @Override

@@ -1,0 +1,148 @@
+package io.murmur.sim.raft;
+
+import io.murmur.consensus.partition.PartitionCaller;
+import io.murmur.consensus.partition.PartitionMessage.Answered;
+import io.murmur.consensus.partition.PartitionMessage.Name;
+import io.murmur.consensus.partition.PartitionMessage.Submit;
+import io.murmur.core.machine.Message;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.sim.World;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Two connections to one node that check the order of their own commands. The linearizability checker cannot: to it,
+/// pipelined commands are concurrent, and one that timed out may take effect at any later time.
+///
+/// - The reader pipelines reads of a number that others raise. The number must never fall.
+/// - The writer raises a number of its own and reads it after a timeout. From then on it must know the number.
+final class RaftOrder {
+
+    private static final int READ_MILLIS = 2_000;
+    private static final int WRITE_MILLIS = 100;
+
+    private final RaftSimulation simulation;
+    private final SplittableRandom random;
+    private final Consumer<String> violations;
+    private final int node;
+    private final long process;
+    private final long reader;
+    private final long writer;
+    private final String rising;
+    private @Nullable Name unlucky;
+    private int openReads;
+    private long lastRead;
+    private long written;
+
+    /// Begins to work, until the current process of the node ends.
+    RaftOrder(RaftSimulation simulation, int node, long seed, Consumer<String> violations) {
+        this.simulation = simulation;
+        this.random = new SplittableRandom(seed + node);
+        this.violations = violations;
+        this.node = node;
+        this.process = simulation.processOf(node);
+        this.reader = simulation.nextNumber();
+        this.writer = simulation.nextNumber();
+        this.rising = "rising" + reader;
+        readAgain();
+        later(this::write);
+    }
+
+    private void later(Runnable action) {
+        simulation.world().after(random.nextLong(200 * World.MILLI), () -> {
+            if (!simulation.isOver()) {
+                action.run();
+            }
+        });
+    }
+
+    private void readAgain() {
+        if (openReads == 0) {
+            read();
+        }
+        later(this::readAgain);
+    }
+
+    /// Aims faults at the reader, since chance alone rarely lines them up. Some first replies are lost. The resent read
+    /// is slow, and the next read and a write overtake it.
+    ///
+    /// @param send puts the message on the network
+    /// @return whether this class has taken over the message
+    boolean intercepts(Message message, Runnable send) {
+        if (message instanceof Submit submit && submit.commands().getFirst().is(1, rising) && openReads == 1) {
+            if (submit.mayHaveRun() && submit.commands().getFirst().is(0, "GET")) {
+                simulation.world().after(0, this::read);
+                simulation.world().after(3 * World.MILLI, this::raise);
+                simulation.world().after(10 * World.MILLI, send);
+                return true;
+            }
+            unlucky = random.nextInt(8) == 0 ? submit.name() : null;
+        }
+        return message instanceof Answered answered && answered.name().equals(unlucky);
+    }
+
+    private void raise() {
+        send(simulation.nextNumber(), READ_MILLIS, Request.of("INCR", rising), _ -> {}, () -> {});
+    }
+
+    private void read() {
+        openReads++;
+        Consumer<Long> check = number -> {
+            openReads--;
+            if (number < lastRead) {
+                violations.accept("one connection read " + lastRead + " and then " + number);
+            }
+            lastRead = number;
+        };
+        send(reader, READ_MILLIS, Request.of("GET", rising), check, () -> openReads--);
+    }
+
+    private void write() {
+        Consumer<Long> check = number -> {
+            if (number != written + 1) {
+                violations.accept("an INCR that timed out ran after a later read: " + number + " follows " + written);
+            }
+            written = number;
+            later(this::write);
+        };
+        send(writer, WRITE_MILLIS, Request.of("INCR", "written" + writer), check, this::lookUp);
+    }
+
+    private void lookUp() {
+        Consumer<Long> learn = number -> {
+            written = number;
+            later(this::write);
+        };
+        later(() -> send(writer, READ_MILLIS, Request.of("GET", "written" + writer), learn, this::lookUp));
+    }
+
+    private void send(long connection, int timeoutMillis, Request command, Consumer<Long> then, Runnable otherwise) {
+        if (process != simulation.processOf(node) || simulation.isOver()) {
+            return;
+        }
+        long id = simulation.nextNumber();
+        simulation.waits(id, new RaftWaiter() {
+            @Override
+            public void answered(long answered, Reply reply) {
+                then.accept(numberIn(reply));
+            }
+
+            @Override
+            public void gaveUp(long abandoned, boolean mayHaveRun) {
+                otherwise.run();
+            }
+        });
+        simulation.call(
+                node, new PartitionCaller.Call(id, connection, 0, false, List.of(), List.of(command)), timeoutMillis);
+    }
+
+    private static long numberIn(Reply reply) {
+        if (reply instanceof Reply.Whole(var number)) {
+            return number;
+        }
+        return reply.equals(Replies.NULL) ? 0 : Long.parseLong(reply.toString());
+    }
+}
