@@ -24,6 +24,11 @@ public final class ClusterClock implements NodeClock {
         return System.nanoTime();
     }
 
+    /// See [TimeOfDay#unsureMillis].
+    public long unsureMillis() {
+        return time.unsureMillis();
+    }
+
     /// The time to which lifetimes are added, see [TimeOfDay#latestMillis].
     public long latestMillis() {
         return time.latestMillis(System.nanoTime(), System.currentTimeMillis());

@@ -35,6 +35,8 @@ final class Link {
     private final boolean isTrial;
     private final long doubtfulMillisMax;
     private volatile @Nullable Channel channel;
+    private volatile boolean isPaused;
+    private volatile long pausedUntilNanos;
     private long boot;
     private boolean connecting;
     private boolean complained;
@@ -54,11 +56,29 @@ final class Link {
     /// See [FrameLinks#send].
     boolean send(Frame frame) {
         Channel open = channel;
-        if (open == null || !open.isWritable()) {
+        if (open == null || !open.isWritable() || isPaused()) {
             return false;
         }
         var _ = open.writeAndFlush(frame, open.voidPromise());
         return true;
+    }
+
+    /// See [FrameLinks#pause].
+    void pause(long millis) {
+        pausedUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        isPaused = true;
+        Channel open = channel;
+        LinkHeartbeat heartbeat = open == null ? null : open.pipeline().get(LinkHeartbeat.class);
+        if (heartbeat != null) {
+            heartbeat.excuse();
+        }
+    }
+
+    boolean isPaused() {
+        if (isPaused && System.nanoTime() - pausedUntilNanos >= 0) {
+            isPaused = false;
+        }
+        return isPaused;
     }
 
     /// See [FrameLinks#isFull].

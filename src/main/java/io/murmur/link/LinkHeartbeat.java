@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,7 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
     /// do not wait too long.
     private static final int UNANSWERED_MAX = 3;
 
-    private int unanswered;
+    private final AtomicInteger unanswered = new AtomicInteger();
     private @Nullable ScheduledFuture<?> asking;
 
     @Override
@@ -34,13 +35,12 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void ask(ChannelHandlerContext context) {
-        if (unanswered == UNANSWERED_MAX) {
+        if (unanswered.getAndIncrement() >= UNANSWERED_MAX) {
             LOG.info(
                     "No sign of life on the link to {}: it is ended",
                     context.channel().remoteAddress());
             var _ = context.close();
         } else {
-            unanswered++;
             var _ = context.writeAndFlush(SIGN);
         }
     }
@@ -48,7 +48,12 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
     /// The other end sends nothing but answers to heartbeats.
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf signs) {
-        unanswered = 0;
+        excuse();
+    }
+
+    /// The other end is known to be alive. On any thread.
+    void excuse() {
+        unanswered.set(0);
     }
 
     @Override

@@ -159,6 +159,16 @@ public final class NodeMetrics implements AutoCloseable {
                 "murmur.gossip.oldest", "Since the node that was heard of longest ago said how it is", oldestSeconds);
     }
 
+    /// Registers the signs that the time of the whole cluster is or was wrong.
+    public void bindClockWatch(DoubleSupplier jumpedSeconds, DoubleSupplier writtenAheadSeconds) {
+        bindings.seconds(
+                "murmur.clock.jumped", "Sum of the jumps of the cluster's time since this node started", jumpedSeconds);
+        bindings.seconds(
+                "murmur.clock.written.ahead",
+                "How far the newest write on this node lies in the future",
+                writtenAheadSeconds);
+    }
+
     /// Registers the metrics of purging.
     public void bindPurge(PurgeStatistics purge) {
         bindings.counter(

@@ -28,6 +28,7 @@ import io.murmur.core.bootstrap.heartbeat.OwnProgress;
 import io.murmur.core.bootstrap.message.Introduction;
 import io.murmur.core.bootstrap.recovery.Recovery;
 import io.murmur.core.machine.Message;
+import io.murmur.core.machine.NodeId;
 import io.murmur.core.membership.MembershipLimits;
 import io.murmur.core.membership.MembershipView;
 import io.murmur.core.membership.PeerProgressTable;
@@ -59,6 +60,7 @@ import io.murmur.wire.Frame;
 import io.murmur.wire.LargeMessages;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -426,6 +428,28 @@ final class NodeActors {
                             () -> membership.tell(
                                     new MembershipActor.Command.NoteEnd(process.node(), process.boot()))));
         }
+    }
+
+    /// See [FrameLinks#setOccupied].
+    void setLinksOccupied(boolean isOccupied) {
+        Objects.requireNonNull(links).setOccupied(isOccupied);
+    }
+
+    /// See [FrameLinks#pause].
+    void pauseLink(NodeId node, long millis) {
+        FormedCluster formed = current;
+        String name = formed == null ? null : formed.nameOf(node);
+        if (name != null) {
+            addresses
+                    .current()
+                    .addressOf(name)
+                    .ifPresent(configured -> Objects.requireNonNull(links).pause(configured.target(), millis));
+        }
+    }
+
+    /// Runs a short action again and again, until the actors stop.
+    void every(Duration pause, Runnable action) {
+        var _ = system.scheduler().scheduleWithFixedDelay(pause, pause, action, system.executionContext());
     }
 
     /// Closes the connections to other nodes, except those of Pekko.

@@ -6,6 +6,7 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
@@ -21,18 +22,21 @@ import java.util.function.Supplier;
 /// Connects the commands of `raft` namespaces with scripts, subscribers and the places of keys.
 ///
 /// @param hasDatabases whether numbered databases are switched on
+/// @param mayTurnTimeBack see [Surroundings#mayTurnTimeBack]
 /// @param lookups the commands whose hits and misses are added to `keys`
 public record RaftContext(
         Supplier<PartitionPlan> plan,
         Broker broker,
         CommandTable table,
+        WorkLimits limits,
         BooleanSupplier hasDatabases,
+        BooleanSupplier mayTurnTimeBack,
         LookupCommands lookups,
         KeyStatistics keys)
         implements ShardContext {
     @Override
     public Engine.Extension extension() {
-        return new ScriptCommands(table);
+        return new ScriptCommands(table, limits);
     }
 
     @Override
@@ -83,6 +87,11 @@ public record RaftContext(
                 keys.hits().add(hits);
                 keys.misses().add(misses);
                 keys.expired().add(expired);
+            }
+
+            @Override
+            public boolean mayTurnTimeBack() {
+                return mayTurnTimeBack.getAsBoolean();
             }
 
             @Override

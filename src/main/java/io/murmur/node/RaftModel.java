@@ -123,7 +123,7 @@ final class RaftModel implements ReplicationModel {
 
     @Override
     public @Nullable String stuck() {
-        return null;
+        return groups.stuck();
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.murmur.core.operation.message.PartitionFrame;
 import io.murmur.link.LinkThread;
 import io.murmur.log.LogSettings;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.watch.ShardWatch;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
@@ -81,6 +82,8 @@ final class RaftPartitions implements AutoCloseable {
     /// Enough to keep all replicas busy. With more each large value only waits longer.
     private static final long IN_FLIGHT_BYTES = 4L << 20;
     private static final long CLOSE_SECONDS = 10;
+    /// The shard is stuck when it has stood still for so much longer than a command may run.
+    private static final long STUCK_MARGIN_MILLIS = 10_000;
 
     /// Commands that write without being flagged so.
     private static final List<String> MAY_WRITE = List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE");
@@ -102,6 +105,8 @@ final class RaftPartitions implements AutoCloseable {
     private volatile PartitionPlan served;
     private volatile @Nullable Shard shard;
     private volatile @Nullable RowScrub scrub;
+    private volatile @Nullable ShardWatch watch;
+    private volatile @Nullable BusyLinks busyLinks;
 
     /// @param isConfirmed whether another node has confirmed that this process is the only one of its node
     RaftPartitions(PartitionPlan plan, LinkThread thread, BooleanSupplier isConfirmed) {
@@ -119,10 +124,12 @@ final class RaftPartitions implements AutoCloseable {
     /// @param rolledBack stops the node because its data directory is an old copy
     record Surroundings(
             Outbox outbox,
+            BusyLinks busyLinks,
             Broker broker,
             KeyStatistics keys,
             Predicate<NodeId> isHeard,
             BooleanSupplier hasDatabases,
+            BooleanSupplier mayTurnTimeBack,
             LongSupplier wallMillis,
             Consumer<String> fatal,
             Consumer<String> rolledBack) {}
@@ -182,7 +189,9 @@ final class RaftPartitions implements AutoCloseable {
                         () -> plan,
                         around.broker(),
                         table,
+                        settings.commands(),
                         around.hasDatabases(),
+                        around.mayTurnTimeBack(),
                         new LookupCommands(table),
                         around.keys()),
                 loop,
@@ -206,6 +215,9 @@ final class RaftPartitions implements AutoCloseable {
         RowScrub reading = new RowScrub(settings.scrub());
         loop.execute(() -> opened.watchDisk(reading, data::room, command -> isWrite(table.find(command.at(0)))));
         CompletableFuture.runAsync(opened::catchUpAfterStart, loop).join();
+        busyLinks = around.busyLinks();
+        watch = new ShardWatch(
+                loop, opened::isWaitingForRoom, settings.commands().millis() + STUCK_MARGIN_MILLIS, around.busyLinks());
         scrub = reading;
         shard = opened;
         loop.execute(() -> commands.open(opened::call));
@@ -226,10 +238,12 @@ final class RaftPartitions implements AutoCloseable {
                                 / LAG_PART
                                 / Math.max(1, plan.members().size()),
                         Safeguards.ALL),
-                new CallerSettings(PAUSE_MILLIS, PATIENCE_MILLIS, Safeguards.ALL),
+                new CallerSettings(
+                        PAUSE_MILLIS, PATIENCE_MILLIS, settings.commands().millis(), Safeguards.ALL),
                 new LogSettings(SEGMENT_BYTES, 1, 1, data::hasRoomFor, files, Safeguards.ALL),
                 settings.redis().valueBytesMax(),
                 Math.min(settings.transfer().messageBytesMax() - BESIDE_CHANGE_BYTES, SEGMENT_BYTES / 2),
+                settings.commands().millis(),
                 SETTLE_MILLIS,
                 Runtime.getRuntime().maxMemory() / UNSETTLED_PART,
                 settings.storage().cacheBytes() / 2,
@@ -312,12 +326,23 @@ final class RaftPartitions implements AutoCloseable {
 
     /// Takes what the shard of another node has sent.
     void receive(NodeId from, PartitionFrame frame) {
+        BusyLinks links = busyLinks;
+        if (links != null) {
+            links.note(from, frame);
+        }
         loop.execute(() -> {
             Shard opened = shard;
             if (opened != null && isConfirmed.getAsBoolean()) {
                 opened.receive(from, frame.content().bytes());
             }
         });
+    }
+
+    /// See [ShardWatch#stuck].
+    @Nullable
+    String stuck() {
+        ShardWatch watching = watch;
+        return watching == null ? null : watching.stuck();
     }
 
     /// The thread of the shard.
@@ -337,6 +362,10 @@ final class RaftPartitions implements AutoCloseable {
     /// Closes the files, when what is under way there is done.
     @Override
     public void close() throws IOException {
+        ShardWatch watching = watch;
+        if (watching != null) {
+            watching.close();
+        }
         Shard opened = shard;
         if (opened != null) {
             try {

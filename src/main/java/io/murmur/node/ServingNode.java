@@ -18,6 +18,7 @@ import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.features.Feature;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
+import io.murmur.core.machine.Now;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.outage.OutageHistory;
 import io.murmur.core.outage.OutageLog;
@@ -26,6 +27,7 @@ import io.murmur.core.replica.LaneDecider;
 import io.murmur.core.ring.ClusterState;
 import io.murmur.core.ring.Moves;
 import io.murmur.core.ring.PartitionMap;
+import io.murmur.core.version.HybridTime;
 import io.murmur.metrics.MeasuredCommands;
 import io.murmur.metrics.MeasuredOperations;
 import io.murmur.metrics.NodeMetrics;
@@ -42,6 +44,7 @@ import io.murmur.node.settings.NodePlace;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.transport.OwnAddress;
+import io.murmur.node.watch.ClockWatch;
 import io.murmur.node.watch.ReadinessGate;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Loop;
@@ -155,10 +158,15 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.raft = new RaftPartitions(RaftModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
         var aroundRaft = new RaftPartitions.Surroundings(
                 new Outbox(actors.ways(), settings.frames()),
+                new BusyLinks(
+                        actors,
+                        new Outbox(actors.ways(), settings.frames()),
+                        () -> others(node -> tracker.isConfirmed() && tracker.isHeard(node))),
                 broker,
                 metrics.keys(),
                 tracker::isHeard,
                 tracker::hasDatabases,
+                this::mayTurnTimeBack,
                 () -> clock.now().wallMillis(),
                 fatal,
                 actors::stopOldCopy);
@@ -205,6 +213,24 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                                 || recoveries.isFilling()
                                 || nodes.stream().filter(tracker::isHeard).count()
                                         >= Quorums.majorityOf(nodes.size())));
+    }
+
+    /// The time of the log stands unless most clocks agree on an earlier one.
+    private boolean mayTurnTimeBack() {
+        return features.has(Feature.TIME_GOES_BACK)
+                && tracker.isConfirmed()
+                && clock.unsureMillis() <= settings.membership().clockGuardMillis();
+    }
+
+    private void watchClocks() {
+        ClockWatch watch = new ClockWatch();
+        metrics.bindClockWatch(watch::jumpedSeconds, watch::writtenAheadSeconds);
+        actors.every(Duration.ofSeconds(1), () -> {
+            if (tracker.isConfirmed()) {
+                Now now = clock.now();
+                watch.look(now.nanos(), now.wallMillis(), HybridTime.millisOf(models.newestWrite()));
+            }
+        });
     }
 
     private Broker openBroker() {
@@ -326,6 +352,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         actors.startMembership(formed, endpoints, tracker, outages, features, models, epochs::withHeartbeat);
         epochs.start(actors.guardian(), actors.self(), promise);
         plans = new Plans(epochs, search, settings.exchange().bytesPerSecond());
+        watchClocks();
         lookForDuplicate();
         MembershipSettings pace = settings.membership();
         new ReadinessGate(pace.unreachableMillis(), pace.heartbeatMillis())

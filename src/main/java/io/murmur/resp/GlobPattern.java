@@ -1,11 +1,14 @@
 package io.murmur.resp;
 
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /// A glob-style pattern of Redis: `*`, `?`, `[a-z]`, `[^a]`, and `\` to escape a character. Immutable.
 ///
 /// Matching takes at most (length of pattern) x (length of text) steps, whatever the pattern.
 public final class GlobPattern {
+
+    private static final int STEPS_PER_REPORT = 1 << 10;
 
     private final byte[] pattern;
 
@@ -15,14 +18,27 @@ public final class GlobPattern {
     }
 
     /// Whether the pattern matches all of `text`.
+    public boolean matches(byte[] text) {
+        return matches(text, _ -> {});
+    }
+
+    /// The same for a pattern that may be expensive.
     ///
     /// Only the last `*` is retried: an earlier one has already matched the shortest text that works.
-    public boolean matches(byte[] text) {
+    ///
+    /// @param work is told the steps of a long match while it goes on, and may end it with an exception
+    public boolean matches(byte[] text, LongConsumer work) {
+        long steps = 0;
         int at = 0;
         int in = 0;
         int starAt = -1;
         int starIn = 0;
         while (in < text.length) {
+            steps += at < pattern.length && pattern[at] == '[' ? classEnd(at) - at : 1;
+            if (steps >= STEPS_PER_REPORT) {
+                work.accept(steps);
+                steps = 0;
+            }
             if (at < pattern.length && pattern[at] == '*') {
                 starAt = at++;
                 starIn = in;
@@ -38,12 +54,12 @@ public final class GlobPattern {
         }
         while (at < pattern.length && pattern[at] == '*') {
             at++;
+            steps++;
+        }
+        if (steps >= STEPS_PER_REPORT) {
+            work.accept(steps);
         }
         return at == pattern.length;
-    }
-
-    public int length() {
-        return pattern.length;
     }
 
     /// What all texts begin with that match.

@@ -5,19 +5,15 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
-import java.util.List;
 import java.util.stream.LongStream;
 
-/// Estimates the steps of a command beyond copying its arguments and its reply: those for going through long strings,
-/// and for the elements that it names. Going through collections is limited by [Workspace#gather].
+/// Estimates the steps of a command beyond copying its arguments and its reply: those for going through long strings.
+/// Keys and the elements of collections are counted as they are used, by [Workspace#spend].
 final class CommandCost {
-    static final int STEPS_AT_LEAST = 150;
+    static final int STEPS_AT_LEAST = 100;
     private static final int COPIED_BYTES_PER_STEP = 128;
     private static final int SEARCHED_BYTES_PER_STEP = 16;
     private static final int CELLS_PER_STEP = 4;
-    private static final long STEPS_PER_CHANGE = 220;
-    private static final long STEPS_PER_LOOKUP = 60;
-    private static final List<String> COLLECTIONS = List.of("hash", "list", "set", "sorted-set", "stream", "geo");
 
     private CommandCost() {}
 
@@ -29,10 +25,7 @@ final class CommandCost {
             case "BITCOUNT", "BITPOS", "BITOP", "PFCOUNT", "PFMERGE" ->
                 sizes(facts, request, keys, database).sum() / SEARCHED_BYTES_PER_STEP;
             case "LCS" -> sizes(facts, request, keys, database).reduce(1, Math::multiplyExact) / CELLS_PER_STEP;
-            default ->
-                COLLECTIONS.contains(facts.group())
-                        ? (request.size() - 1) * (facts.flags().contains("write") ? STEPS_PER_CHANGE : STEPS_PER_LOOKUP)
-                        : 0;
+            default -> 0;
         };
     }
 

@@ -5,6 +5,7 @@ import static io.murmur.script.lua.Values.NIL;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Reply;
@@ -26,16 +27,26 @@ final class Sandbox {
     private static final int START_STEPS = 50;
 
     private final CommandTable table;
-    private final Interpreter lua = new Interpreter();
-    private final Libraries libraries = new Libraries(lua);
-    private final Conversions conversions = new Conversions(lua.budget());
+    private final Interpreter lua;
+    private final Libraries libraries;
+    private final Conversions conversions;
     /// Whose scripts the budget counts. Weak, since a workspace holds all its changes.
     private WeakReference<Workspace> counted = new WeakReference<>(null);
     private @Nullable ScriptClient running;
 
-    Sandbox(CommandTable table) {
+    Sandbox(CommandTable table, WorkLimits limits) {
         this.table = table;
+        this.lua = new Interpreter(new Budget(limits, this::checkTime));
+        this.libraries = new Libraries(lua);
+        this.conversions = new Conversions(lua.budget());
         libraries.add("redis", new RedisLibrary(() -> Objects.requireNonNull(running), conversions)::addTo);
+    }
+
+    private void checkTime() {
+        Workspace keys = counted.get();
+        if (keys != null) {
+            keys.checkTime();
+        }
     }
 
     /// What earlier scripts of the same transaction have left of the budget.

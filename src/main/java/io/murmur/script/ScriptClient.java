@@ -96,7 +96,9 @@ final class ScriptClient {
         if (isReadOnly && (facts.flags().contains("write") || facts.name().endsWith("PUBLISH"))) {
             return Reply.error("Write commands are not allowed from read-only scripts.");
         }
+        long stepsBefore = keys.steps();
         Reply reply = engine.run(request, keys, client);
+        budget.work(keys.steps() - stepsBefore);
         Client next = client.after(request, reply);
         if (next.database() != client.database()
                 && next.database() >= keys.surroundings().databases()) {

@@ -4,6 +4,7 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
@@ -30,8 +31,8 @@ public final class ScriptCommands implements Engine.Extension {
     private final LinkedHashMap<String, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
     private long cachedSourceBytes;
 
-    public ScriptCommands(CommandTable table) {
-        this.sandbox = new Sandbox(table);
+    public ScriptCommands(CommandTable table, WorkLimits limits) {
+        this.sandbox = new Sandbox(table, limits);
     }
 
     @Override

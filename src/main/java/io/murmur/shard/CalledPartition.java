@@ -62,6 +62,11 @@ final class CalledPartition implements CallerStep, Ticking {
     }
 
     @Override
+    public boolean isDelayed(NodeId node) {
+        return shard.busy.delays(node);
+    }
+
+    @Override
     public void send(NodeId to, Message message) {
         shard.send(number, to, message);
     }

@@ -211,6 +211,16 @@ final class HostedPartition implements PartitionStep {
     }
 
     @Override
+    public boolean isBusy(NodeId node) {
+        return shard.busy.delays(node);
+    }
+
+    @Override
+    public long runningNanos() {
+        return System.nanoTime();
+    }
+
+    @Override
     public void write(RaftRecord record) {
         isDirty = true;
         shard.write(this, record);

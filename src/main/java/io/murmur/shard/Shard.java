@@ -22,6 +22,7 @@ import io.murmur.core.machine.Safeguard;
 import io.murmur.engine.Engine;
 import io.murmur.log.Log;
 import io.murmur.resp.Request;
+import io.murmur.shard.Arrivals.Addressed;
 import io.murmur.storage.Room;
 import io.murmur.storage.partition.RowFiles;
 import io.murmur.storage.partition.RowScrub;
@@ -30,7 +31,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -73,14 +73,8 @@ public final class Shard implements AutoCloseable {
     /// of young objects, and fill the heap.
     private static final long SETTLE_BYTES = 1 << 20;
 
-    /// After so long the thread looks at its sockets before it takes the next message. Slow scripts would else keep
-    /// back the heartbeats of the node.
+    /// After so long the thread looks at its sockets before it takes the next command.
     private static final long WORK_NANOS = 20_000_000;
-
-    /// A message for a partition.
-    ///
-    /// @param bytes about how much it may add to the log
-    private record Addressed(NodeId from, int partition, Message message, long bytes) {}
 
     private final ShardSupplies supplies;
     private final Path folder;
@@ -90,6 +84,7 @@ public final class Shard implements AutoCloseable {
     private final long start;
     final Detours links;
     final DiskWatch disk;
+    final BusyNodes busy;
 
     /// Limits how fast partitions are copied to this node.
     final Budget copying;
@@ -121,7 +116,7 @@ public final class Shard implements AutoCloseable {
     private volatile ShardStatistics statistics;
 
     // The turn.
-    private final ArrayDeque<Addressed> arrived = new ArrayDeque<>();
+    private final Arrivals arrived = new Arrivals();
     private long turnBytes;
     private long workNanos;
     private boolean isLate;
@@ -131,6 +126,7 @@ public final class Shard implements AutoCloseable {
     private final Outgoing outgoing = new Outgoing();
     private Now now;
     private boolean isTurnOpen;
+    private boolean isWaitingForRoom;
 
     /// Whether the sockets were read once more since there is something to sync.
     private boolean hasReadAgain;
@@ -166,6 +162,7 @@ public final class Shard implements AutoCloseable {
         this.start = found.rows.nextStart(now.wallMillis());
         this.random = new SplittableRandom(start ^ supplies.self().bits() ^ System.nanoTime());
         this.links = new Detours(supplies.self(), start, nodes(), supplies.links());
+        this.busy = new BusyNodes(supplies.self(), this::nodes, links, now);
         this.disk = new DiskWatch(this, supplies, () -> new DamageRepair(this, supplies, folder, this::hasRoomForCopy));
         this.progress = new LogProgress(found.rows, found.log);
         this.afterStart = new CatchUp(this, supplies.self());
@@ -175,6 +172,7 @@ public final class Shard implements AutoCloseable {
             disk.tick(isStopped ? null : log);
             links.tick(now);
             afterStart.tick(replicas, partitions);
+            busy.tick();
         });
         every(settings.settleMillis(), () -> settler.settle());
         every(EXPIRE_MILLIS, this::expire);
@@ -329,6 +327,7 @@ public final class Shard implements AutoCloseable {
                 one.settled(),
                 new PartitionSettings(
                         settings.changeBytesMax(),
+                        settings.runMillisMax(),
                         supplies.context().surroundingsOf(number),
                         settings.raft().safeguards()),
                 random.split());
@@ -439,7 +438,10 @@ public final class Shard implements AutoCloseable {
     /// Takes a frame that another node's shard has sent with [ShardLinks].
     public void receive(NodeId from, byte[] frame) {
         if (frame.length == 1) {
-            run(() -> disk.states.receive(from, frame[0], now));
+            run(() -> {
+                disk.states.receive(from, frame[0], now);
+                busy.receive(from, frame[0]);
+            });
             return;
         }
         List<Addressed> messages = new ArrayList<>();
@@ -456,7 +458,7 @@ public final class Shard implements AutoCloseable {
             // As if it had been lost on the way.
             return;
         }
-        run(() -> arrived.addAll(messages));
+        run(() -> messages.forEach(arrived::add));
     }
 
     private void take(Addressed one) {
@@ -486,7 +488,7 @@ public final class Shard implements AutoCloseable {
 
     void run(Runnable action) {
         if (!isClosed) {
-            now = currentTime();
+            readTime();
             guard(action);
             if (!isTurnOpen) {
                 isTurnOpen = true;
@@ -588,6 +590,11 @@ public final class Shard implements AutoCloseable {
         }
     }
 
+    private void readTime() {
+        now = currentTime();
+        busy.noteTime(now);
+    }
+
     private Now currentTime() {
         return new Now(System.nanoTime(), supplies.wallMillis().getAsLong());
     }
@@ -597,6 +604,7 @@ public final class Shard implements AutoCloseable {
         if (isClosed) {
             return;
         }
+        isWaitingForRoom = false;
         if (!disk.takesPart()) {
             endTurnWithoutReplicas();
             return;
@@ -660,18 +668,10 @@ public final class Shard implements AutoCloseable {
     /// Hands out what has arrived and ends the batches of all partitions, until those of this node have nothing
     /// more to tell each other, or the record is long enough.
     private void handleArrived() {
-        now = currentTime();
+        readTime();
         workNanos = now.nanos() + WORK_NANOS;
         isLate = false;
-        while (mayTake() || !touched.isEmpty()) {
-            while (mayTake()) {
-                Addressed one = arrived.remove();
-                turnBytes += one.bytes();
-                // Fetched rows are in no log, but in memory, too.
-                settler.add(one.message() instanceof PartitionMessage.Page ? one.bytes() : 0);
-                take(one);
-                isLate = one.message() instanceof PartitionMessage.Submit && System.nanoTime() - workNanos > 0;
-            }
+        for (takeArrived(); !touched.isEmpty(); takeArrived()) {
             for (HostedPartition one : touched.clear()) {
                 one.endBatch();
                 active.add(one);
@@ -682,8 +682,21 @@ public final class Shard implements AutoCloseable {
         }
     }
 
-    private boolean mayTake() {
-        return !arrived.isEmpty() && isRecordShort() && !isLate;
+    private void takeArrived() {
+        while (isRecordShort()) {
+            Addressed one = arrived.poll(!isLate);
+            if (one == null) {
+                return;
+            }
+            turnBytes += one.bytes();
+            // Fetched rows are in no log, but in memory, too.
+            settler.add(one.message() instanceof PartitionMessage.Page ? one.bytes() : 0);
+            take(one);
+            if (one.isCommand() && System.nanoTime() - workNanos > 0) {
+                isLate = true;
+                busy.noteLateTurn();
+            }
+        }
     }
 
     private boolean isRecordShort() {
@@ -720,13 +733,19 @@ public final class Shard implements AutoCloseable {
 
     /// Rows are settled and a new file for the log is made within a moment, or [DiskWatch] finds the disk full.
     private void awaitRoom() {
+        isWaitingForRoom = true;
         isTurnOpen = true;
         var _ = supplies.loop().schedule(() -> guard(this::endTurn), ROOM_MILLIS, TimeUnit.MILLISECONDS);
     }
 
+    /// Whether it handles no message until the disk has caught up.
+    public boolean isWaitingForRoom() {
+        return isWaitingForRoom;
+    }
+
     /// Ends a turn while the replicas pause or have stopped. Other nodes serve the clients of this one.
     private void endTurnWithoutReplicas() {
-        for (Addressed one = arrived.poll(); one != null; one = arrived.poll()) {
+        for (Addressed one = arrived.poll(true); one != null; one = arrived.poll(true)) {
             if (one.message() instanceof PartitionMessage.ToCaller
                     || one.message() instanceof PartitionMessage.ToAuditor) {
                 take(one);

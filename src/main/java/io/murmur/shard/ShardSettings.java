@@ -8,6 +8,7 @@ import io.murmur.log.LogSettings;
 ///
 /// @param valueBytesMax how long a string may be
 /// @param changeBytesMax how much one command or transaction may change
+/// @param runMillisMax how long it may run
 /// @param settleMillis how often changed rows are written to RocksDB
 /// @param unsettledBytesMax with so much in the log they are written at once; with twice as much nothing more is
 ///     taken until they are
@@ -21,6 +22,7 @@ public record ShardSettings(
         LogSettings log,
         int valueBytesMax,
         long changeBytesMax,
+        int runMillisMax,
         int settleMillis,
         long unsettledBytesMax,
         long cacheBytes,

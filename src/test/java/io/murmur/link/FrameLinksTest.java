@@ -82,6 +82,31 @@ final class FrameLinksTest {
     }
 
     @Test
+    void refusesFramesOfOtherThreadsWhileItsThreadIsOccupied() throws Exception {
+        connect();
+        here.setOccupied(true);
+        assertFalse(here.send("there", frame(1)));
+        assertTrue(here.thread()
+                .executor()
+                .submit(() -> here.send("there", frame(2)))
+                .get());
+        here.setOccupied(false);
+        assertTrue(here.send("there", frame(3)));
+        assertTaken(frame(2));
+        assertTaken(frame(3));
+    }
+
+    @Test
+    void refusesFramesWhileTheOtherNodeDoesNotRead() throws Exception {
+        connect();
+        here.pause("there", 3_600_000);
+        assertFalse(here.send("there", frame(1)));
+        here.pause("there", 0);
+        assertTrue(here.send("there", frame(2)));
+        assertTaken(frame(2));
+    }
+
+    @Test
     void refusesFramesWithoutAConnection() {
         assertFalse(here.send("there", frame(1)));
     }

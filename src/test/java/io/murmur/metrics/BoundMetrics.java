@@ -30,6 +30,7 @@ final class BoundMetrics {
         metrics.bindDisk(() -> 38, () -> 36, () -> 37);
         metrics.bindPulls(new PullStatistics(List.of(), () -> 0));
         metrics.bindGossip(() -> 81);
+        metrics.bindClockWatch(() -> 82, () -> 83);
         metrics.bindCertificates(() -> 82, () -> true);
         metrics.bindNodeTls(Map.of("expired", () -> 85));
         metrics.bindAccess(Map.of("tls", () -> 83, "login", () -> 84));

@@ -67,12 +67,13 @@ final class ScriptCommandsTest {
     }
 
     @Test
-    void refusesToGoThroughTooManyKeys() {
+    void countsGoingThroughKeysAsSteps() {
         keys.eval("for i = 1, 1000 do redis.call('set', i, i) end");
+        assertEquals("nil", keys.eval("for i = 1, 101 do redis.call('keys', 'x') end"));
         Aborted refusal =
-                assertThrows(Aborted.class, () -> keys.eval("for i = 1, 101 do redis.pcall('keys', 'x') end"));
+                assertThrows(Aborted.class, () -> keys.eval("for i = 1, 500 do redis.pcall('keys', 'x') end"));
         assertTrue(refusal.reply().toString().contains("TOOLARGE"));
-        assertThrows(Aborted.class, () -> keys.ask("KEYS", "*[" + "x".repeat(1 << 20) + "]"));
+        assertThrows(Aborted.class, () -> keys.eval("redis.call('keys', '*[' .. ('x'):rep(1e4) .. ']')"));
         keys.ask("FLUSHALL");
         assertThrows(Aborted.class, () -> keys.eval("for i = 1, 1000 do redis.call('dbsize') end"));
     }

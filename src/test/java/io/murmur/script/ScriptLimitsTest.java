@@ -4,14 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Request;
-import io.murmur.script.lua.Budget;
 import io.murmur.script.lua.Compiler;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// Scripts that would take all time, memory or stack are aborted, and none throws anything else.
@@ -65,10 +69,82 @@ final class ScriptLimitsTest {
 
     @Test
     void sharesTheStepsWithinATransaction() {
-        Request half = Request.of("EVAL", "for i = 1, " + Budget.STEPS_MAX / 2 + " do end", "0");
+        Request half = Request.of("EVAL", "for i = 1, " + ScriptedKeys.LIMITS.scriptSteps() / 2 + " do end", "0");
         Workspace transaction = new Workspace(_ -> null, 0);
         assertEquals(Replies.NULL, keys.engine.run(half, transaction, Client.in(0)));
         assertThrows(Aborted.class, () -> keys.engine.run(half, transaction, Client.in(0)));
+    }
+
+    @Test
+    void countsTheElementsThatCommandsWalkPast() {
+        keys.eval("for i = 1, 4000 do redis.call('rpush', 'l', i) redis.call('sadd', 's', i) end");
+        keys.eval("redis.call('hset', 'h', ('a'):rep(4000), 1)");
+        for (String command : List.of(
+                "'lpos', 'l', 'absent'",
+                "'lrem', 'l', 0, 'absent'",
+                "'linsert', 'l', 'before', 'absent', 'x'",
+                "'sdiff', 's', 's'",
+                "'hscan', 'h', 0, 'match', '*' .. ('a'):rep(100) .. 'b'")) {
+            assertEquals("nil", keys.eval("redis.call(" + command + ")"), command);
+            String loop = "for i = 1, 2000 do redis.call(" + command + ") end";
+            assertTrue(reasonFor(loop).contains("murmur.commands.script-steps-max"), command);
+        }
+    }
+
+    @Test
+    void emptiesALargeQueueWithinTheDefaultLimits() {
+        String script = """
+            for id = 1, 30000 do
+              local job = 'queue:' .. id
+              redis.call('hmget', job, 'owner', 'group')
+              redis.call('del', job, job .. ':logs', job .. ':lock', job .. ':parents', job .. ':done')
+              redis.call('zrem', 'queue:delayed', id)
+            end
+            return 1
+            """;
+        assertEquals("1", new ScriptedKeys(WorkLimits.DEFAULT).eval(script));
+    }
+
+    @Test
+    void countsOnlyTheMemoryThatAScriptStillHolds() {
+        ScriptedKeys small = new ScriptedKeys(new WorkLimits(30_000, 400_000_000, 1 << 20));
+        String make = "local function make(i) return ('a'):rep(1e4) .. i end local t = {} ";
+        assertEquals("nil", small.eval(make + "for i = 1, 1000 do t[i % 10] = make(i) end"));
+        assertEquals("nil", small.eval(make + "pcall(function() for i = 1, 1000 do t[1] = make(i) end end)"));
+        for (String holder : List.of(
+                "for i = 1, 1000 do t[i] = make(i) end",
+                "for i = 1, 1000 do t[make(i)] = true end",
+                "for i = 1, 1000 do t = setmetatable({make(i)}, t) end",
+                "for i = 1, 1000 do local s = make(i) t[i] = function() return s end end",
+                "for i = 1, 1000 do t[i] = make(i):gmatch('b') end",
+                "for i = 1, 1000 do t[i] = loadstring('return \"' .. make(i) .. '\"') end",
+                "local function f(n, ...) if n > 0 then f(n - 1, make(n)) end end f(150)",
+                "local g local function f(n) return g(n) end g = function(n) if n > 0 then f(n - 1, make(n)) end end"
+                        + " g(150)",
+                "local function f(n) if n > 0 then (make(n) .. 'b'):gsub('b', function() f(n - 1) end) end end"
+                        + " f(60)")) {
+            Aborted aborted = assertThrows(Aborted.class, () -> small.eval(make + holder), holder);
+            assertTrue(String.valueOf(aborted.getMessage()).contains("script-bytes-max"), holder);
+        }
+    }
+
+    @Test
+    void looksAtTheTimeWhileItRuns() {
+        StoredKeys late = new StoredKeys() {
+            @Override
+            public @Nullable Item find(Key key) {
+                return null;
+            }
+
+            @Override
+            public void checkTime() {
+                throw new Aborted("TOOLARGE", "late");
+            }
+        };
+        Request endless = Request.of("EVAL", "while true do end", "0");
+        Aborted aborted =
+                assertThrows(Aborted.class, () -> keys.engine.run(endless, new Workspace(late, 0), Client.in(0)));
+        assertEquals("late", aborted.getMessage());
     }
 
     @Test

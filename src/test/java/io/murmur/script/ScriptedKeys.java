@@ -5,6 +5,7 @@ import io.murmur.engine.Engine;
 import io.murmur.engine.SortedKeys;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Reply;
@@ -23,10 +24,21 @@ import java.util.TreeMap;
 /// An engine with scripts over keys in memory.
 final class ScriptedKeys {
     private static final CommandTable TABLE = readTable();
-    final Engine engine = new Engine(16 << 20, new ScriptCommands(TABLE));
+    /// Fewer steps than by default, so that endless scripts end soon.
+    static final WorkLimits LIMITS = new WorkLimits(30_000, 20_000_000, 64 << 20);
+
+    final Engine engine;
     final TreeMap<Key, Item> stored = new TreeMap<>();
     Client client = Client.in(0);
     long wallMillis = 1_800_000_000_000L;
+
+    ScriptedKeys() {
+        this(LIMITS);
+    }
+
+    ScriptedKeys(WorkLimits limits) {
+        this.engine = new Engine(16 << 20, new ScriptCommands(TABLE, limits));
+    }
 
     private static CommandTable readTable() {
         try (InputStream in = Objects.requireNonNull(CommandTable.class.getResourceAsStream(CommandTable.RESOURCE))) {

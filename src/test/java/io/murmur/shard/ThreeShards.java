@@ -17,6 +17,7 @@ import io.murmur.core.repair.scrub.ScrubSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.log.LogSettings;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -173,6 +174,7 @@ final class ThreeShards implements AutoCloseable {
                 new LogSettings(SEGMENT_BYTES, 1, 1, _ -> node.hasRoomForSegments, Runnable::run, Safeguards.ALL),
                 1 << 20,
                 1 << 19,
+                WorkLimits.DEFAULT.millis(),
                 settleMillis,
                 1 << 16,
                 1 << 20,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What one batch of commands has changed: the payload of a log entry.
 ///
-/// @param wallMillis the time at which the batch ran. No later batch runs at an earlier one
+/// @param wallMillis the time at which the batch ran. See [LogTime]
 /// @param items the new items, null for deleted keys
 /// @param notices for subscribers. They are in the log so that the next leader tells them if this one cannot
 record Change(long wallMillis, SortedMap<Key, @Nullable Item> items, List<Result> results, List<Notice> notices) {
@@ -39,6 +39,11 @@ record Change(long wallMillis, SortedMap<Key, @Nullable Item> items, List<Result
             Notice.write(notices, out);
         }
         return Value.ofOwned(out.toByteArray());
+    }
+
+    /// The time of the log with this entry, which may have none of its own.
+    long timeAfter(long beforeMillis) {
+        return wallMillis == 0 ? beforeMillis : wallMillis;
     }
 
     /// The time alone.

@@ -2,6 +2,7 @@ package io.murmur.consensus.partition;
 
 import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public final class KeyPages {
         return request.is(0, LIST) || request.is(0, COUNT);
     }
 
-    static Reply answer(Request request, Rows rows, long wallMillis) {
+    static Reply answer(Request request, Rows rows, Workspace newest) {
         boolean isList = request.is(0, LIST);
         long limit = isList ? request.number(2) : Long.MAX_VALUE;
         long database = isList ? request.number(3) : 0;
@@ -46,8 +47,9 @@ public final class KeyPages {
                 return answer(0, true, isList, keys, counts);
             }
             for (KeyedRow one : page) {
-
-                boolean isShown = one.row().item().expiresAt() > wallMillis && !HiddenKeys.isHidden(one.key());
+                // Looking up a key that has expired deletes it, so it stays away if the time goes back.
+                boolean isShown = !HiddenKeys.isHidden(one.key())
+                        && (!one.row().item().hasEndedAt(newest.wallMillis()) || newest.has(one.key()));
                 if (isShown && isList && one.key().database() == database) {
                     keys.add(Reply.bulk(one.key().bytes()));
                 } else if (isShown) {

@@ -53,6 +53,8 @@ final class LeaderTerm {
     private static final long UNCONFIRMED_BYTES = 8 << 20;
     /// A command that has waited for so many rows reads the others at once. It begins anew after each wait.
     private static final int LOADS_MAX = 16;
+    /// So does a command that has run for so long.
+    private static final int REPEATED_MILLIS_MAX = 10;
 
     /// With so many changed rows a round of expiry ends: one row may stand for many pages.
     private static final int EXPIRED_ROWS_MAX = 2_000;
@@ -61,18 +63,40 @@ final class LeaderTerm {
     private static final long NOTICE_MILLIS = 10_000;
 
     private static final long NANOS_PER_MICRO = 1_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// A command that waits for the disk, or behind one that does.
     ///
     /// @param loads for how many different rows it has waited
     private record Held(Submit submit, @Nullable WantedRows wanted, int loads) {}
 
-    /// The newest state, for commands.
+    /// The newest state, for one command.
     private final class NewestKeys implements StoredKeys {
-        private final boolean readsDisk;
+        private final PartitionStep step;
+        private boolean readsDisk;
+        /// Short commands never look at the time, so it counts from the first look.
+        private boolean isTimed;
 
-        private NewestKeys(boolean readsDisk) {
+        private long sinceNanos;
+
+        private NewestKeys(boolean readsDisk, PartitionStep step) {
             this.readsDisk = readsDisk;
+            this.step = step;
+        }
+
+        @Override
+        public void checkTime() {
+            long nanos = step.runningNanos();
+            sinceNanos = isTimed ? sinceNanos : nanos;
+            isTimed = true;
+            long millis = (nanos - sinceNanos) / NANOS_PER_MILLI;
+            readsDisk |= millis >= REPEATED_MILLIS_MAX;
+            if (millis > settings.runMillisMax()) {
+                throw new Aborted(
+                        "TOOLARGE",
+                        "the command has passed its limit of " + settings.runMillisMax()
+                                + " ms (murmur.commands.time-max); nothing was done");
+            }
         }
 
         @Override
@@ -178,7 +202,7 @@ final class LeaderTerm {
         this.newestResults = state.results();
         this.deleted = new DeletedKeys(raft.lastIndex());
         layLogOverRows(state.index());
-        this.hasPages = new NewestKeys(true).find(HiddenKeys.LAST_PAGE) != null;
+        this.hasPages = newest.containsKey(HiddenKeys.LAST_PAGE) || rows.find(HiddenKeys.LAST_PAGE) != null;
     }
 
     long term() {
@@ -316,7 +340,7 @@ final class LeaderTerm {
     }
 
     private Workspace open(boolean readsDisk, long bytesMax, PartitionStep step) {
-        return new Workspace(new NewestKeys(readsDisk), now(step), settings.surroundings(), random, bytesMax);
+        return new Workspace(new NewestKeys(readsDisk, step), now(step), settings.surroundings(), random, bytesMax);
     }
 
     private Reply answer(Submit submit, Workspace keys) {
@@ -336,7 +360,7 @@ final class LeaderTerm {
             return versions(submit, keys);
         }
         if (KeyPages.isAsked(submit.commands().getFirst())) {
-            return KeyPages.answer(submit.commands().getFirst(), rows, keys.wallMillis());
+            return KeyPages.answer(submit.commands().getFirst(), rows, keys);
         }
         if (!submit.isTransaction()) {
             return carryOut(submit.commands().getFirst(), keys, submit.client());
@@ -345,6 +369,7 @@ final class LeaderTerm {
         long bytes = 0;
         Client client = submit.client();
         for (Request command : submit.commands()) {
+            keys.checkTime();
             replies.add(carryOut(command, keys, client));
             client = client.after(command, replies.getLast());
             bytes += Replies.weightOf(replies.getLast());
@@ -392,9 +417,8 @@ final class LeaderTerm {
                 : versionOf(key, keys) != watched.version();
     }
 
-    /// No batch runs at an earlier time than one before it, whoever's clock is behind.
     private long now(PartitionStep step) {
-        return Math.max(wallMillis, step.now().wallMillis());
+        return LogTime.now(wallMillis, step.now().wallMillis(), settings.surroundings());
     }
 
     /// Deletes keys that have expired.
@@ -447,7 +471,7 @@ final class LeaderTerm {
     /// Appends and sends what the commands since the last call have changed.
     void endBatch(PartitionStep step) {
         if (!changes.isEmpty() || !answers.isEmpty()) {
-            wallMillis = Math.max(wallMillis, step.now().wallMillis());
+            wallMillis = now(step);
             Change change = new Change(wallMillis, changes, answers, notices);
             notices = new ArrayList<>();
             long index = raft.append(change.encoded(), step);
@@ -492,7 +516,8 @@ final class LeaderTerm {
     Change takeCommitted(LogEntry entry, PartitionStep step) {
         Change known = uncommitted.remove(entry.index());
         Change change = known != null ? known : Change.of(entry.payload());
-        if (!change.notices().isEmpty() && (entry.term() == term || now(step) - change.wallMillis() < NOTICE_MILLIS)) {
+        if (!change.notices().isEmpty()
+                && (entry.term() == term || Math.abs(now(step) - change.wallMillis()) < NOTICE_MILLIS)) {
             step.announce(new PartitionMessage.Announced(entry.index(), entry.term(), change.notices()));
         }
         return change;
@@ -545,7 +570,7 @@ final class LeaderTerm {
             uncommitted.put(index, change);
             change.items().forEach((key, item) -> newest.put(key, new Newest(item, at)));
             change.results().forEach(result -> newestResults.add(result, at));
-            wallMillis = Math.max(wallMillis, change.wallMillis());
+            wallMillis = change.timeAfter(wallMillis);
         }
     }
 }

@@ -94,7 +94,8 @@ public final class PartitionCaller {
         private @Nullable Reply reply;
         private @Nullable Served served;
 
-        private Open(Call call, PartitionMessage.@Nullable Waiter waiter, long number, long sinceNanos, int timeoutMillis) {
+        private Open(
+                Call call, PartitionMessage.@Nullable Waiter waiter, long number, long sinceNanos, int timeoutMillis) {
             this.waiter = waiter;
             this.call = call;
             this.number = number;
@@ -152,6 +153,9 @@ public final class PartitionCaller {
 
     /// When the target was last known to be busy, or `progressNanos` if that is later.
     private long busyNanos;
+
+    /// The greatest number that was answered. Leaders take the commands of a node in their order.
+    private long lastAnswered;
 
     /// Commands are logged until one with a greater number is answered; 0 if no command has timed out since.
     private long fence;
@@ -259,6 +263,7 @@ public final class PartitionCaller {
                 if (one != null) {
                     one.reply = reply;
                     one.served = new Served(from, micros * NANOS_PER_MICRO);
+                    lastAnswered = Math.max(lastAnswered, one.number);
                     fence = one.number > fence ? 0 : fence;
                     if (one.number == open.firstKey()) {
                         noteProgress(step);
@@ -441,7 +446,9 @@ public final class PartitionCaller {
 
     private long waitedNanos(Open one, CallerStep step) {
         long now = step.now().nanos();
-        return one.isSent && one.reply == null ? Math.min(now - one.sentNanos, now - busyNanos) : 0;
+        // A command that was passed over does not wait in line at a busy leader: it may be lost.
+        long restedNanos = one.number < lastAnswered && one.attempt == 1 ? progressNanos : busyNanos;
+        return one.isSent && one.reply == null ? Math.min(now - one.sentNanos, now - restedNanos) : 0;
     }
 
     /// Whether the target has answered nothing for some time, though it was asked.

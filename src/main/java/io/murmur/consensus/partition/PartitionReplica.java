@@ -37,9 +37,10 @@ public final class PartitionReplica {
     private final SeenCommands seen = new SeenCommands();
     private long applied;
     private long appliedTerm;
-    /// The time of the last batch in the log, as far as it is known here. No batch runs at an earlier time,
-    /// whoever's clock is behind.
+    /// The time of the last batch in the log, as far as it is known here. See [LogTime].
     private long wallMillis;
+    /// The greatest value that `wallMillis` has had in this process.
+    private long greatestMillis;
     private @Nullable RowFetch fetch;
     /// Set while this replica leads.
     private @Nullable LeaderTerm led;
@@ -60,13 +61,18 @@ public final class PartitionReplica {
         this.settings = settings;
         this.applied = state.index();
         this.appliedTerm = state.indexTerm();
-        this.wallMillis = state.wallMillis();
+        noteTime(state.wallMillis());
         this.results = state.results().copy();
     }
 
     /// The log, for questions only: it changes through this class.
     public RaftReplica log() {
         return raft;
+    }
+
+    private void noteTime(long millis) {
+        wallMillis = millis;
+        greatestMillis = Math.max(greatestMillis, millis);
     }
 
     public boolean isLeader() {
@@ -82,9 +88,9 @@ public final class PartitionReplica {
                 raft.isLeader() && !raft.isReady() ? null : raft.leader());
     }
 
-    /// The time of the newest batch that it has, committed or not; 0 if there is none.
+    /// The greatest time of the batches that it has or had, committed or not; 0 if there is none.
     public long newestMillis() {
-        long newest = wallMillis;
+        long newest = greatestMillis;
         for (long index = Math.max(applied, raft.baseIndex()) + 1; index <= raft.lastIndex(); index++) {
             newest = Math.max(newest, Change.wallMillisOf(raft.entry(index).payload()));
         }
@@ -207,7 +213,7 @@ public final class PartitionReplica {
             if (end != null) {
                 applied = end.index();
                 appliedTerm = end.indexTerm();
-                wallMillis = Math.max(wallMillis, end.wallMillis());
+                noteTime(end.wallMillis());
                 results = end.results().copy();
             }
             tick(step);
@@ -262,7 +268,8 @@ public final class PartitionReplica {
     /// Deletes keys whose time is over and that nobody has asked for. Call it now and then, at every replica: those
     /// that do not lead see to it that somebody does.
     public void expire(PartitionStep step) {
-        List<Key> ended = rows.endedBy(Math.max(wallMillis, step.now().wallMillis()), EXPIRED_MAX);
+        long nowMillis = LogTime.now(wallMillis, step.now().wallMillis(), settings.surroundings());
+        List<Key> ended = rows.endedBy(nowMillis, EXPIRED_MAX);
         if (!ended.isEmpty()) {
             if (led != null) {
                 led.expire(ended, step);
@@ -317,7 +324,7 @@ public final class PartitionReplica {
             }
         });
         change.results().forEach(result -> results.add(result, index));
-        wallMillis = Math.max(wallMillis, change.wallMillis());
+        noteTime(change.timeAfter(wallMillis));
         applied = index;
         appliedTerm = entry.term();
     }

@@ -2,10 +2,19 @@ package io.murmur.consensus.partition;
 
 import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.WorkLimits;
 
 /// Limits of a [PartitionReplica], and what its commands see.
 ///
 /// @param changeBytesMax how much one command or transaction may change. A log entry has the changes of one batch,
 ///     and must fit into a message
+/// @param runMillisMax how long one command or transaction may run
 /// @param safeguards all of them, except in tests
-public record PartitionSettings(long changeBytesMax, Surroundings surroundings, Safeguards safeguards) {}
+public record PartitionSettings(
+        long changeBytesMax, int runMillisMax, Surroundings surroundings, Safeguards safeguards) {
+
+    /// Settings with the default limit of time.
+    public PartitionSettings(long changeBytesMax, Surroundings surroundings, Safeguards safeguards) {
+        this(changeBytesMax, WorkLimits.DEFAULT.millis(), surroundings, safeguards);
+    }
+}

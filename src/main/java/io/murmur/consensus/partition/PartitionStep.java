@@ -19,6 +19,11 @@ public interface PartitionStep extends RaftStep {
         return true;
     }
 
+    /// The monotonic time. Unlike [#now] it goes on during the step, while a long command runs.
+    default long runningNanos() {
+        return now().nanos();
+    }
+
     /// Whether another command may run before the log is written.
     default boolean hasRoom() {
         return true;

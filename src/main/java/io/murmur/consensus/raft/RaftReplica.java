@@ -541,11 +541,12 @@ public final class RaftReplica {
 
     // Elections.
 
-    /// Whether the leader is reachable, and has not left a probe unanswered.
+    /// Whether the leader is reachable, and has not left a probe unanswered without being busy.
     private boolean answers(Role.Following following, RaftStep step) {
         return following.leader != null
                 && step.isReachable(following.leader)
                 && (following.probedNanos == Role.Following.NEVER
+                        || step.isBusy(following.leader)
                         || !step.now().hasReached(following.probedNanos + settings.patienceNanos()));
     }
 

@@ -12,6 +12,11 @@ public interface RaftStep {
     /// Whether a node was heard from lately. It decides when to elect, never what is safe.
     boolean isReachable(NodeId node);
 
+    /// Whether replies of a node are late because it, or this node, is busy with a long command.
+    default boolean isBusy(NodeId node) {
+        return false;
+    }
+
     /// Adds a record to the node's log. It is on disk when [RaftReplica#synced] is told.
     void write(RaftRecord record);
 

@@ -15,7 +15,11 @@ public enum Feature {
     EPOCHS(3),
 
     /// A namespace without keys can get or lose `protocol = raft`.
-    PROTOCOL_CHANGES(4);
+    PROTOCOL_CHANGES(4),
+
+    /// The time of a `raft` partition goes back after the clocks were ahead. A leader of an earlier version would go on
+    /// from the greatest time, and expire the keys that were written since.
+    TIME_GOES_BACK(4);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 4;

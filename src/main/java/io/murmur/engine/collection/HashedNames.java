@@ -76,7 +76,7 @@ public final class HashedNames {
                 next == 0 ? elements.size() : elements.rankOf(start((int) next).toByteArray());
         List<Element> page = new ArrayList<>();
         for (Element element : elements.slice(from, to)) {
-            if (pattern == null || pattern.matches(memberOf(element))) {
+            if (pattern == null || pattern.matches(memberOf(element), call.keys()::spend)) {
                 page.add(element);
             }
         }

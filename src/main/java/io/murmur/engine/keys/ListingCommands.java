@@ -25,7 +25,6 @@ final class ListingCommands {
 
     private static final GlobPattern ANY = new GlobPattern(new byte[] {'*'});
     private static final int PAGE_ROWS = 1_000;
-    private static final int MATCH_STEPS_PER_ROW = 8 << 10;
     private static final int COUNT_DEFAULT = 10;
     /// A cursor is a hash without its last bits, so that a number of Lua holds it exactly.
     private static final int CURSOR_SHIFT = 12;
@@ -106,12 +105,13 @@ final class ListingCommands {
     }
 
     private static boolean matches(Call call, GlobPattern pattern, Key key) {
-        call.keys().countListed((long) pattern.length() * key.length() / MATCH_STEPS_PER_ROW);
-        return pattern.matches(key.name());
+        return pattern.matches(key.name(), call.keys()::spend);
     }
 
+    /// A key that has expired is deleted, so that it stays away if the time goes back.
     private static boolean isShown(Call call, Key key, Item item) {
-        return key.database() == call.database() && !item.hasEndedAt(call.keys().wallMillis());
+        return key.database() == call.database()
+                && (!item.hasEndedAt(call.keys().wallMillis()) || call.keys().has(key));
     }
 
     /// Shows the rows from a hash on to `visitor`, while it returns true.

@@ -18,6 +18,12 @@ import org.jspecify.annotations.Nullable;
 public final class Elements {
     private static final byte[] NOTHING = {};
 
+    // What the same work costs Redis, see Workspace#spend.
+    private static final int VISIT_STEPS = 8;
+    private static final int VISITED_BYTES_PER_STEP = 128;
+    private static final int LOOKUP_STEPS = 20;
+    private static final int CHANGE_STEPS = 30;
+
     private record Freed(long number, boolean withChildren) {}
 
     private final Workspace keys;
@@ -87,6 +93,7 @@ public final class Elements {
 
     /// The value of a name; null if there is none.
     public byte @Nullable [] get(byte[] name) {
+        keys.spend(LOOKUP_STEPS);
         Page page = root;
         while (!page.isLeaf()) {
             page = read(page.children.get(page.childOf(name)));
@@ -149,11 +156,16 @@ public final class Elements {
             edge += isBackward ? -count : count;
             if (start < to && start + count > from) {
                 goesOn = page.isLeaf()
-                        ? visitor.take(start, page.elements.get(at))
+                        ? show(start, page.elements.get(at), visitor)
                         : visit(read(page.children.get(at)), start, from, to, isBackward, visitor);
             }
         }
         return goesOn;
+    }
+
+    private boolean show(long rank, Element element, Visitor visitor) {
+        keys.spend(VISIT_STEPS + element.bytes() / VISITED_BYTES_PER_STEP);
+        return visitor.take(rank, element);
     }
 
     /// About how many bytes the elements outside the row of the key have, judged by about so many leaves.
@@ -328,6 +340,7 @@ public final class Elements {
     }
 
     private void finishChange() {
+        keys.spend(CHANGE_STEPS);
         keys.requireRoom(unsavedBytes);
         while (root.isOverfull()) {
             Page above = new Page(root.height + 1);

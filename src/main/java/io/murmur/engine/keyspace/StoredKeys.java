@@ -21,6 +21,11 @@ public interface StoredKeys {
         throw new Aborted("NOTSUPPORTED", "keys cannot be listed here; nothing was done");
     }
 
+    /// Called again and again while a long command runs.
+    ///
+    /// @throws Aborted when the command has run for too long
+    default void checkTime() {}
+
     /// False if [HiddenKeys#LAST_PAGE] is surely not there. Then a key can be replaced without a look at it.
     default boolean mayHavePages() {
         return true;

@@ -52,6 +52,11 @@ public interface Surroundings {
     /// Takes the [Lookups] of a command, transaction or script that is complete.
     default void counted(int hits, int misses, int expired) {}
 
+    /// Whether the time of the partition may go back to that of the clocks, after they were ahead.
+    default boolean mayTurnTimeBack() {
+        return false;
+    }
+
     /// How many subscribers a message would reach.
     default long receivers(byte[] channel, boolean isSharded) {
         return 0;

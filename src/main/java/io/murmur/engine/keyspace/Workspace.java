@@ -19,10 +19,10 @@ public final class Workspace {
     /// What an element counts beside its bytes.
     public static final int OVERHEAD_BYTES = 32;
 
-    /// So many rows may be listed, which takes about a tenth of a second.
-    private static final int LISTED_ROWS_MAX = 100_000;
-    /// A row counts once more for each so many bytes, since its value is read with its key.
-    private static final int LISTED_ROW_BYTES = 2 << 10;
+    private static final int STEPS_PER_CHECK = 1 << 16;
+    private static final int KEY_STEPS = 10;
+    private static final int GATHER_STEPS = 4;
+    private static final int LISTED_ROW_STEPS = 40;
 
     private static final int LAST_PAGE_ROWS = 500;
 
@@ -37,7 +37,8 @@ public final class Workspace {
     private final Lookups lookups;
     private long changedBytes;
     private long gatheredBytes;
-    private long listedRows;
+    private long steps;
+    private long checkedSteps;
     private int flushable;
     private @Nullable Blocked blocked;
 
@@ -76,6 +77,7 @@ public final class Workspace {
 
     /// The item of `key`; null if it does not exist.
     public @Nullable Item find(Key key) {
+        spend(KEY_STEPS);
         Item found = changes.containsKey(key) ? changes.get(key) : stored.find(key);
         boolean hasEnded = found != null && found.hasEndedAt(wallMillis);
         lookups.lookedUp(key, found != null && !hasEnded);
@@ -96,31 +98,36 @@ public final class Workspace {
     }
 
     /// See [StoredKeys#pageAfter]. Items may have expired.
-    ///
-    /// @throws Aborted when too many rows were listed
     public NavigableMap<Key, @Nullable Item> pageAfter(Key key, int rows) {
         NavigableMap<Key, @Nullable Item> page = stored.pageAfter(key, rows);
         page.putAll(page.isEmpty() ? changes.tailMap(key, false) : changes.subMap(key, false, page.lastKey(), true));
         // Deleted rows are stepped over unseen, most of them for the last page.
-        countListed(page.isEmpty() ? LAST_PAGE_ROWS : page.size());
-        for (Item item : page.values()) {
-            countListed(item == null ? 0 : item.weight() / LISTED_ROW_BYTES);
-        }
+        spend((long) LISTED_ROW_STEPS * (page.isEmpty() ? LAST_PAGE_ROWS : page.size()));
+        // Values are read with their keys, and may be large.
+        checkTime();
         return page;
     }
 
-    /// Counts work that takes as long as listing so many rows.
+    /// Counts work, and looks at the time after every so many steps. A step is what a simple instruction of Lua costs
+    /// in Redis, about 2.5 ns.
     ///
-    /// @throws Aborted when it is too much
-    public void countListed(long rows) {
-        listedRows += rows;
-        if (listedRows > LISTED_ROWS_MAX) {
-            throw new Aborted(
-                    "TOOLARGE",
-                    "a script or transaction may go through " + LISTED_ROWS_MAX
-                            + " keys, or fewer large ones; nothing was done. Send the command by itself, or use SCAN"
-                            + " with one page for each script");
+    /// @throws Aborted when the command has run for too long
+    public void spend(long count) {
+        steps += count;
+        if (steps >= checkedSteps + STEPS_PER_CHECK) {
+            checkTime();
         }
+    }
+
+    /// The steps that were spent so far.
+    public long steps() {
+        return steps;
+    }
+
+    /// See [StoredKeys#checkTime].
+    public void checkTime() {
+        checkedSteps = steps;
+        stored.checkTime();
     }
 
     /// Replaces what a key holds. An item that has ended already is deleted when somebody looks for it.
@@ -197,6 +204,7 @@ public final class Workspace {
     ///
     /// @throws Aborted when they are too many
     public void gather(long bytes) {
+        spend(GATHER_STEPS);
         gatheredBytes += OVERHEAD_BYTES + bytes;
         if (gatheredBytes > bytesMax) {
             throw tooLarge();

@@ -9,6 +9,7 @@ import io.murmur.core.operation.ReplicationLimits;
 import io.murmur.core.repair.scrub.ScrubSettings;
 import io.murmur.core.replica.ReplicaLimits;
 import io.murmur.core.sync.ExchangeSettings;
+import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.node.configuration.Readings;
 import io.murmur.server.http.HttpServerSettings;
 import io.murmur.storage.rocks.StorageSettings;
@@ -167,6 +168,14 @@ final class LimitReader {
         Readings log = all.at("log");
         return new LogSettings(
                 log.choice("format", FORMATS), log.choice("level", LEVELS), log.choice("level-of-libraries", LEVELS));
+    }
+
+    WorkLimits commands() {
+        Readings commands = all.at("commands");
+        return new WorkLimits(
+                (int) commands.millis("time-max", SECOND, 10 * MINUTE),
+                commands.whole("script-steps-max", 1_000_000, Integer.MAX_VALUE),
+                commands.size("script-bytes-max", 16L << 20, 16L << 30));
     }
 
     ShutdownSettings shutdown() {

@@ -9,6 +9,7 @@ import io.murmur.core.repair.scrub.ScrubSettings;
 import io.murmur.core.replica.ReplicaLimits;
 import io.murmur.core.sync.ExchangeSettings;
 import io.murmur.core.transfer.TransferLimits;
+import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.configuration.Problems;
@@ -30,6 +31,7 @@ import java.util.Objects;
 /// @param namespaces the configured rules for keys; the cluster agrees on them, see [ClusterSettings#terms]
 /// @param access who may use the node
 /// @param redis the Redis server
+/// @param commands how much one command of a `raft` namespace may do
 /// @param http the HTTP server
 /// @param tls certificates, and which connections are encrypted
 /// @param protection how all this keeps others out, and what the data directory has to remember of it
@@ -55,6 +57,7 @@ public record NodeSettings(
         Namespaces namespaces,
         AccessSettings access,
         RedisServerSettings redis,
+        WorkLimits commands,
         HttpServerSettings http,
         TlsSettings tls,
         ProtectionSettings protection,
@@ -123,6 +126,7 @@ public record NodeSettings(
                 namespaces,
                 access,
                 redis.withConnectionsMax(shares.redisConnections()),
+                commands,
                 new HttpServerSettings(http.bindHost(), http.port(), shares.httpConnections(), http.idleMillis()),
                 tls,
                 protection,

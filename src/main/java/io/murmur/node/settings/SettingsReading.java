@@ -9,6 +9,7 @@ import io.murmur.core.repair.scrub.ScrubSettings;
 import io.murmur.core.replica.ReplicaLimits;
 import io.murmur.core.sync.ExchangeSettings;
 import io.murmur.core.transfer.TransferLimits;
+import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.configuration.MissingVariable;
@@ -83,6 +84,7 @@ final class SettingsReading {
         AccessSettings access = AccessReader.read(all.at("access"));
         LimitReader limits = new LimitReader(all);
         HttpServerSettings http = limits.http(place);
+        WorkLimits commands = limits.commands();
         TlsSettings tls = TlsReader.read(all.at("tls"), base);
         StorageSettings storage = limits.storage();
         int lanes = limits.lanes();
@@ -110,6 +112,7 @@ final class SettingsReading {
                 namespaces.namespaces(),
                 access,
                 Objects.requireNonNull(redis),
+                commands,
                 Objects.requireNonNull(http),
                 tls,
                 ProtectionSettings.read(all, access, tls),

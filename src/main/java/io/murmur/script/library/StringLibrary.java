@@ -122,7 +122,10 @@ final class StringLibrary {
     private static Builtin matches(Arguments in) {
         in.budget().allocate(ITERATOR_BYTES);
         PatternMatcher matcher = new PatternMatcher(in.text(0), in.text(1), false, in.budget());
-        return new Builtin("gmatch", _ -> matcher.find() ? matcher.captures(true) : Values.of(), in.budget());
+        long heldBytes =
+                (long) ITERATOR_BYTES + in.text(0).length() + in.text(1).length();
+        return Builtin.holding(
+                heldBytes, "gmatch", _ -> matcher.find() ? matcher.captures(true) : Values.of(), in.budget());
     }
 
     private static Object[] substitute(Arguments in) {

@@ -15,6 +15,15 @@ final class Closure implements Callable {
         this.identity = budget.nextIdentity();
     }
 
+    /// Adds the values that it refers to, and returns its own size.
+    long addContentTo(LiveValues live) {
+        live.add(code);
+        for (Upvalue upvalue : upvalues) {
+            live.add(upvalue.get());
+        }
+        return (long) UPVALUE_BYTES * upvalues.length;
+    }
+
     @Override
     public int identity() {
         return identity;

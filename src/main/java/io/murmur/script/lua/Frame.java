@@ -48,6 +48,16 @@ final class Frame {
         return code.sourceName + ":" + code.prototype.lineinfo[Math.max(0, next - 1)];
     }
 
+    void addContentTo(LiveValues live) {
+        live.add(code);
+        live.addAll(arguments);
+        live.addAll(registers);
+        live.addAll(pending);
+        for (Upvalue upvalue : upvalues) {
+            live.add(upvalue.get());
+        }
+    }
+
     /// The function that takes the place of this one after [#run], or null.
     @Nullable
     Closure tailCall() {
@@ -59,6 +69,9 @@ final class Frame {
         int[] instructions = code.prototype.code;
         while (true) {
             budget.work(1);
+            if (budget.wantsMeasuring()) {
+                lua.measure();
+            }
             int instruction = instructions[next++];
             int opcode = Lua.GET_OPCODE(instruction);
             int a = Lua.GETARG_A(instruction);

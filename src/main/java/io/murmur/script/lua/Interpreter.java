@@ -2,20 +2,35 @@ package io.murmur.script.lua;
 
 import static io.murmur.script.lua.Values.NIL;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Calls functions, and applies the operations that consult metatables. [Frame] runs the instructions.
 public final class Interpreter {
+    private static final Object[] NO_ARGUMENTS = {};
+    private static final List<String> PROTECTED_CALLS = List.of("pcall", "xpcall");
+    private static final int STEPS_PER_REFERENCE = 4;
     private static final int CALL_STEPS = 3;
     /// The JVM takes microseconds to pass an exception through compiled methods.
     private static final int UNWIND_STEPS = 400;
     private static final int METATABLE_CHAIN_MAX = 100;
 
-    private final Budget budget = new Budget();
-    private final Table globals = new Table(budget);
-    private final Table stringMetatable = new Table(budget);
+    private final Budget budget;
+    private final Table globals;
+    private final Table stringMetatable;
     /// The running functions by depth; null for those written in Java.
     private final @Nullable Frame[] frames = new Frame[Budget.DEPTH_MAX];
+
+    /// What was called at each depth, and with which arguments. The stack of Java keeps both after a tail call.
+    private final Object[] callees = new Object[Budget.DEPTH_MAX];
+
+    private final Object[][] given = new Object[Budget.DEPTH_MAX][];
+
+    public Interpreter(Budget budget) {
+        this.budget = budget;
+        this.globals = new Table(budget);
+        this.stringMetatable = new Table(budget);
+    }
 
     public Budget budget() {
         return budget;
@@ -43,13 +58,15 @@ public final class Interpreter {
     public Object[] call(Object function, Object[] arguments) {
         int depth = budget.depth();
         budget.enter();
+        callees[depth] = function;
+        given[depth] = arguments;
         try {
             budget.work(CALL_STEPS + arguments.length / 2);
             if (function instanceof Builtin builtin) {
                 return builtin.body().apply(new Arguments(this, builtin.name(), arguments));
             }
             if (function instanceof Closure closure) {
-                return run(new Frame(this, closure, arguments), depth);
+                return run(closure, arguments, depth);
             }
             if (metamethod(function, "__call") instanceof Callable handler) {
                 return call(handler, Values.prepend(function, arguments));
@@ -67,12 +84,14 @@ public final class Interpreter {
             throw error;
         } finally {
             frames[depth] = null;
+            callees[depth] = NIL;
+            given[depth] = NO_ARGUMENTS;
             budget.returnTo(depth);
         }
     }
 
-    private Object[] run(Frame first, int depth) {
-        Frame frame = first;
+    private Object[] run(Closure first, Object[] arguments, int depth) {
+        Frame frame = new Frame(this, first, arguments);
         while (true) {
             frames[depth] = frame;
             Object[] values = frame.run();
@@ -83,6 +102,30 @@ public final class Interpreter {
             }
             frame = new Frame(this, next, values);
         }
+    }
+
+    /// Tells the budget how much memory the script still holds. Called between two instructions.
+    void measure() {
+        for (int depth = 0; depth < budget.depth(); depth++) {
+            // Functions such as gsub keep values that no table or register has.
+            if (callees[depth] instanceof Builtin builtin && !PROTECTED_CALLS.contains(builtin.name())) {
+                budget.postponeMeasuring();
+                budget.work(depth);
+                return;
+            }
+        }
+        LiveValues live = new LiveValues();
+        live.add(globals);
+        for (int depth = 0; depth < budget.depth(); depth++) {
+            live.add(callees[depth]);
+            live.addAll(given[depth]);
+            Frame frame = frames[depth];
+            if (frame != null) {
+                frame.addContentTo(live);
+            }
+        }
+        budget.measured(live.bytes());
+        budget.work(STEPS_PER_REFERENCE * live.references());
     }
 
     /// What `error` puts before a message: source and line of the caller `level` calls up, if it is written in Lua.

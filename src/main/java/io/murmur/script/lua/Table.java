@@ -166,6 +166,19 @@ public final class Table {
         return Integer.SIZE - Integer.numberOfLeadingZeros(number - 1);
     }
 
+    /// Adds the values that it refers to, and returns its own size.
+    long addContentTo(LiveValues live) {
+        live.addAll(array);
+        for (int i = 0; i < entries; i++) {
+            live.add(keys[i]);
+            live.add(values[i]);
+        }
+        if (metatable != null) {
+            live.add(metatable);
+        }
+        return TABLE_BYTES + (long) SLOT_BYTES * array.length + (long) ENTRY_BYTES * keys.length;
+    }
+
     void reserve(int slots) {
         if (slots > array.length) {
             resize(slots, keys.length);

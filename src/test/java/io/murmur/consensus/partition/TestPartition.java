@@ -50,7 +50,18 @@ final class TestPartition implements PartitionStep {
     long roomBytes = Long.MAX_VALUE;
     boolean mayCopy = true;
     long nanos;
+    /// How much time passes between two looks of a running command.
+    long nanosPerLook;
+    boolean mayTurnTimeBack;
+    final TreeSet<NodeId> busy = new TreeSet<>();
     private int unsynced;
+
+    private final class Around implements Surroundings {
+        @Override
+        public boolean mayTurnTimeBack() {
+            return mayTurnTimeBack;
+        }
+    }
 
     private TestPartition(NodeId node, Replicas replicas, boolean isMember, Safeguards safeguards) {
         this.node = node;
@@ -62,7 +73,7 @@ final class TestPartition implements PartitionStep {
                 new Engine(1 << 20),
                 rows,
                 state,
-                new PartitionSettings(1 << 24, Surroundings.ALONE, safeguards),
+                new PartitionSettings(1 << 24, new Around(), safeguards),
                 new SplittableRandom(1));
     }
 
@@ -212,6 +223,21 @@ final class TestPartition implements PartitionStep {
     @Override
     public boolean isReachable(NodeId other) {
         return !unreachable.contains(other);
+    }
+
+    @Override
+    public boolean isBusy(NodeId other) {
+        return busy.contains(other);
+    }
+
+    @Override
+    public long runningNanos() {
+        nanos += nanosPerLook;
+        return nanos;
+    }
+
+    void seek() {
+        replica.seek(node, this);
     }
 
     @Override

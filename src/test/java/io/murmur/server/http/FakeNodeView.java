@@ -46,6 +46,7 @@ public final class FakeNodeView implements NodeView {
     private final Set<Integer> lost = new TreeSet<>();
     private final Map<Integer, NodeStatus.Heard> heard = new TreeMap<>();
     private final Map<Long, Integer> requests = new ConcurrentHashMap<>();
+    private volatile @Nullable String stuck;
     private volatile int requestsNeeded;
     private volatile Readiness readiness = new Readiness(State.READY, "It serves.");
     private volatile @Nullable Agreement agreement;
@@ -303,9 +304,13 @@ public final class FakeNodeView implements NodeView {
         agreeOnEpoch(7);
     }
 
+    public void getStuck(String why) {
+        stuck = why;
+    }
+
     @Override
     public @Nullable String stuck() {
-        return null;
+        return stuck;
     }
 
     @Override

@@ -46,6 +46,14 @@ final class HttpServerTest {
     }
 
     @Test
+    void isNotLiveWhileItIsStuck() throws Exception {
+        view.getStuck("no progress");
+        HttpResponse<String> response = get("/health/live");
+        assertEquals(503, response.statusCode());
+        assertEquals("{\"live\":false,\"detail\":\"no progress\"}", response.body());
+    }
+
+    @Test
     void isLiveInEveryState() throws Exception {
         for (NodeView.State state : NodeView.State.values()) {
             view.become(state, "Whatever.");

@@ -3,6 +3,7 @@ package io.murmur.server.redis.collection;
 import io.murmur.core.machine.Value;
 import io.murmur.core.value.Sibling;
 import io.murmur.resp.GlobPattern;
+import io.murmur.resp.MatchLimit;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.data.Arguments;
@@ -60,8 +61,9 @@ public final class ElementScan {
     public Reply reply(SortedMap<Value, Sibling> elements, @Nullable Function<Sibling, Reply> held) {
         ElementPage page = ElementPage.of(elements.keySet(), from, count);
         List<Reply> replies = new ArrayList<>();
+        MatchLimit limit = new MatchLimit();
         for (Value name : page.names()) {
-            if (pattern != null && !pattern.matches(name.bytes())) {
+            if (pattern != null && !pattern.matches(name.bytes(), limit)) {
                 continue;
             }
             replies.add(Reply.bulk(name.bytes()));

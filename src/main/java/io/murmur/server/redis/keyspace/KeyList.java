@@ -4,6 +4,7 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.operation.message.Failure;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.resp.GlobPattern;
+import io.murmur.resp.MatchLimit;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.command.Call;
@@ -42,9 +43,10 @@ final class KeyList implements KeyWalk.Visitor {
 
     @Override
     public void take(List<Key> keys) {
+        MatchLimit limit = new MatchLimit();
         for (Key key : keys) {
             byte[] name = key.name();
-            if (pattern.matches(name)) {
+            if (pattern.matches(name, limit)) {
                 found.add(Reply.bulk(name));
                 bytes += BYTES_BESIDE_KEY + name.length;
             }

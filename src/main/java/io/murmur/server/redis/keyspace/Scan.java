@@ -8,6 +8,7 @@ import io.murmur.core.value.KeyType;
 import io.murmur.core.value.StoredObject;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.resp.GlobPattern;
+import io.murmur.resp.MatchLimit;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownCluster;
@@ -113,8 +114,9 @@ final class Scan implements KeyWalk.Visitor {
     @Override
     public void take(List<Key> keys) {
         listed += keys.size();
+        MatchLimit limit = new MatchLimit();
         for (Key key : keys) {
-            if (pattern == null || pattern.matches(key.name())) {
+            if (pattern == null || pattern.matches(key.name(), limit)) {
                 found.add(key);
             }
         }

@@ -54,7 +54,9 @@ public final class RaftCommands implements CommandRoute {
     private static final Reply PROTOCOL_CHANGED = new Reply.Failure(
             "EXECABORT", "Transaction discarded, nothing of it was done: the protocol of its namespace has changed.");
     private static final Reply MAY_HAVE_RUN = new Reply.Failure(
-            "UNKNOWN", "the command may or may not have been carried out; look at the key on this connection before you repeat it");
+            "UNKNOWN",
+            "the command may or may not have been carried out; look at the key on this connection before you repeat"
+                    + " it");
     private static final Reply NOT_ONCE = new Reply.Failure(
             "NOTSUPPORTED",
             "KV.ONCE is for single commands on keys of namespaces with protocol = raft; not executed. Elsewhere KV.SET"

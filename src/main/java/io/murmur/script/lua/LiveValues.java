@@ -1,0 +1,67 @@
+package io.murmur.script.lua;
+
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+
+/// Adds up the memory of the values that a script can still reach, by the same estimates as [Budget]. Mutable.
+final class LiveValues {
+    /// A shorter string counts once for each reference to it, which is cheaper than to remember it.
+    private static final int SHARED_LENGTH_MIN = 64;
+
+    /// An instruction and its line number.
+    private static final int INSTRUCTION_BYTES = 8;
+
+    /// A compiled function without its instructions and constants.
+    private static final int CODE_BYTES = 400;
+
+    private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final ArrayDeque<Object> open = new ArrayDeque<>();
+    private long bytes;
+    private long references;
+
+    void addAll(Object[] values) {
+        for (Object value : values) {
+            add(value);
+        }
+    }
+
+    void add(Object value) {
+        references++;
+        if (value instanceof String text) {
+            bytes += text.length() < SHARED_LENGTH_MIN || seen.add(text) ? Budget.OBJECT_BYTES + text.length() : 0;
+        } else if ((value instanceof Table || value instanceof Callable || value instanceof Code) && seen.add(value)) {
+            open.add(value);
+        }
+    }
+
+    /// The memory of all values that were added, and of all that they refer to.
+    long bytes() {
+        while (!open.isEmpty()) {
+            long own = contentOf(open.removeLast());
+            bytes += Budget.OBJECT_BYTES + own;
+        }
+        return bytes;
+    }
+
+    /// How many references were followed.
+    long references() {
+        return references;
+    }
+
+    /// Adds what an object refers to, and returns its own size.
+    private long contentOf(Object object) {
+        if (object instanceof Table table) {
+            return table.addContentTo(this);
+        } else if (object instanceof Closure closure) {
+            return closure.addContentTo(this);
+        } else if (object instanceof Code code) {
+            add(code.sourceName);
+            addAll(code.constants);
+            addAll(code.functions);
+            return CODE_BYTES + (long) INSTRUCTION_BYTES * code.prototype.code.length;
+        }
+        return ((Builtin) object).heldBytes();
+    }
+}

@@ -1,0 +1,64 @@
+package io.murmur.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.RespClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A command that occupies its leader for longer than every timeout between the nodes.
+final class LongCommandIT {
+
+    private static final int SECONDS = 60;
+    private static final String SETTINGS = """
+        murmur.namespaces.raft { protocol = raft }
+        murmur.commands { time-max = 6 s, script-steps-max = 2147483647 }
+        """;
+
+    /// Takes far longer for each step than an instruction of Lua does.
+    private static final String ENDLESS =
+            "redis.call('set', KEYS[1], 'lost') while true do redis.call('zadd', 'raft:z', math.random(),"
+                    + " math.random(9999)) end";
+
+    @Test
+    void leaderStaysAndItsClientGetsTheReply(@TempDir Path folder) throws Exception {
+        try (MurmurFleet fleet = new MurmurFleet(Tools.MURMUR, folder, MurmurFleet.SHORT_LIVED, SETTINGS)) {
+            for (int node = 0; node < fleet.size(); node++) {
+                fleet.start(node);
+            }
+            for (int node = 0; node < fleet.size(); node++) {
+                awaitWrite(fleet, node);
+            }
+            // At least one of the two is not the leader.
+            try (RespClient one = new RespClient(fleet.address(0), SECONDS * 1_000);
+                    RespClient other = new RespClient(fleet.address(1), SECONDS * 1_000)) {
+                one.send("EVAL", ENDLESS, "1", "raft:k");
+                other.send("EVAL", ENDLESS, "1", "raft:k");
+                assertOutOfTime(one);
+                assertOutOfTime(other);
+                assertEquals("kept", one.call("GET", "raft:k"));
+            }
+        }
+    }
+
+    private static void assertOutOfTime(RespClient client) {
+        String refusal = String.valueOf(
+                assertThrows(RespClient.RefusedException.class, client::receive).getMessage());
+        assertTrue(refusal.contains("murmur.commands.time-max"), refusal);
+    }
+
+    private static void awaitWrite(MurmurFleet fleet, int node) {
+        Tools.await("node " + node + " takes a write", SECONDS, () -> {
+            try (RespClient client = new RespClient(fleet.address(node), SECONDS * 1_000)) {
+                return "OK".equals(client.call("SET", "raft:k", "kept"));
+            } catch (IOException notYet) {
+                return false;
+            }
+        });
+    }
+}
