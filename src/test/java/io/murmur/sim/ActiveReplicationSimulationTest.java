@@ -272,6 +272,7 @@ class ActiveReplicationSimulationTest {
                 "AGREE_WHEN_WEEDED",
                 "WAIT_FOR_LEAVING_REPLICA",
                 "REFUSE_RESERVED_KEYS",
+                "SEARCH_AFTER_WRITES",
                 "END_BATCH_BEFORE_EPOCH",
                 "REFUSE_PAGE_BEHIND_LOG"
             })
@@ -382,6 +383,7 @@ class ActiveReplicationSimulationTest {
                     WEED_WITH_ENOUGH,
                     AGREE_WHEN_WEEDED,
                     REFUSE_RESERVED_KEYS,
+                    SEARCH_AFTER_WRITES,
                     WAIT_FOR_LEAVING_REPLICA,
                     END_BATCH_BEFORE_EPOCH,
                     REFUSE_PAGE_BEHIND_LOG,

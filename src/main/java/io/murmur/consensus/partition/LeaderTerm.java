@@ -360,6 +360,7 @@ final class LeaderTerm {
             return versions(submit, keys);
         }
         if (KeyPages.isAsked(submit.commands().getFirst())) {
+            awaitReservedKeys(keys);
             return KeyPages.answer(submit.commands().getFirst(), rows, keys);
         }
         if (!submit.isTransaction()) {
@@ -376,6 +377,14 @@ final class LeaderTerm {
             keys.requireRoom(bytes);
         }
         return new Reply.Listing(replies);
+    }
+
+    /// Pages show committed rows. The search before a change of protocol must not overlook a write that commits later.
+    private void awaitReservedKeys(Workspace keys) {
+        if (safeguards.has(Safeguard.SEARCH_AFTER_WRITES)
+                && newest.keySet().stream().anyMatch(keys.surroundings()::isReserved)) {
+            throw new Aborted("TRYAGAIN", "writes to a namespace that is being changed are not committed yet");
+        }
     }
 
     /// A node of a later version may send a command that this one does not know.

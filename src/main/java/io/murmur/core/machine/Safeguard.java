@@ -275,6 +275,10 @@ public enum Safeguard {
     /// late write would be hidden by the change. Keeps: acknowledged writes stay.
     REFUSE_RESERVED_KEYS,
 
+    /// A leader lists no keys while a write to a reserved key is not committed. The search for such keys would miss
+    /// it. Keeps: acknowledged writes stay.
+    SEARCH_AFTER_WRITES,
+
     /// A session does not go on without a write that it has seen, while a former replica may still hand that over.
     WAIT_FOR_LEAVING_REPLICA,
 

@@ -133,10 +133,12 @@ public final class Steps {
             return;
         }
         if (reserved != null && prefix == Prefix.USED) {
-            next.end("The last plan has failed: "
-                    + (next.rules.has(reserved)
-                            ? "the namespace " + reserved + " has keys, so it was not changed."
-                            : "keys begin with \"" + reserved + ":\", so that namespace was not added."));
+            next.end(
+                    next.rules.has(reserved)
+                            ? "The last plan has failed: the namespace " + reserved
+                                    + " has keys, so it was not changed."
+                            : "The last plan has failed: keys begin with \"" + reserved
+                                    + ":\", so that namespace was not added.");
         } else {
             next.rules = plan.rules();
             next.end(DONE + wordsOf(plan) + ".");

@@ -104,6 +104,27 @@ class PartitionReplicaTest {
     }
 
     @Test
+    void listsNoKeysWhileAWriteToAReservedKeyMayStillCommit() {
+        assertInstanceOf(Reply.Failure.class, listBehindWriteToReservedKey());
+        TestPartition.settle(a, b, c);
+        a.submit(3, 1, KeyPages.LIST, "0", "10", "0");
+        TestPartition.settle(a, b, c);
+        assertEquals(Reply.listing(Reply.number(0), new Reply.Truth(true), Reply.bulk("reserved")), a.answer(3, 1));
+
+        three(Safeguards.without(Safeguard.SEARCH_AFTER_WRITES));
+        assertEquals(Reply.listing(Reply.number(0), new Reply.Truth(true)), listBehindWriteToReservedKey());
+    }
+
+    private @Nullable Reply listBehindWriteToReservedKey() {
+        a.lead(b, c);
+        a.submit(1, 1, "SET", "reserved", "v");
+        a.submit(2, 1, KeyPages.LIST, "0", "10", "0");
+        a.deliver(b);
+        b.deliver(a);
+        return a.answer(2, 1);
+    }
+
+    @Test
     void answersReadOfOtherKeysBeforeTheWrite() {
         a.lead(b, c);
         a.submit(1, 1, "SET", "k", "v");

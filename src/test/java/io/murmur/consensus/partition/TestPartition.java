@@ -57,6 +57,13 @@ final class TestPartition implements PartitionStep {
     private int unsynced;
 
     private final class Around implements Surroundings {
+
+        /// As if the namespace had been reserved just after each write.
+        @Override
+        public boolean isReserved(Key key) {
+            return key.equals(Key.of("reserved"));
+        }
+
         @Override
         public boolean mayTurnTimeBack() {
             return mayTurnTimeBack;
