@@ -242,7 +242,8 @@ public enum Safeguard {
     /// A joining replica of a log has an entry that was committed in the current stage of its move.
     COMMIT_WHILE_MOVING,
 
-    /// Heartbeats count the records of the Raft log as progress, so that other nodes notice a disk that was rolled back.
+    /// Heartbeats count the records of the Raft log as progress, so that other nodes notice a disk that was rolled
+    /// back.
     REPORT_RAFT_PROGRESS,
 
     /// A leader tells a follower whose log is shorter than what it has acknowledged, and that follower stops.
