@@ -1,4 +1,4 @@
-# What somebody must look at. Why, and what to do: src/docs/metrics.md, src/docs/operations.md.
+# What somebody must look at. Why, and what to do: src/docs/metrics.md, src/docs/runbooks.md, src/docs/operations.md.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -83,3 +83,62 @@ spec:
             severity: warning
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} refuses connections: there are too many"
+    - name: murmur-raft
+      rules:
+        - alert: MurmurRaftNoLeader
+          expr: max by (namespace, raft_namespace) (murmur_raft_no_leader_seconds) > 30
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.raft_namespace }} cannot elect a leader: its commands fail"
+            runbook: src/docs/runbooks.md#no-leader
+        - alert: MurmurRaftLeaderChangesOften
+          expr: >-
+            sum by (namespace, raft_namespace) (increase(murmur_raft_leader_changes_total{reason!~"start|handover|moved"}[15m]))
+            / max by (namespace, raft_namespace) (murmur_raft_groups) > 3
+          labels:
+            severity: warning
+          annotations:
+            summary: "the groups of {{ $labels.raft_namespace }} lost their leader {{ $value | humanize }} times each in 15 minutes"
+            runbook: src/docs/runbooks.md#frequent-leader-changes
+        - alert: MurmurRaftFollowerLags
+          expr: max by (namespace, raft_namespace, follower) (murmur_raft_follower_lag_seconds) > 30
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.follower }} is {{ $value | humanizeDuration }} behind in {{ $labels.raft_namespace }}"
+            runbook: src/docs/runbooks.md#a-follower-lags
+        - alert: MurmurRaftCatchUpStalled
+          expr: murmur_raft_replicas_catching_up > 0 and rate(murmur_raft_snapshot_received_bytes_total[5m]) == 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} needs a snapshot of {{ $labels.raft_namespace }} and receives none"
+            runbook: src/docs/runbooks.md#a-replica-does-not-catch-up
+        - alert: MurmurRaftReplicasPaused
+          expr: murmur_raft_paused > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "the Raft replicas of {{ or $labels.pod $labels.instance }} take no part: its disk is full or corrupt"
+            runbook: src/docs/runbooks.md#replicas-are-paused
+        - alert: MurmurRaftLogLarge
+          expr: murmur_raft_log_bytes > 2 * 1024 * 1024 * 1024
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the Raft log of {{ or $labels.pod $labels.instance }} takes {{ $value | humanize1024 }}B"
+            runbook: src/docs/runbooks.md#the-raft-log-is-large
+        - alert: MurmurRaftSyncSlow
+          expr: histogram_quantile(0.99, rate(murmur_raft_log_sync_seconds_bucket[5m])) > 0.2
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the disk of {{ or $labels.pod $labels.instance }} takes {{ $value | humanizeDuration }} to sync the Raft log"
+            runbook: src/docs/runbooks.md#slow-log-syncs

@@ -14,6 +14,7 @@ import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.core.sync.message.Flaw;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
+import io.murmur.shard.RaftStatistics;
 import io.murmur.storage.partition.RowScrub;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.wire.DropReason;
@@ -46,6 +47,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final RateWindow writes = new RateWindow();
     private final KeyStatistics keys = new KeyStatistics();
     private volatile @Nullable ServerStatistics served;
+    private volatile @Nullable RaftMetrics raft;
 
     /// Key lookups and expired keys, counted by the Redis server and by the replicas.
     public KeyStatistics keys() {
@@ -149,6 +151,11 @@ public final class NodeMetrics implements AutoCloseable {
                 .description("From a passive write of this node until another replica had it on its disk")
                 .register(registry);
         pulls.listen(nanos -> lag.record(nanos, TimeUnit.NANOSECONDS));
+    }
+
+    /// Registers the metrics of `raft` namespaces.
+    public void bindRaft(RaftStatistics statistics) {
+        raft = new RaftMetrics(registry, bindings, statistics);
     }
 
     /// Registers the metrics of gossip.
@@ -344,7 +351,7 @@ public final class NodeMetrics implements AutoCloseable {
     public void bindStorage(StorageCounters storage) {
         bindings.timer(
                 "murmur.storage.commit",
-                "Writes to the database, syncs included",
+                "Writes to the database and to the Raft log, syncs included",
                 storage::commits,
                 storage::commitNanos);
         bindings.counter("murmur.storage.requests", "Requests carried out by commits", storage::requests);
@@ -369,7 +376,11 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /// The page in the text format of Prometheus, version 0.0.4.
-    public String page() {
+    public synchronized String page() {
+        RaftMetrics groups = raft;
+        if (groups != null) {
+            groups.refresh();
+        }
         return registry.scrape();
     }
 

@@ -10,6 +10,7 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.namespace.Namespace;
+import io.murmur.core.namespace.Namespaces;
 import io.murmur.core.purge.PurgeSettings;
 import io.murmur.core.ring.ClusterState;
 import io.murmur.core.ring.PartitionMap;
@@ -218,6 +219,27 @@ final class LeaderlessModel implements ReplicationModel {
             first += partitionMap.replicasOf(partition).getFirst().equals(self) ? keys : 0;
         }
         return new NodeStatus.Keys(owned, first, kept);
+    }
+
+    @Override
+    public Set<Integer> partitionsShort() {
+        return partitionsShort(cluster.get(), cluster.current());
+    }
+
+    static Set<Integer> partitionsShort(ClusterState state, Namespaces namespaces) {
+        int needed = namespaces.all().stream()
+                .filter(namespace -> !namespace.isLed())
+                .mapToInt(Namespace::writeQuorum)
+                .max()
+                .orElse(0);
+        Set<Integer> found = new TreeSet<>();
+        for (int partition = 0; partition < state.partitionMap().partitions().count(); partition++) {
+            List<NodeId> replicas = state.replicasOf(partition).nodes();
+            if (state.reachableOf(replicas) < Math.min(needed, replicas.size())) {
+                found.add(partition);
+            }
+        }
+        return found;
     }
 
     @Override

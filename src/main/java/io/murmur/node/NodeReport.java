@@ -156,7 +156,7 @@ final class NodeReport implements NodeView {
                 () -> Math.max(0, members().size() - 1),
                 () -> members().stream().filter(Member::reachable).count() - 1,
                 this::partitionMapEpoch,
-                this::partitionsShort,
+                this::partitionsFailingWrites,
                 this::partitionsWithLostReplica,
                 () -> keys().owned(),
                 () -> keys().ownedFirst(),
@@ -332,6 +332,11 @@ final class NodeReport implements NodeView {
     private long partitionMapEpoch() {
         Agreement agreement = agreement();
         return agreement == null ? 0 : agreement.partitionMap().epoch();
+    }
+
+    private long partitionsFailingWrites() {
+        Membership now = inCluster;
+        return now == null ? 0 : now.models().partitionsShort();
     }
 
     /// Partitions with fewer reachable replicas than a write in the default namespace needs.

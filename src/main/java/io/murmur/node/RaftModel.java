@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The `raft` namespaces as the rest of the node sees them. [RaftPartitions] runs them. Thread-safe.
@@ -128,6 +129,7 @@ final class RaftModel implements ReplicationModel {
 
     @Override
     public void prepare(FormedCluster later, AgreedSettings agreed) throws IOException {
+        later.members().forEach(member -> groups.name(member.node(), member.name()));
         groups.follow(planOf(later, agreed), settings, data, around);
     }
 
@@ -200,7 +202,15 @@ final class RaftModel implements ReplicationModel {
     }
 
     @Override
+    public Set<Integer> partitionsShort() {
+        return groups.figures().view().withoutMajority().stream()
+                .map(groups.plan()::homeOf)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
     public void bindMetrics(NodeMetrics metrics) {
+        metrics.bindRaft(groups.figures());
         metrics.bindRowScrub(groups::scrub);
     }
 

@@ -25,6 +25,8 @@ import io.murmur.shard.Audits;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.NodeDisk;
 import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.RaftNames;
+import io.murmur.shard.RaftStatistics;
 import io.murmur.shard.Shard;
 import io.murmur.shard.ShardLinks;
 import io.murmur.shard.ShardSettings;
@@ -43,6 +45,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -99,6 +102,8 @@ final class RaftPartitions implements AutoCloseable {
             READERS,
             Thread.ofPlatform().name("murmur-row-reader-", 0).daemon(true).factory());
     private final ClientCommands commands;
+    private final RaftStatistics figures = new RaftStatistics();
+    private final Map<NodeId, String> nodeNames = new ConcurrentHashMap<>();
     /// The partitions as the shard knows them, and as clients do. Those of clients follow when the shard is open.
     private volatile PartitionPlan plan;
 
@@ -212,6 +217,9 @@ final class RaftPartitions implements AutoCloseable {
         if (isFirstStart) {
             mark.write(new byte[] {FORMAT});
         }
+        RaftNames names = new RaftNames(
+                group -> plan.namespaceOf(group).name(), node -> nodeNames.getOrDefault(node, node.toString()));
+        loop.execute(() -> opened.reportTo(figures, data.counters(), names));
         RowScrub reading = new RowScrub(settings.scrub());
         loop.execute(() -> opened.watchDisk(reading, data::room, command -> isWrite(table.find(command.at(0)))));
         CompletableFuture.runAsync(opened::catchUpAfterStart, loop).join();
@@ -299,6 +307,16 @@ final class RaftPartitions implements AutoCloseable {
     @Nullable
     RowScrub scrub() {
         return scrub;
+    }
+
+    /// For metrics; empty until the partitions are open.
+    RaftStatistics figures() {
+        return figures;
+    }
+
+    /// Sets the name of a node in logs and metrics.
+    void name(NodeId node, String name) {
+        nodeNames.put(node, name);
     }
 
     /// See [Audits#compare].

@@ -90,6 +90,10 @@ interface ReplicationModel extends AutoCloseable {
     /// This model's part of the node's status.
     Status status();
 
+    /// The partitions of the map in which writes to some namespace of this model fail, because too few replicas are
+    /// available to this node.
+    Set<Integer> partitionsShort();
+
     /// Registers the metrics of this model. Called once.
     void bindMetrics(NodeMetrics metrics);
 

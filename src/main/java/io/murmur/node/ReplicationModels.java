@@ -116,6 +116,13 @@ final class ReplicationModels implements AutoCloseable {
                 .orElseThrow();
     }
 
+    long partitionsShort() {
+        return all.stream()
+                .flatMap(model -> model.partitionsShort().stream())
+                .distinct()
+                .count();
+    }
+
     void bindMetrics(NodeMetrics metrics) {
         all.forEach(model -> model.bindMetrics(metrics));
     }

@@ -21,6 +21,7 @@ final class HostedPartition implements PartitionStep {
     final int number;
     final RecentRows rows;
     final EntryPlaces places;
+    final ReplicaWatch watch;
     private final Shard shard;
     private final PartitionReplica replica;
     private final AuditedReplica audited;
@@ -38,12 +39,19 @@ final class HostedPartition implements PartitionStep {
     /// Whether the node has given up this replica. What was under way for it is not finished.
     private boolean hasLeft;
 
-    HostedPartition(int number, Shard shard, PartitionReplica replica, RecentRows rows, EntryPlaces places) {
+    HostedPartition(
+            int number,
+            Shard shard,
+            PartitionReplica replica,
+            RecentRows rows,
+            EntryPlaces places,
+            ReplicaWatch watch) {
         this.number = number;
         this.shard = shard;
         this.replica = replica;
         this.rows = rows;
         this.places = places;
+        this.watch = watch;
         this.audited = new AuditedReplica(shard, rows, this);
     }
 
@@ -57,7 +65,9 @@ final class HostedPartition implements PartitionStep {
             case PartitionMessage.Seek _ -> replica.seek(from, this);
             case PartitionMessage.AskRows ask -> replica.supply(from, ask, this);
             case PartitionMessage.Page page -> {
-                shard.copying.spend(bytesOf(page));
+                long bytes = bytesOf(page);
+                shard.copying.spend(bytes);
+                watch.received(bytes);
                 replica.take(page, this);
             }
             case PartitionMessage.AskDigests ask -> audited.answer(from, ask);
@@ -122,6 +132,7 @@ final class HostedPartition implements PartitionStep {
             }
         }
         replica.endBatch(this);
+        watch.look(replica.hasFetched(), now().nanos());
     }
 
     boolean needsTicks() {

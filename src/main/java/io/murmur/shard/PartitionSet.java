@@ -22,6 +22,10 @@ final class PartitionSet {
         return partitions.isEmpty();
     }
 
+    int size() {
+        return partitions.size();
+    }
+
     void forEach(Consumer<HostedPartition> action) {
         partitions.forEach(action);
     }

@@ -27,6 +27,7 @@ import io.murmur.storage.Room;
 import io.murmur.storage.partition.RowFiles;
 import io.murmur.storage.partition.RowScrub;
 import io.murmur.storage.partition.StoredRows;
+import io.murmur.storage.rocks.StorageCounters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -98,6 +99,7 @@ public final class Shard implements AutoCloseable {
     private final Audits audits;
     private final LogProgress progress;
     private final CatchUp afterStart;
+    private final RaftWatch watch;
     private ShardSettings settings;
     private volatile SortedMap<Integer, Replicas> replicas;
 
@@ -151,6 +153,7 @@ public final class Shard implements AutoCloseable {
         this.supplies = supplies;
         this.replicas = supplies.partitions();
         this.audits = new Audits(this, members);
+        this.watch = new RaftWatch(this, supplies.self());
         this.now = currentTime();
         this.folder = folder;
         this.settings = settings;
@@ -176,6 +179,7 @@ public final class Shard implements AutoCloseable {
         });
         every(settings.settleMillis(), () -> settler.settle());
         every(EXPIRE_MILLIS, this::expire);
+        every(settings.settleMillis(), () -> watch.refresh(partitions));
         every(settings.settleMillis(), this::refreshStatistics);
     }
 
@@ -299,6 +303,17 @@ public final class Shard implements AutoCloseable {
         run(() -> disk.begin(scrub, room, isWrite, stored));
     }
 
+    /// Begins to publish the figures of the Raft groups, and to log their events under these names.
+    ///
+    /// @param commits counts the syncs of the log together with the other commits of the node
+    public void reportTo(RaftStatistics figures, StorageCounters commits, RaftNames names) {
+        figures.logIsIn(folder.resolve("log"));
+        run(() -> {
+            watch.reportTo(figures, commits, names);
+            watch.refresh(partitions);
+        });
+    }
+
     boolean mayExpire() {
         return disk.takesPart() && log.hasRoom() && isRecordShort();
     }
@@ -331,7 +346,8 @@ public final class Shard implements AutoCloseable {
                         supplies.context().surroundingsOf(number),
                         settings.raft().safeguards()),
                 random.split());
-        HostedPartition hosted = new HostedPartition(number, this, replica, rows, one.places());
+        HostedPartition hosted =
+                new HostedPartition(number, this, replica, rows, one.places(), new ReplicaWatch(number, raft, watch));
         recovery.accept(hosted);
         return hosted;
     }
@@ -344,6 +360,7 @@ public final class Shard implements AutoCloseable {
         return new Log.Listener() {
             @Override
             public void synced(long number) {
+                watch.syncEnded();
                 noteSynced(number);
             }
 
@@ -724,6 +741,7 @@ public final class Shard implements AutoCloseable {
             writing.forEach(HostedPartition::appended);
             settler.add(bytes.remaining());
             bytesSinceSettling += bytes.remaining();
+            watch.syncBegins(writing.size(), bytes.remaining());
             log.append(bytes);
             log.sync();
         } catch (IOException failed) {
@@ -866,6 +884,7 @@ public final class Shard implements AutoCloseable {
     @Override
     public void close() throws IOException {
         isClosed = true;
+        watch.flush();
         try {
             files.join().close();
         } catch (CompletionException failed) {

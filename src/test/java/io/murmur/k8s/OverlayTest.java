@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,6 +31,7 @@ final class OverlayTest {
     private static final @Nullable String OBSTACLE = Rendering.obstacle();
     private static final Path BACKUP = Path.of("k8s/backup");
     private static final Path MONITORING = Path.of("k8s/components/monitoring");
+    private static final String RUNBOOKS = "src/docs/runbooks.md";
     /// Kinds of the Prometheus operator, which the client library does not know.
     private static final Set<String> OPERATOR_KINDS = Set.of("ServiceMonitor", "PrometheusRule");
     private static final Pattern METRIC = Pattern.compile("(?:murmur|jvm|process|system)_[a-z0-9_]+");
@@ -145,6 +147,19 @@ final class OverlayTest {
         asked.removeIf(metric ->
                 documented.contains(metric) || documented.contains(metric.replaceFirst("_(?:bucket|sum|count)$", "")));
         assertEquals(Set.of(), asked);
+    }
+
+    @Test
+    void hasRunbookForEachRaftAlert() throws IOException {
+        List<String> anchors = Files.readAllLines(Path.of(RUNBOOKS)).stream()
+                .filter(line -> line.startsWith("### "))
+                .map(line -> line.substring(4).toLowerCase(Locale.ROOT).replace(' ', '-'))
+                .toList();
+        String[] alerts = Files.readString(MONITORING.resolve("alerts.yaml")).split("- alert: MurmurRaft", -1);
+        assertTrue(alerts.length > 1);
+        for (String alert : List.of(alerts).subList(1, alerts.length)) {
+            assertTrue(anchors.stream().anyMatch(anchor -> alert.contains(RUNBOOKS + "#" + anchor + "\n")), alert);
+        }
     }
 
     private static Set<String> metricsIn(String text) {

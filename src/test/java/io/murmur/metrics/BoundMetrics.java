@@ -10,10 +10,14 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.trace.Span;
 import io.murmur.core.trace.Stage;
 import io.murmur.server.redis.session.ServerStatistics;
+import io.murmur.shard.ElectionReason;
+import io.murmur.shard.RaftFigures;
+import io.murmur.shard.RaftStatistics;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.wire.DropReason;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The metrics of a node with all sources bound. Each value is a different number.
 final class BoundMetrics {
@@ -29,6 +33,7 @@ final class BoundMetrics {
         metrics.bindStorage(committed());
         metrics.bindDisk(() -> 38, () -> 36, () -> 37);
         metrics.bindPulls(new PullStatistics(List.of(), () -> 0));
+        metrics.bindRaft(led());
         metrics.bindGossip(() -> 81);
         metrics.bindClockWatch(() -> 82, () -> 83);
         metrics.bindCertificates(() -> 82, () -> true);
@@ -49,6 +54,22 @@ final class BoundMetrics {
                                 new Span(Stage.REPLICA, other, 2_000_000),
                                 new Span(Stage.DOOR, other, 500_000)));
         return metrics;
+    }
+
+    private static RaftStatistics led() {
+        RaftStatistics raft = new RaftStatistics();
+        raft.publish(viewWithFollower("murmur-2"));
+        return raft;
+    }
+
+    static RaftStatistics.View viewWithFollower(String follower) {
+        RaftFigures figures = new RaftFigures(
+                256,
+                91,
+                new RaftFigures.Local(92, 93, 94, 95, 96_000_000_000L),
+                Map.of(follower, new RaftFigures.Lag(97, 98_000_000_000L)),
+                new RaftFigures.Counts(101, Map.of(ElectionReason.NO_ANSWER, 102L), 103, 104));
+        return new RaftStatistics.View(Map.of("jobs", figures), Set.of(), true);
     }
 
     private static ServerStatistics served() {

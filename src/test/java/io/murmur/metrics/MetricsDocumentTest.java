@@ -23,7 +23,7 @@ final class MetricsDocumentTest {
 
     private static final Path DOCUMENT = Path.of("src/docs/metrics.md");
     private static final String OPTIONAL_FROM = "### After the first collection";
-    private static final Pattern ROW = Pattern.compile("\\| `([a-z0-9_]+)` \\| (\\w+) \\| ([a-z, ]*)\\|.*\\|.*\\|");
+    private static final Pattern ROW = Pattern.compile("\\| `([a-z0-9_]+)` \\| (\\w+) \\| ([a-z_, ]*)\\|.*\\|.*\\|");
     private static final Pattern REASON = Pattern.compile("reason=\"([^\"]+)\"");
     private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"");
 

@@ -9,6 +9,7 @@ import io.murmur.core.operation.message.Outcome;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -161,10 +162,21 @@ final class NodeMetricsTest {
                 metrics.operations().end(kind, new Outcome.Failed(failure), 1_000);
             }
         }
-        int series = page().families().values().stream()
-                .mapToInt(family -> family.samples().size())
-                .sum();
+        int series = seriesOf(name -> !name.startsWith("murmur_raft_"));
         assertTrue(series < 1_308, () -> series + " series");
+    }
+
+    /// A node has 21 series, a namespace 17 whatever its number of groups, and each follower in it 2.
+    @Test
+    void limitsTheNumberOfRaftSeries() {
+        assertEquals(21 + 17 + 2, seriesOf(name -> name.startsWith("murmur_raft_")));
+    }
+
+    private int seriesOf(Predicate<String> isCounted) {
+        return page().families().entrySet().stream()
+                .filter(family -> isCounted.test(family.getKey()))
+                .mapToInt(family -> family.getValue().samples().size())
+                .sum();
     }
 
     @Test

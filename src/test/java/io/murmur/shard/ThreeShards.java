@@ -24,6 +24,7 @@ import io.murmur.resp.Request;
 import io.murmur.storage.Room;
 import io.murmur.storage.partition.RowScrub;
 import io.murmur.storage.partition.StoredRows;
+import io.murmur.storage.rocks.StorageCounters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -54,6 +55,10 @@ final class ThreeShards implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 20_000;
     private static final long SEGMENT_BYTES = 1 << 20;
 
+    /// Partition 0 is the namespace `jobs`, the others are `spread`. The nodes are `n1` to `n3`.
+    private static final RaftNames NAMES =
+            new RaftNames(group -> group == 0 ? "jobs" : "spread", node -> "n" + node.bits());
+
     /// One node.
     private static final class Node implements ShardLinks, ShardClients {
         private final ThreeShards all;
@@ -62,6 +67,8 @@ final class ThreeShards implements AutoCloseable {
         private final ExecutorService background = Executors.newSingleThreadExecutor();
         private final Map<Long, CompletableFuture<Reply>> waiting = new ConcurrentHashMap<>();
         private final RowScrub scrub = new RowScrub(new ScrubSettings(50, 1L << 30, 1 << 16));
+        private final RaftStatistics figures = new RaftStatistics();
+        private final StorageCounters commits = new StorageCounters();
         private volatile Room room = Room.ENOUGH;
         private volatile boolean hasRoomForSegments = true;
         private volatile @Nullable Shard shard;
@@ -164,7 +171,11 @@ final class ThreeShards implements AutoCloseable {
                     failed.complete(message);
                 },
                 rolledBack::complete);
-        on(node, () -> node.shard = new Shard(folderOf(place), settingsOf(node), supplies));
+        on(node, () -> {
+            Shard shard = new Shard(folderOf(place), settingsOf(node), supplies);
+            shard.reportTo(node.figures, node.commits, NAMES);
+            node.shard = shard;
+        });
     }
 
     private ShardSettings settingsOf(Node node) {
@@ -310,6 +321,14 @@ final class ThreeShards implements AutoCloseable {
 
     ShardStatistics statistics(int place) {
         return Objects.requireNonNull(nodes.get(place).shard).statistics();
+    }
+
+    RaftStatistics figures(int place) {
+        return nodes.get(place).figures;
+    }
+
+    StorageCounters commits(int place) {
+        return nodes.get(place).commits;
     }
 
     /// Takes the disk of a node that is not running.

@@ -192,6 +192,21 @@ public final class RaftReplica {
         return role instanceof Leading leading ? leading.heldByMajority(disk.index(), node) : 0;
     }
 
+    /// Whether it is asking for votes or pre-votes.
+    public boolean isCampaigning() {
+        return role instanceof Role.Campaigning;
+    }
+
+    /// For metrics, the last entry that a follower has acknowledged to this leader. Before its first acknowledgement,
+    /// the last entry of earlier terms. 0 unless this replica leads.
+    public long heldAtMostBy(NodeId node) {
+        if (!(role instanceof Leading leading)) {
+            return 0;
+        }
+        Leading.Follower follower = leading.follower(node);
+        return follower == null || follower.matched == 0 ? leading.firstIndex - 1 : follower.matched;
+    }
+
     /// How many records it has written, for [#synced].
     public long written() {
         return disk.written();

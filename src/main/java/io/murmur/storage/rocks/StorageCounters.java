@@ -2,7 +2,7 @@ package io.murmur.storage.rocks;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counters of the committer since the data directory was opened. Thread-safe.
+/// Counts the commits to RocksDB and the records of the Raft log since the data directory was opened. Thread-safe.
 public final class StorageCounters {
 
     private final LongAdder commits = new LongAdder();
@@ -21,7 +21,7 @@ public final class StorageCounters {
         }
     }
 
-    /// Number of RocksDB writes. `requests` divided by this is the average size of a group commit.
+    /// Number of writes. `requests` divided by this is the average size of a group commit.
     public long commits() {
         return commits.sum();
     }
@@ -38,7 +38,7 @@ public final class StorageCounters {
         return syncs.sum();
     }
 
-    /// Time spent in RocksDB writes including syncs, in nanoseconds.
+    /// Time spent in writes including syncs, in nanoseconds.
     public long commitNanos() {
         return nanos.sum();
     }

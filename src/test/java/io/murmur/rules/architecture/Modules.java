@@ -185,6 +185,7 @@ final class Modules {
                 "actor.background",
                 "actor.coordinator",
                 "storage",
+                "shard",
                 "server.redis");
         module("client", "resp", "bytes", "core.machine", "core.ring");
         module("sim", ANY_CORE);

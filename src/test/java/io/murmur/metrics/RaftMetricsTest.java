@@ -1,0 +1,61 @@
+package io.murmur.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.shard.RaftStatistics;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class RaftMetricsTest {
+
+    @AutoClose
+    private final NodeMetrics metrics = new NodeMetrics();
+
+    private final RaftStatistics statistics = new RaftStatistics();
+
+    @BeforeEach
+    void bind() {
+        metrics.bindRaft(statistics);
+    }
+
+    @Test
+    void showsEachFigureUnderItsName() {
+        statistics.publish(BoundMetrics.viewWithFollower("n2"));
+        List<String> missing = new ArrayList<>("""
+            murmur_raft_groups{raft_namespace="jobs"} 256.0
+            murmur_raft_groups_without_majority{raft_namespace="jobs"} 91.0
+            murmur_raft_replicas{raft_namespace="jobs"} 92.0
+            murmur_raft_leaders{raft_namespace="jobs"} 93.0
+            murmur_raft_replicas_catching_up{raft_namespace="jobs"} 94.0
+            murmur_raft_term{raft_namespace="jobs"} 95.0
+            murmur_raft_no_leader_seconds{raft_namespace="jobs"} 96.0
+            murmur_raft_follower_lag_entries{follower="n2",raft_namespace="jobs"} 97.0
+            murmur_raft_follower_lag_seconds{follower="n2",raft_namespace="jobs"} 98.0
+            murmur_raft_elections_total{raft_namespace="jobs"} 101.0
+            murmur_raft_leader_changes_total{raft_namespace="jobs",reason="no_answer"} 102.0
+            murmur_raft_leader_changes_total{raft_namespace="jobs",reason="disk"} 0.0
+            murmur_raft_snapshots_total{raft_namespace="jobs"} 103.0
+            murmur_raft_snapshot_received_bytes_total{raft_namespace="jobs"} 104.0
+            murmur_raft_paused 1.0
+            """.lines().toList());
+        missing.removeAll(metrics.page().lines().toList());
+        assertEquals(List.of(), missing);
+    }
+
+    @Test
+    void followsNamespacesAndFollowersThatComeAndGo() {
+        assertFalse(metrics.page().contains("raft_namespace"));
+        statistics.publish(BoundMetrics.viewWithFollower("n2"));
+        assertTrue(metrics.page().contains("follower=\"n2\""));
+        statistics.publish(BoundMetrics.viewWithFollower("n3"));
+        String page = metrics.page();
+        assertFalse(page.contains("follower=\"n2\""));
+        assertTrue(page.contains("follower=\"n3\""));
+        assertTrue(page.contains("murmur_raft_elections_total{raft_namespace=\"jobs\"} 101.0"));
+    }
+}

@@ -1,0 +1,40 @@
+package io.murmur.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.namespace.Namespace;
+import io.murmur.core.namespace.Namespaces;
+import io.murmur.core.namespace.TestNamespace;
+import io.murmur.core.ring.ClusterState;
+import io.murmur.core.ring.PartitionMap;
+import io.murmur.core.ring.Partitions;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// A node that reaches neither of the two other replicas.
+final class LeaderlessModelTest {
+
+    private static final List<NodeId> NODES = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
+    private static final ClusterState ALONE = ClusterState.of(
+            NODES.getFirst(),
+            new PartitionMap(1, new Partitions(2), Collections.nCopies(2, new PartitionMap.ReplicaSet(1, NODES))));
+
+    private static Set<Integer> shortWith(Namespace fallback, Namespace... others) {
+        return LeaderlessModel.partitionsShort(ALONE, new Namespaces(fallback, List.of(others)));
+    }
+
+    @Test
+    void leavesRaftNamespacesToTheirModel() {
+        assertEquals(Set.of(), shortWith(Namespace.led("default", 3, true)));
+    }
+
+    @Test
+    void countsPartitionsForAnyLeaderlessNamespace() {
+        assertEquals(Set.of(0, 1), shortWith(Namespace.led("default", 3, true), TestNamespace.active("carts", 2, 2)));
+        assertEquals(
+                Set.of(0, 1), shortWith(TestNamespace.active("default", 1, 1), TestNamespace.active("carts", 2, 2)));
+    }
+}
