@@ -4,22 +4,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Memory and CPU time of this process according to the kernel: JVM heap, database memory and everything else. Without
 /// `/proc` the result is empty.
 final class ProcessUsage {
 
     private static final Path KERNEL = Path.of("/proc");
-    private static final Map<String, List<String>> NAMES = Map.of(
-            "VmRSS:",
-            List.of("used_memory", "used_memory_rss"),
-            "VmHWM:",
-            List.of("used_memory_peak"),
-            "MemTotal:",
-            List.of("total_system_memory"));
     /// Unit of CPU times in `/proc`, independent of the kernel's timer frequency.
     private static final double TICKS_PER_SECOND = 100;
     /// Position after the program name, which may contain blanks.
@@ -27,18 +20,23 @@ final class ProcessUsage {
 
     private ProcessUsage() {}
 
-    /// Lines for `INFO memory`.
+    /// Lines for `INFO memory`. `used_memory` must come first: `redis-cli --stat` takes the first field whose name
+    /// contains that text.
     static String memoryLines() {
-        StringBuilder lines = new StringBuilder();
-        for (String line : (read("self/status") + read("meminfo")).split("\n", -1)) {
-            String[] words = line.split("\\s+", -1);
-            for (String name : NAMES.getOrDefault(words[0], List.of())) {
-                long bytes = 1024 * Long.parseLong(words[1]);
-                lines.append(name).append(':').append(bytes).append("\r\n");
-                lines.append(name).append("_human:").append(human(bytes)).append("\r\n");
-            }
+        String status = read("self/status");
+        return sizeLines("used_memory", status, "VmRSS")
+                + sizeLines("used_memory_rss", status, "VmRSS")
+                + sizeLines("used_memory_peak", status, "VmHWM")
+                + sizeLines("total_system_memory", read("meminfo"), "MemTotal");
+    }
+
+    private static String sizeLines(String field, String file, String label) {
+        Matcher size = Pattern.compile(label + ":\\s+(\\d+) kB").matcher(file);
+        if (!size.find()) {
+            return "";
         }
-        return lines.toString();
+        long bytes = 1024 * Long.parseLong(size.group(1));
+        return field + ":" + bytes + "\r\n" + field + "_human:" + human(bytes) + "\r\n";
     }
 
     /// Lines for `INFO cpu`.

@@ -17,6 +17,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -201,6 +203,16 @@ final class InfoFiguresTest {
         assertEquals(20, stat("instantaneous_ops_per_sec"));
         assertEquals("0.27", info("stats", "instantaneous_input_kbps"));
         assertEquals("0.14", info("stats", "instantaneous_output_kbps"));
+    }
+
+    /// `redis-cli --stat` looks for the first occurrence of a name, even as a part of a longer one.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"used_memory", "connected_clients", "total_commands_processed", "total_connections_received"})
+    @EnabledOnOs(OS.LINUX)
+    void putsFieldsOfRedisCliBeforeLongerNames(String field) {
+        String rest = find(field + "(.*)", "INFO");
+        assertTrue(rest.matches(":[1-9]\\d*"), rest);
     }
 
     @Test
