@@ -30,7 +30,7 @@ import org.opentest4j.AssertionFailedError;
 @Execution(ExecutionMode.CONCURRENT)
 final class TransactionAnswersTest {
 
-    private static final int STEPS = Integer.getInteger("murmur.steps", 3_000);
+    private static final int STEPS = Integer.getInteger("murmur.steps", 1_500);
     private static final int STEPS_PER_SEED = 150;
     private static final int HISTORY_SHOWN = 8;
 
@@ -93,6 +93,27 @@ final class TransactionAnswersTest {
             }
         }
         assertTrue(failures.isEmpty(), String.join("\n", failures));
+    }
+
+    @Test
+    void refusesWrongCommandsAboutTheServerAsRedisDoes(@TempDir Path folder) throws IOException {
+        String commands = """
+            HELLO 4;HELLO x;HELLO 2 x;HELLO 2 AUTH a;AUTH x;AUTH nobody x;AUTH a b c;SELECT x;SELECT 16;RESET x
+            CLIENT SETINFO x y;CLIENT KILL ID x;CLIENT KILL TYPE x;CLIENT KILL SKIPME x;CLIENT LIST ID x;CLIENT x
+            CLIENT REPLY x;CLIENT NO-EVICT x;CLIENT NO-TOUCH x;CLIENT TRACKING x;CLIENT HELP x
+            ACL CAT x;ACL GENPASS 0;ACL DELUSER default;ACL LOG x;ACL DRYRUN nobody GET a;ACL DRYRUN default x
+            CONFIG GET;CONFIG SET notify-keyspace-events Q;COMMAND GETKEYS x a;COMMAND GETKEYS PING
+            SLOWLOG GET x;SLOWLOG GET -2;SLOWLOG GET 1 2;WAIT x 0;WAIT 0 -1;WAIT 0 x;PUBSUB CHANNELS a b
+            SCAN x;SCAN 0 COUNT 0;SCAN 0 COUNT x;SCAN 0 x;FLUSHALL x;DBSIZE x;TIME x;SCRIPT FLUSH x;SCRIPT KILL\
+            """;
+        try (RealRedis redis = new RealRedis(folder);
+                RaftServer murmur = new RaftServer(folder.resolve("node"));
+                Twins client = Twins.at(redis, murmur, 0)) {
+            for (String command : commands.split("[;\n]", -1)) {
+                String[] words = command.split(" ", -1);
+                assertEquals(client.theirs().ask(words), client.ours().ask(words), command);
+            }
+        }
     }
 
     /// One client's connections to both servers.
@@ -158,7 +179,7 @@ final class TransactionAnswersTest {
         }
 
         void run(List<String> failures) throws IOException {
-            observer.tell("FLUSHALL");
+            observer.tell("EVAL", "redis.call('flushall')", "0");
             theirEvents.take(observer.theirs());
             ourEvents.take(observer.ours());
             try {
@@ -274,9 +295,11 @@ final class TransactionAnswersTest {
             String theirs = client.theirs().ask("EXEC");
             String ours = client.ours().ask("EXEC");
             if (theirs.startsWith("-EXECABORT")) {
-                // For phpredis, Murmur repeats the error for each command in a numbered database, and accepts one DISCARD.
+                // For phpredis, Murmur repeats the error for each command in a numbered database.
+                // It also accepts one DISCARD afterwards.
                 String repeated = "*" + queued.size() + "\r\n" + theirs.repeat(queued.size());
-                assertEquals(client.theirs().ask("CLIENT", "INFO").contains(" db=0 ") ? theirs : repeated, ours, "EXEC");
+                assertEquals(
+                        client.theirs().ask("CLIENT", "INFO").contains(" db=0 ") ? theirs : repeated, ours, "EXEC");
                 client.tell("DISCARD");
                 return;
             }

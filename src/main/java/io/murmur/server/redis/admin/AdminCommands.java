@@ -76,8 +76,8 @@ public final class AdminCommands {
                 .serve("CLIENT TRACKING", client::tracking)
                 .serve("CLIENT TRACKINGINFO", client::trackingInfo)
                 .serve("CLIENT GETREDIR", client::redirection)
-                .serve("CLIENT NO-EVICT", client::ok)
-                .serve("CLIENT NO-TOUCH", client::ok);
+                .serve("CLIENT NO-EVICT", client::ignoreSwitch)
+                .serve("CLIENT NO-TOUCH", client::ignoreSwitch);
     }
 
     private void writeClusterInto(CommandRegistry registry) {

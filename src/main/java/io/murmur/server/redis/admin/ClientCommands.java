@@ -125,7 +125,7 @@ final class ClientCommands {
         } else if (request.is(at, "LADDR")) {
             chosen.removeIf(session -> !session.local().equals(wanted));
         } else {
-            return request.is(at, "SKIPME");
+            return request.is(at, "SKIPME") && (request.is(at + 1, "yes") || request.is(at + 1, "no"));
         }
         return true;
     }
@@ -186,8 +186,9 @@ final class ClientCommands {
         call.answer(Reply.number(-1));
     }
 
-    void ok(Call call) {
-        call.answer(Replies.OK);
+    /// A switch that makes no difference here.
+    void ignoreSwitch(Call call) {
+        call.answer(call.request().is(2, "ON") || call.request().is(2, "OFF") ? Replies.OK : SYNTAX_ERROR);
     }
 
     private long now() {

@@ -45,7 +45,7 @@ public final class ElementScan {
         if (hasArgument && request.is(at, "MATCH")) {
             pattern = new GlobPattern(request.at(at + 1));
         } else if (hasArgument && request.is(at, "COUNT")) {
-            count = Math.min(COUNT_MAX, request.number(at + 1, 1, Integer.MAX_VALUE));
+            count = Math.min(COUNT_MAX, Arguments.pageSize(request, at + 1));
         } else if (request.is(at, "NOVALUES") && request.is(0, "HSCAN")) {
             withoutHeld = true;
             return 1;

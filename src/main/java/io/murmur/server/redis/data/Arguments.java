@@ -54,4 +54,13 @@ public record Arguments(int keyBytesMax) {
         String command = request.text(0).toLowerCase(Locale.ROOT);
         return new MalformedBytes("wrong number of arguments for '" + command + "' command");
     }
+
+    /// The `COUNT` of `SCAN` and its like.
+    public static int pageSize(Request request, int index) {
+        long count = request.number(index);
+        if (count < 1) {
+            throw syntaxError();
+        }
+        return (int) Math.min(count, Integer.MAX_VALUE);
+    }
 }

@@ -79,7 +79,7 @@ final class Scan implements KeyWalk.Visitor {
         if (request.is(at, "MATCH")) {
             pattern = new GlobPattern(request.at(at + 1));
         } else if (request.is(at, "COUNT")) {
-            count = Math.min(COUNT_MAX, request.number(at + 1, 1, Integer.MAX_VALUE));
+            count = Math.min(COUNT_MAX, Arguments.pageSize(request, at + 1));
         } else if (request.is(at, "TYPE")) {
             type = request.text(at + 1).toLowerCase(Locale.ROOT);
         } else {

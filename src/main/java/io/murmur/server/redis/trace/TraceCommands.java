@@ -1,5 +1,6 @@
 package io.murmur.server.redis.trace;
 
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -14,6 +15,7 @@ import java.util.List;
 public final class TraceCommands {
 
     private static final String NAME = "KV.DELAYS";
+    private static final String BAD_COUNT = "count should be greater than or equal to -1";
     private static final int SHOWN_USUALLY = 10;
     private static final int OPERATIONS_SHOWN_MAX = 1_000;
     private static final long MILLIS_PER_SECOND = 1_000;
@@ -67,9 +69,17 @@ public final class TraceCommands {
 
     private void slowest(Call call) {
         Request request = call.request();
-        int count = request.size() > 2 ? request.number(2, -1, Integer.MAX_VALUE) : SHOWN_USUALLY;
+        if (request.size() > 3) {
+            throw new MalformedBytes(
+                    "unknown subcommand or wrong number of arguments for '" + request.text(1) + "'. Try SLOWLOG HELP.");
+        }
+        long count = request.size() > 2 ? request.number(2, BAD_COUNT) : SHOWN_USUALLY;
+        if (count < -1) {
+            throw new MalformedBytes(BAD_COUNT);
+        }
         List<Reply> entries = new ArrayList<>();
-        for (SlowLog.Entry entry : slowLog.newest(count < 0 ? Integer.MAX_VALUE : count)) {
+        for (SlowLog.Entry entry :
+                slowLog.newest(count < 0 ? Integer.MAX_VALUE : (int) Math.min(count, Integer.MAX_VALUE))) {
             entries.add(shown(entry));
         }
         call.answer(new Reply.Listing(entries));

@@ -2,48 +2,63 @@ package io.murmur.server.redis.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.consensus.partition.Served;
 import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.namespace.Namespace;
 import io.murmur.core.namespace.Namespaces;
 import io.murmur.core.operation.message.AttemptCount;
 import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Failure;
 import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.ring.PartitionMap;
 import io.murmur.core.ring.Partitions;
+import io.murmur.core.value.CausalPast;
 import io.murmur.core.value.OperationId;
-import io.murmur.core.value.change.Lifetime;
 import io.murmur.core.value.change.Mutation;
+import io.murmur.core.version.VersionVector;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.PartitionPlan;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 final class RaftOperationsTest {
 
-    /// The outcome of an operation that its leader leaves unanswered.
-    private static Outcome afterTimeout(ClientOperation operation) {
-        var map = new PartitionMap(
-                1, new Partitions(1), List.of(new PartitionMap.ReplicaSet(1, List.of(new NodeId(1)))));
-        var plan = new PartitionPlan(new Namespaces(Namespace.led("default", 1, true), List.of()), map);
-        var commands = new ClientCommands(Runnable::run, new ClientCommands.Limits(10, 1 << 20));
-        commands.open((_, call, _) -> commands.gaveUp(call.id(), true));
-        List<Outcome> outcomes = new ArrayList<>();
-        new RaftOperations((_, _, _) -> {}, () -> plan, commands)
-                .submit(operation, 3_600_000, (outcome, _) -> outcomes.add(outcome));
-        return outcomes.getFirst();
-    }
-
+    /// During a rolling upgrade the leader may not know the command that deletes without an event.
     @Test
-    void onlyAWriteThatTimesOutIsUnknown() {
-        Outcome notExecuted = new Outcome.Failed(Failure.TRY_AGAIN);
-        assertEquals(notExecuted, afterTimeout(new ClientOperation.Count(0)));
-        assertEquals(notExecuted, afterTimeout(new ClientOperation.List(0, 0, 10, 0)));
-        assertEquals(notExecuted, afterTimeout(new ClientOperation.Get(Key.of("k"), 0)));
-        var delete = new ClientOperation.Put(
-                Key.of("k"), Mutation.of(null, Lifetime.PLAIN), null, new OperationId(1, 1), AttemptCount.ONLY, 0);
-        assertEquals(new Outcome.Failed(Failure.UNKNOWN), afterTimeout(delete));
+    void flushesWithDelWhereTheLeaderIsOfAnEarlierVersion() {
+        NodeId leader = new NodeId(1);
+        Partitions partitions = new Partitions(1);
+        PartitionPlan plan = new PartitionPlan(
+                new Namespaces(Namespace.led("default", 1, true), List.of()),
+                new PartitionMap(1, partitions, List.of(new PartitionMap.ReplicaSet(1, List.of(leader)))));
+        Queue<Runnable> tasks = new ArrayDeque<>();
+        List<String> sent = new ArrayList<>();
+        ClientCommands commands = new ClientCommands(tasks::add, new ClientCommands.Limits(10, 1 << 20));
+        commands.open((_, call, _) -> {
+            sent.add(call.commands().getFirst().text(0));
+            Reply reply = sent.getLast().equals("DEL")
+                    ? Reply.number(1)
+                    : new Reply.Failure("NOTSUPPORTED", "the leader does not know it");
+            tasks.add(() -> commands.answered(call.id(), reply, new Served(leader, 0)));
+        });
+        List<Outcome> outcomes = new ArrayList<>();
+
+        new RaftOperations(new MemoryOperations(partitions, Runnable::run), () -> plan, commands)
+                .submit(
+                        new ClientOperation.Put(
+                                Key.of("a"), new Mutation.Delete(), null, new OperationId(1, 1), AttemptCount.ONLY, 0),
+                        60_000,
+                        (outcome, _) -> outcomes.add(outcome));
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+
+        assertEquals(List.of("KV.FLUSH", "DEL"), sent);
+        assertEquals(List.of(new Outcome.Written(CausalPast.of(VersionVector.EMPTY), true)), outcomes);
     }
 }
