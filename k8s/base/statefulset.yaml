@@ -91,7 +91,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # Of this node only: formed, recovered, accepting. Not "is there a quorum": else an outage would empty the service.
+          # Of this node only: formed, caught up, accepting. Not "is there a quorum": else an outage would empty the service.
           readinessProbe:
             httpGet:
               path: /health/ready

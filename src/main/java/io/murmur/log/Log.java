@@ -105,6 +105,11 @@ public final class Log implements AutoCloseable {
         return last;
     }
 
+    /// The first record of the segment that is being written. Only earlier records can be released.
+    public long firstOfSegment() {
+        return current.firstRecord();
+    }
+
     /// How long a record may be: it must fit into a segment.
     public int recordBytesMax() {
         return (int) Math.min(Integer.MAX_VALUE - 8L, ((long) settings.sectors() - Sector.PAGE) * Sector.ROOM);

@@ -226,6 +226,7 @@ final class RaftPartitions implements AutoCloseable {
         busyLinks = around.busyLinks();
         watch = new ShardWatch(
                 loop, opened::isWaitingForRoom, settings.commands().millis() + STUCK_MARGIN_MILLIS, around.busyLinks());
+        data.reclaimer().add(opened::reclaim);
         scrub = reading;
         shard = opened;
         loop.execute(() -> commands.open(opened::call));

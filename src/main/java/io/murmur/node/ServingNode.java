@@ -53,6 +53,7 @@ import io.murmur.server.http.RecoveryService;
 import io.murmur.server.redis.RedisServer;
 import io.murmur.server.redis.statistics.NodeStatistics;
 import io.murmur.storage.DataDirectory;
+import io.murmur.storage.Room;
 import io.murmur.storage.StateFile;
 import io.murmur.tls.ServerTls;
 import java.io.IOException;
@@ -260,7 +261,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private ReplicaSupplies supplies() {
         DataDirectory dataDirectory = opened.dataDirectory();
         var decider = new LaneDecider(cluster, settings.replica(), Safeguards.ALL);
-        var gate = new ReplicaGate(dataDirectory::hasRoom, this::answers, tracker::isClockOff, recoveries::isFilling);
+        var gate = new ReplicaGate(
+                dataDirectory::hasRoom,
+                () -> dataDirectory.room() != Room.NONE,
+                this::answers,
+                tracker::isClockOff,
+                recoveries::isFilling);
         return new ReplicaSupplies(
                 dataDirectory.identity().actor(),
                 dataDirectory,

@@ -13,7 +13,8 @@ import java.util.TreeMap;
 ///
 /// An idle Raft group sends no messages, so a restarted replica would not learn what it has missed, nor which of its
 /// entries are committed. So each replica asks for the leader until it has caught up once. If there is no leader, the
-/// preferred replica stands for election first, and the others a moment later.
+/// preferred replica stands for election first, and the others a moment later. A replica that cannot win, because
+/// it lacks entries or has lost data, then urges the others to stand.
 public final class CatchUp {
 
     /// A replica that has not caught up since the start.
@@ -23,6 +24,7 @@ public final class CatchUp {
 
     private static final int ASK_EVERY_TICKS = 2;
     private static final int STAND_AFTER_TICKS = 4;
+    private static final int URGE_EVERY_TICKS = 9;
 
     /// A group that elects no leader for so long, although a majority is reachable, is not reported any more.
     private static final int GIVE_UP_TICKS = 10_000 / DiskWatch.TICK_MILLIS;
@@ -87,10 +89,13 @@ public final class CatchUp {
 
     /// Also called when the map changes, since a node that has lost data may be given further groups.
     void noteVoters(Map<Integer, Replicas> groups, Map<Integer, HostedPartition> hosted) {
-        isRebuilt = groups.entrySet().stream()
+        List<Integer> lacking = groups.entrySet().stream()
                 .filter(group -> group.getValue().whole().contains(self))
-                .map(group -> hosted.get(group.getKey()))
-                .allMatch(one -> one != null && one.isVoter());
+                .map(Map.Entry::getKey)
+                .filter(group -> !(hosted.get(group) instanceof HostedPartition one && one.isVoter()))
+                .toList();
+        lacking.forEach(group -> waiting.putIfAbsent(group, 0));
+        isRebuilt = lacking.isEmpty();
     }
 
     /// @return whether the replica may still catch up
@@ -107,6 +112,9 @@ public final class CatchUp {
                     .limit(1)
                     .anyMatch(self::equals);
             shard.touch(one).seekLeader(isPreferred || leaderless > STAND_AFTER_TICKS);
+        }
+        if (leaderless > 0 && leaderless % URGE_EVERY_TICKS == 0) {
+            shard.touch(one).urgeElection();
         }
         return leaderless < GIVE_UP_TICKS;
     }

@@ -3,7 +3,6 @@ package io.murmur.shard;
 import io.murmur.core.dialogue.Quorums;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +18,7 @@ final class DiskStates {
     /// What a disk is good for.
     enum State {
         FINE('f'),
-        /// It is down to its reserve. Its replicas take part, but no write is begun that needs them.
+        /// It is down to its reserve. Its replicas take part, but only in writes that remove something.
         NEARLY_FULL('n'),
         /// Its replicas pause until there is room.
         FULL('u'),
@@ -83,7 +82,9 @@ final class DiskStates {
     }
 
     /// Whether enough replicas for a write can be reached, but too few of them have room.
-    boolean lacksRoom(List<NodeId> members) {
+    ///
+    /// @param usesReserve whether the write may use the reserve
+    boolean lacksRoom(List<NodeId> members, boolean usesReserve) {
         if (own == State.FINE && heard.isEmpty()) {
             return false;
         }
@@ -93,6 +94,9 @@ final class DiskStates {
                 .filter(state -> state != State.DAMAGED)
                 .toList();
         int majority = Quorums.majorityOf(members.size());
-        return reached.size() >= majority && Collections.frequency(reached, State.FINE) < majority;
+        long withRoom = reached.stream()
+                .filter(state -> usesReserve ? state.takesPart() : state == State.FINE)
+                .count();
+        return reached.size() >= majority && withRoom < majority;
     }
 }

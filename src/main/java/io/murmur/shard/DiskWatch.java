@@ -70,9 +70,12 @@ final class DiskWatch {
         return room.get();
     }
 
-    /// Whether commands would write, though too few of the replicas have room.
+    /// Whether commands would write, though too few of the replicas have room. Removals may use the reserve.
     boolean refuses(List<Request> commands, List<NodeId> members) {
-        return states.lacksRoom(members) && commands.stream().anyMatch(isWrite);
+        return states.lacksRoom(members, false)
+                && commands.stream()
+                        .filter(isWrite)
+                        .anyMatch(write -> !Removals.include(write) || states.lacksRoom(members, true));
     }
 
     /// Whether the replicas of this node take messages.

@@ -11,6 +11,9 @@ final class EntryPlaces {
 
     private final ArrayDeque<Place> places = new ArrayDeque<>();
 
+    /// The last record that has repeated all entries that are not settled; 0 if none has.
+    private long repeatedIn;
+
     /// A record of the node's log has this for the partition.
     void note(RaftRecord written, long record) {
         if (written instanceof RaftRecord.Entries(var entries)) {
@@ -18,9 +21,19 @@ final class EntryPlaces {
         }
     }
 
+    /// This record repeats all entries that are not settled, so earlier ones are not needed once it is synced.
+    void repeat(long record) {
+        repeatedIn = record;
+    }
+
     /// The first record with an entry behind `settled`; the greatest number if there is none.
-    long neededFrom(long settled) {
-        while (!places.isEmpty() && places.getFirst().lastIndex() <= settled) {
+    ///
+    /// @param synced the last record that is on the disk
+    long neededFrom(long settled, long synced) {
+        long replaced = repeatedIn <= synced ? repeatedIn : 0;
+        while (!places.isEmpty()
+                && (places.getFirst().lastIndex() <= settled
+                        || places.getFirst().record() < replaced)) {
             places.removeFirst();
         }
         return places.isEmpty() ? Long.MAX_VALUE : places.getFirst().record();

@@ -4,19 +4,25 @@ import io.murmur.consensus.partition.PartitionMessage;
 import io.murmur.consensus.partition.PartitionReplica;
 import io.murmur.consensus.partition.PartitionStep;
 import io.murmur.consensus.partition.WantedRows;
+import io.murmur.consensus.raft.LogEntry;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
+import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.Replicas;
 import io.murmur.core.machine.InvariantViolation;
 import io.murmur.core.machine.Message;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Now;
 import io.murmur.storage.partition.StoredRows;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /// A replica of a shard, and how it reaches the shard.
 final class HostedPartition implements PartitionStep {
+
+    private static final int ENTRY_HEAD_BYTES_MAX = 16;
 
     final int number;
     final RecentRows rows;
@@ -106,6 +112,10 @@ final class HostedPartition implements PartitionStep {
     boolean hasLeader() {
         NodeId leader = replica.log().leader();
         return leader != null && isReachable(leader);
+    }
+
+    void urgeElection() {
+        replica.urgeElection(this);
     }
 
     void seekLeader(boolean mayStand) {
@@ -207,8 +217,28 @@ final class HostedPartition implements PartitionStep {
     }
 
     /// The first record of the log that this partition still needs.
-    long neededFrom() {
-        return places.neededFrom(settledIndex);
+    ///
+    /// @param synced the last record that is on the disk
+    long neededFrom(long synced) {
+        return places.neededFrom(settledIndex, synced);
+    }
+
+    /// Writes the entries that are not settled into the next record again, so that older records can be released. Call
+    /// it when the settled rows are flushed. The entries must fit into one record: a part would cut off the rest.
+    void repeatEntries(long nextRecord, long bytesMax) {
+        RaftReplica log = replica.log();
+        List<LogEntry> open = new ArrayList<>();
+        long bytes = 0;
+        for (long index = Math.max(settledIndex, log.baseIndex()) + 1; index <= log.lastIndex(); index++) {
+            open.add(log.entry(index));
+            bytes += open.getLast().payload().length() + ENTRY_HEAD_BYTES_MAX;
+        }
+        if (bytes <= bytesMax) {
+            places.repeat(nextRecord);
+            if (!open.isEmpty()) {
+                write(new RaftRecord.Entries(open));
+            }
+        }
     }
 
     @Override

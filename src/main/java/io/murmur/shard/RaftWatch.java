@@ -148,7 +148,7 @@ final class RaftWatch {
     }
 
     private boolean canWrite(int group) {
-        return reachesMajority(group) && !shard.disk.states.lacksRoom(votersOf(group));
+        return reachesMajority(group) && !shard.disk.states.lacksRoom(votersOf(group), false);
     }
 
     private boolean reachesMajority(int group) {

@@ -28,6 +28,8 @@ final class Settler {
     /// About how much has changed that is in no rows on disk, and so in memory.
     private long bytes;
     private long flushNanos;
+    /// The last record of the log at the previous flush.
+    private long flushedRecord;
 
     /// @param bytesMax with so much the changes are written at once; with twice as much nothing more is taken
     Settler(
@@ -127,11 +129,25 @@ final class Settler {
         done.partitions().forEach(one -> shard.touch(one).endSettling());
         if (done.isFlushed()) {
             flushNanos = shard.now().nanosAfterMillis(FLUSH_MILLIS);
-            long needed = done.last() + 1;
-            for (HostedPartition one : partitions) {
-                needed = Math.min(needed, one.neededFrom());
-            }
-            log.release(needed);
+            release(done.last());
         }
+    }
+
+    /// Releases the records up to `last`, except those with entries that are not settled.
+    ///
+    /// A group that has no leader or no majority cannot settle its last entries. It would keep the log of all other
+    /// groups for as long, so its entries are moved to the end of the log.
+    private void release(long last) {
+        long needed = last + 1;
+        long stale = Math.min(flushedRecord + 1, log.firstOfSegment());
+        for (HostedPartition one : partitions) {
+            long first = one.neededFrom(last);
+            needed = Math.min(needed, first);
+            if (first < stale && shard.mayRepeatEntries()) {
+                shard.touch(one).repeatEntries(log.last() + 1, log.recordBytesMax() / 2);
+            }
+        }
+        flushedRecord = last;
+        log.release(needed);
     }
 }

@@ -48,6 +48,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -91,7 +92,7 @@ public final class Shard implements AutoCloseable {
     final Budget copying;
     /// Not complete while damaged files are being replaced.
     private CompletableFuture<StoredShard> files;
-    private StoredRows stored;
+    private volatile StoredRows stored;
     private RowCache cache;
     private Log log;
     private final Map<Integer, HostedPartition> partitions = new LinkedHashMap<>();
@@ -318,6 +319,10 @@ public final class Shard implements AutoCloseable {
         return disk.takesPart() && log.hasRoom() && isRecordShort();
     }
 
+    boolean mayRepeatEntries() {
+        return mayExpire() && settings.raft().safeguards().has(Safeguard.RELEASE_IDLE_LOG);
+    }
+
     private void expire() {
         for (HostedPartition one : partitions.values()) {
             if (mayExpire()) {
@@ -390,6 +395,11 @@ public final class Shard implements AutoCloseable {
     /// How far the replicas have caught up since the start. On any thread.
     public CatchUp afterStart() {
         return afterStart;
+    }
+
+    /// See [StoredRows#reclaim]. On any thread.
+    public boolean reclaim(LongPredicate fits) throws IOException {
+        return stored.reclaim(fits);
     }
 
     /// How much of the log is on the disk. On any thread.

@@ -75,6 +75,10 @@ final class StoredShard {
                 }
             });
             log = Log.open(folder.resolve("log"), settings.log(), rows.knownRecord(), this::replay, listener);
+            if (partitions.values().stream().anyMatch(one -> one.log().hasGap())) {
+                log.close();
+                throw new IOException("the log in " + folder + " lacks entries that its rows do not include");
+            }
             if (!reset.isEmpty()) {
                 rows.reset(reset, log.last() + 1);
                 reset.values().removeIf(Objects::isNull);

@@ -51,6 +51,7 @@ public final class DataDirectory implements AutoCloseable {
     private final StorageCounters counters;
     private final ObjectTable objects;
     private final ThreadPoolExecutor readers;
+    private final SpaceReclaimer reclaimer;
     private final long openedChain;
     private final RandomGenerator random;
     private Identity identity;
@@ -82,6 +83,8 @@ public final class DataDirectory implements AutoCloseable {
                         .daemon(true)
                         .factory());
         this.objects = new ObjectTable(database);
+        this.reclaimer = new SpaceReclaimer(space);
+        reclaimer.add(fits -> database.reclaim(fits, !space.hasRoom()));
         committer.start();
     }
 
@@ -185,6 +188,11 @@ public final class DataDirectory implements AutoCloseable {
         return space.hasRoom();
     }
 
+    /// Frees the space of deleted keys when the disk is nearly full.
+    public SpaceReclaimer reclaimer() {
+        return reclaimer;
+    }
+
     /// How much room the disk has now.
     public Room room() {
         return space.room();
@@ -273,6 +281,7 @@ public final class DataDirectory implements AutoCloseable {
             return;
         }
         try {
+            reclaimer.close();
             space.close();
             committer.close();
             readers.shutdown();

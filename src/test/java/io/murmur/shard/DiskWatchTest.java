@@ -107,6 +107,21 @@ final class DiskWatchTest {
         ShardWorkload.assertHolds(shards, 0, STEPS);
     }
 
+    @Test
+    void deletesWhileAllDisksAreDownToTheirReserveButNotBelow() {
+        for (int place = 0; place < 3; place++) {
+            shards.watchDisk(place);
+            shards.setRoom(place, Room.RESERVE);
+            awaitState(place, DiskStates.State.NEARLY_FULL);
+        }
+        assertEquals(new Reply.Whole(1), shards.ask(0, 0, 1, "del", "count").join());
+        for (int place = 0; place < 2; place++) {
+            shards.setRoom(place, Room.NONE);
+            awaitState(place, DiskStates.State.FULL);
+        }
+        assertEquals(ShardClients.DISK_FULL, shards.ask(2, 1, 1, "DEL", "count").join());
+    }
+
     /// Restarts a node, so that it has no row in memory, and changes a byte of a value in its files.
     private void corrupt(int place) throws IOException {
         shards.await(

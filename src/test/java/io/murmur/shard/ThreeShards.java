@@ -44,6 +44,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -121,14 +122,13 @@ final class ThreeShards implements AutoCloseable {
     long incarnation = 1;
     /// For the next starts: whether blank disks are new.
     boolean isWhole = true;
+    /// For the next starts.
+    Safeguards safeguards = Safeguards.ALL;
+
     final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
     /// Completed with the first of the failures.
     final CompletableFuture<String> failed = new CompletableFuture<>();
-
-    /// Completed with the message of the first node that stops because its disk was rolled back.
-    final CompletableFuture<String> rolledBack = new CompletableFuture<>();
-
     private final TreeMap<Integer, Replicas> partitions = new TreeMap<>();
     private volatile List<NodeId> cut = List.of();
 
@@ -170,7 +170,7 @@ final class ThreeShards implements AutoCloseable {
                     failures.add(message);
                     failed.complete(message);
                 },
-                rolledBack::complete);
+                failures::add);
         on(node, () -> {
             Shard shard = new Shard(folderOf(place), settingsOf(node), supplies);
             shard.reportTo(node.figures, node.commits, NAMES);
@@ -180,7 +180,7 @@ final class ThreeShards implements AutoCloseable {
 
     private ShardSettings settingsOf(Node node) {
         return new ShardSettings(
-                new RaftSettings(100, 200, 1 << 18, 1_000, 1 << 20, Safeguards.ALL),
+                new RaftSettings(100, 200, 1 << 18, 1_000, 1 << 20, safeguards),
                 new CallerSettings(10, 500, Safeguards.ALL),
                 new LogSettings(SEGMENT_BYTES, 1, 1, _ -> node.hasRoomForSegments, Runnable::run, Safeguards.ALL),
                 1 << 20,
@@ -229,6 +229,12 @@ final class ThreeShards implements AutoCloseable {
 
     void setRoomForSegments(int place, boolean hasRoom) {
         nodes.get(place).hasRoomForSegments = hasRoom;
+    }
+
+    /// Runs an action on the thread of a node's shard.
+    void on(int place, Consumer<Shard> action) {
+        Node node = nodes.get(place);
+        on(node, () -> action.accept(Objects.requireNonNull(node.shard)));
     }
 
     /// Waits until something holds for the shard of a node.

@@ -219,7 +219,11 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         }
         supplies.statistics().decided(batch.size());
         var handle = new LaneCommand.Handle(
-                supplies.cluster().get(), batch, supplies.gate().closedForChanges(), corrections);
+                supplies.cluster().get(),
+                batch,
+                supplies.gate().closedForChanges(),
+                corrections,
+                supplies.gate().takesRemovals());
         corrections.clear();
         return carryOut(
                 supplies.decider().decide(state, handle, supplies.clock().now()));

@@ -9,24 +9,31 @@ import org.jspecify.annotations.Nullable;
 /// Tells what the replicas of this node may do at the moment. Thread-safe.
 ///
 /// While the data directory lacks data, or may be an old copy or that of a running node, replicas apply merges but do
-/// not answer reads or acknowledge writes. If the disk is full, they refuse all changes. If the clock of the node is
-/// wrong, they create no events.
+/// not answer reads or acknowledge writes. If the disk is full, they refuse all changes but removals. If the clock of
+/// the node is wrong, they create no events.
 public final class ReplicaGate {
 
     private final BooleanSupplier hasRoom;
+    private final BooleanSupplier hasReserve;
     private final BooleanSupplier answers;
     private final BooleanSupplier isClockOff;
     private final BooleanSupplier recovers;
 
     /// For a cluster in which no data directory was declared lost.
     public ReplicaGate(BooleanSupplier hasRoom, BooleanSupplier answers, BooleanSupplier isClockOff) {
-        this(hasRoom, answers, isClockOff, () -> false);
+        this(hasRoom, () -> false, answers, isClockOff, () -> false);
     }
 
+    /// @param hasReserve whether a full disk still has enough of its reserve for removals
     /// @param answers false while the data directory is incomplete, or no other node has confirmed this one's start
     /// @param recovers whether it is being filled after data directories were declared lost
     public ReplicaGate(
-            BooleanSupplier hasRoom, BooleanSupplier answers, BooleanSupplier isClockOff, BooleanSupplier recovers) {
+            BooleanSupplier hasRoom,
+            BooleanSupplier hasReserve,
+            BooleanSupplier answers,
+            BooleanSupplier isClockOff,
+            BooleanSupplier recovers) {
+        this.hasReserve = hasReserve;
         this.recovers = recovers;
         this.hasRoom = hasRoom;
         this.answers = answers;
@@ -46,6 +53,11 @@ public final class ReplicaGate {
         addIf(lacking, Refusal.BOOTSTRAPPING, reasons);
         addIf(off, Refusal.CLOCK_AHEAD, reasons);
         return reasons;
+    }
+
+    /// Whether the disk is full, but takes changes that delete keys or elements.
+    boolean takesRemovals() {
+        return !hasRoom.getAsBoolean() && hasReserve.getAsBoolean();
     }
 
     private static void addIf(boolean holds, Refusal reason, Set<Refusal> reasons) {

@@ -173,6 +173,11 @@ public final class PartitionReplica {
         react(step);
     }
 
+    /// See [RaftReplica#urgeElection].
+    public void urgeElection(PartitionStep step) {
+        raft.urgeElection(step);
+    }
+
     /// This node has no part in the log any more. Those who wait for it are sent elsewhere.
     public void leave(PartitionStep step) {
         if (led != null) {

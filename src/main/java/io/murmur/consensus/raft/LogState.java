@@ -18,6 +18,8 @@ public final class LogState {
     /// Whether the last entry of a replay was left out. Then so are those that follow it.
     private boolean isReplaced;
 
+    private boolean hasGap;
+
     private LogState(Membership membership, Safeguards safeguards) {
         this.safeguards = safeguards;
         this.membership = membership;
@@ -46,6 +48,7 @@ public final class LogState {
             }
             case RaftRecord.Entries(var added) -> added.forEach(this::put);
             case RaftRecord.Filled(var index, var indexTerm, var suspensions) -> {
+                hasGap = false;
                 if (suspensions < membership.suspensions()) {
                     return;
                 }
@@ -79,9 +82,17 @@ public final class LogState {
             entries.cutFrom(from);
         }
         isReplaced = entry.term() < entries.lastTerm() || (isReplaced && entry.index() > entries.lastIndex() + 1);
-        if (entry.index() == from && !(isReplaced && safeguards.has(Safeguard.REPLAY_NO_OLDER_TERM))) {
+        boolean isNew = entry.index() == from && !(isReplaced && safeguards.has(Safeguard.REPLAY_NO_OLDER_TERM));
+        hasGap = isNew && from > entries.lastIndex() + 1;
+        if (isNew && !hasGap) {
             entries.append(entry);
         }
+    }
+
+    /// Whether a replay has skipped entries because those before them were missing, and no later record has repeated
+    /// them. A log whose entries were moved to its end may begin with such a gap, but must not end with one.
+    public boolean hasGap() {
+        return hasGap;
     }
 
     RecentEntries entries() {

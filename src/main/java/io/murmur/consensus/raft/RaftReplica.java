@@ -367,6 +367,12 @@ public final class RaftReplica {
         }
     }
 
+    /// Makes the other replicas elect a leader if they have none, since this one cannot win.
+    public void urgeElection(RaftStep step) {
+        // A replica that does not lead answers this question by standing for election.
+        sendToAll(new RaftMessage.AskCaughtUp(state.term()), step);
+    }
+
     /// The first `mark` records are on disk, see [#written].
     public void synced(long mark, RaftStep step) {
         disk.synced(mark);

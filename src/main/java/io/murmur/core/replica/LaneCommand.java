@@ -2,6 +2,7 @@ package io.murmur.core.replica;
 
 import io.murmur.core.replica.event.ReplicaEvent;
 import io.murmur.core.ring.ClusterState;
+import io.murmur.core.value.change.Mutation;
 import io.murmur.core.value.change.Refusal;
 import java.util.Collections;
 import java.util.List;
@@ -19,12 +20,17 @@ public sealed interface LaneCommand {
     ///     other changes, too. With [Refusal#BOOTSTRAPPING] merges are applied but not acknowledged, and operation
     ///     lookups are refused
     /// @param corrections of Merkle trees, computed from the table and the state before this batch
+    /// @param takesRemovals whether a disk that is full still has room for changes that delete keys or elements
     record Handle(
-            ClusterState cluster, List<Loaded> batch, Set<Refusal> closed, List<ReplicaEvent.TreeCorrected> corrections)
+            ClusterState cluster,
+            List<Loaded> batch,
+            Set<Refusal> closed,
+            List<ReplicaEvent.TreeCorrected> corrections,
+            boolean takesRemovals)
             implements LaneCommand {
 
         public Handle(ClusterState cluster, List<Loaded> batch, Set<Refusal> closed) {
-            this(cluster, batch, closed, List.of());
+            this(cluster, batch, closed, List.of(), false);
         }
 
         public Handle {
@@ -41,6 +47,18 @@ public sealed interface LaneCommand {
         @Nullable
         Refusal closedForCreating() {
             return closed.isEmpty() ? null : Collections.min(closed);
+        }
+
+        /// The same for the event of one write.
+        @Nullable
+        Refusal closedFor(Mutation write) {
+            if (takesRemovals && write.isRemoval() && !(write instanceof Mutation.Expire)) {
+                return closed.stream()
+                        .filter(reason -> reason != Refusal.DISK_FULL)
+                        .findFirst()
+                        .orElse(null);
+            }
+            return closedForCreating();
         }
     }
 

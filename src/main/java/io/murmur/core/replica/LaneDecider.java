@@ -122,7 +122,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     private void handle(BatchDraft draft, LaneCommand.Handle handle, Now now) {
         handle.corrections().forEach(correction -> draft.record(new Recorded(correction, null, true)));
         CreateEventStep create = new CreateEventStep(draft, namespaces, rules);
-        MergeStep merge = new MergeStep(draft, namespaces, limits, safeguards, handle.isClosedBy(Refusal.DISK_FULL));
+        MergeStep merge = new MergeStep(draft, namespaces, limits, safeguards, handle);
         PurgeStep purge = new PurgeStep(draft, namespaces, handle.cluster(), limits, safeguards);
         for (Loaded loaded : handle.batch()) {
             Routing routing = loaded.request().routing();
@@ -191,7 +191,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     /// data, it does not: its answers could be wrong.
     private static @Nullable Refusal refusalOf(LaneCommand.Handle handle, ReplicaRequest.Change request) {
         return switch (request) {
-            case ReplicaRequest.CreateEvent _ -> handle.closedForCreating();
+            case ReplicaRequest.CreateEvent create -> handle.closedFor(create.mutation());
             case ReplicaRequest.Merge _, ReplicaRequest.MergeChange _, ReplicaRequest.Release _ -> null;
             case ReplicaRequest.FillVoid _,
                     ReplicaRequest.RemovePurged _,

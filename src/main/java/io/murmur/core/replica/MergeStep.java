@@ -28,8 +28,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Decides one merge. Refused only if it would change something and the disk is full; never deduplicated: replication
-/// and repair are the same thing.
+/// Decides one merge. It is refused only if the disk has no room for the change. It is never deduplicated, since
+/// replication and repair are the same thing.
 final class MergeStep {
 
     private static final int FEW = 8;
@@ -39,6 +39,7 @@ final class MergeStep {
     private final ReplicaLimits limits;
     private final Safeguards safeguards;
     private final boolean diskFull;
+    private final boolean takesRemovals;
     private final ObjectMerge merge;
 
     MergeStep(
@@ -46,8 +47,9 @@ final class MergeStep {
             NamespaceSource namespaces,
             ReplicaLimits limits,
             Safeguards safeguards,
-            boolean diskFull) {
-        this.diskFull = diskFull;
+            LaneCommand.Handle batch) {
+        this.diskFull = batch.isClosedBy(Refusal.DISK_FULL);
+        this.takesRemovals = batch.takesRemovals();
         this.draft = draft;
         this.namespaces = namespaces;
         this.limits = limits;
@@ -94,7 +96,7 @@ final class MergeStep {
         List<OperationId> operations = newOperations(replica, request.object(), row);
         boolean isIndexed = loaded.damage() == null || draft.hasChanged(request.key());
         if (!dots.isEmpty() || !operations.isEmpty() || !after.equals(current) || !isIndexed) {
-            if (diskFull) {
+            if (diskFull && !(takesRemovals && addsNoValue(current, after))) {
                 draft.refuse(loaded, Refusal.DISK_FULL);
                 return;
             }
@@ -103,6 +105,10 @@ final class MergeStep {
             record(replica, row, new News(dots, operations), new Effects(row.count(), digest, !isSameRow), now);
         }
         draft.replyStored(loaded, UnseenBySender.of(after, request.object(), request.applied()));
+    }
+
+    private static boolean addsNoValue(StoredObject before, StoredObject after) {
+        return after.siblings().stream().noneMatch(sibling -> sibling.isValue() && !before.holds(sibling.dot()));
     }
 
     /// Lets what other replicas hold take the place of rows that are not as they were written. Of the events

@@ -11,6 +11,7 @@ import io.murmur.consensus.partition.WantedRows;
 import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.storage.rocks.Compactions;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.NativeLibrary;
 import io.murmur.storage.rocks.WriteOperations;
@@ -28,6 +29,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractImmutableNativeReference;
@@ -119,6 +121,8 @@ public final class StoredRows implements AutoCloseable {
                 .setParanoidChecks(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setWriteBufferSize(bufferBytes)
+                // Level 0 is merged with all of the base level, and that has to fit into the reserve of the disk.
+                .setMaxBytesForLevelBase(4 * bufferBytes)
                 .setMaxOpenFiles(OPEN_FILES_MAX)
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(own(new LRUCache(cacheBytes)))
@@ -295,6 +299,18 @@ public final class StoredRows implements AutoCloseable {
                 .putLong(order)
                 .put(key.bytes())
                 .array();
+    }
+
+    /// Runs one step of [Compactions], on any thread.
+    public boolean reclaim(LongPredicate fits) throws IOException {
+        loading.readLock().lock();
+        try {
+            return !isClosed && Compactions.step(rocks, rocks.getDefaultColumnFamily(), fits);
+        } catch (RocksDBException failed) {
+            throw new IOException("rows cannot be compacted: " + failed.getMessage(), failed);
+        } finally {
+            loading.readLock().unlock();
+        }
     }
 
     /// The files that hold rows now. Call it [#whileOpen].

@@ -10,6 +10,7 @@ import java.util.Properties;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -20,6 +21,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.LRUCache;
 import org.rocksdb.ReadOptions;
@@ -237,6 +239,32 @@ public final class Database implements BatchWriter, AutoCloseable {
             rocks.syncWal();
         } catch (RocksDBException cause) {
             throw new StorageFailure("the log cannot be synced", cause);
+        } finally {
+            held.unlock();
+        }
+    }
+
+    /// Runs one step of [Compactions]. If none is left, it flushes deletions that are in memory, for the next call.
+    ///
+    /// @param mayFlush false once the disk has room again, since a busy node always has such deletions
+    public boolean reclaim(LongPredicate fits, boolean mayFlush) throws StorageFailure {
+        Lock held = enter();
+        try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
+            for (ColumnFamilyHandle family : families) {
+                if (Compactions.step(rocks, family, fits)) {
+                    return true;
+                }
+            }
+            for (ColumnFamilyHandle family : families) {
+                if (mayFlush
+                        && rocks.getLongProperty(family, "rocksdb.num-deletes-active-mem-table") > 0
+                        && fits.test(rocks.getLongProperty(family, "rocksdb.cur-size-all-mem-tables"))) {
+                    rocks.flush(waiting, family);
+                }
+            }
+            return false;
+        } catch (RocksDBException cause) {
+            throw new StorageFailure("the database cannot be compacted", cause);
         } finally {
             held.unlock();
         }

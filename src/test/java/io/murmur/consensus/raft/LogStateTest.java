@@ -62,4 +62,16 @@ class LogStateTest {
         replay(46, 2);
         assertEquals(2, state.entries().lastTerm(), "noticed that it would vote for who lacks term 3");
     }
+
+    /// The record with entry 46 was released, since a later one repeats it.
+    @Test
+    void replayMayBeginWithAGapThatRepeatedEntriesClose() {
+        replay(47, 3);
+        assertTrue(state.hasGap());
+        assertEquals(45, state.entries().lastIndex());
+        replay(46, 3);
+        replay(47, 3);
+        assertFalse(state.hasGap());
+        assertEquals(47, state.entries().lastIndex());
+    }
 }

@@ -20,6 +20,7 @@ final class RaftFormatTest {
     void keepsItsBinaryFormat() {
         assertGolden("0805", new RaftMessage.AskCaughtUp(5));
         assertGolden("0905", new RaftMessage.CaughtUp(5));
+        assertGolden("0b05ac0204", new RaftMessage.Acknowledged(5, 300, 4));
         assertGolden("0605", new RaftMessage.Probe(5));
         assertGolden("0aac02" + "0605", new RaftMessage.InEpoch(300, new RaftMessage.Probe(5)));
     }

@@ -414,7 +414,10 @@ class RaftReplicaTest {
         long index = a.append("x");
         TestReplica.settle(a, b, c);
         a.raft.receive(b.node, RaftMessage.Appended.mismatch(a.raft.term(), 0), a);
-        assertTrue(a.sent.isEmpty(), "it is not answered at once");
+        assertEquals(
+                List.of(new TestReplica.Sent(b.node, new RaftMessage.Acknowledged(1, index, 1))),
+                a.sent,
+                "it gets no entries at once, only a message that it does not answer");
         a.append("y");
         a.pass(TestReplica.PATIENCE_MILLIS);
         TestReplica.settle(a, b, c);

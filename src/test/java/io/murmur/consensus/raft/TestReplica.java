@@ -62,6 +62,12 @@ final class TestReplica implements RaftStep {
         raft = start(true);
     }
 
+    /// Starts with a disk that was rolled back by one record, without knowing it.
+    void restartWithoutLastRecord() {
+        synced.removeLast();
+        restart();
+    }
+
     /// Starts with a blank disk.
     void restartBlank() {
         synced.clear();

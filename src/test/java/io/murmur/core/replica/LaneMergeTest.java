@@ -1,6 +1,7 @@
 package io.murmur.core.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -197,6 +198,29 @@ class LaneMergeTest {
                 ReplicaReply.Memory.SEEN,
                 assertInstanceOf(ReplicaReply.Recalled.class, recalled.getFirst())
                         .memory());
+    }
+
+    @Test
+    void takesOnlyRemovalsWithinTheReserveOfTheDisk() {
+        lane.handle(lane.merge("k", peer.write("k", "v", null), dotOfPeer(1)));
+        Set<Refusal> full = Set.of(Refusal.DISK_FULL);
+        assertFalse(
+                lane.decideWhile(full, true, lane.delete("k", null)).events().isEmpty());
+        assertEquals(
+                List.of(), lane.decideWhile(full, false, lane.delete("k", null)).events());
+        assertEquals(
+                List.of(), lane.decideWhile(full, true, lane.set("k", "", null)).events());
+        assertEquals(
+                List.of(),
+                lane.decideWhile(Set.of(Refusal.DISK_FULL, Refusal.BOOTSTRAPPING), true, lane.delete("k", null))
+                        .events());
+
+        ReplicaRequest.Merge value = lane.merge("k", peer.write("k", "", null), dotOfPeer(2));
+        assertEquals(List.of(), lane.decideWhile(full, true, value).events());
+        peer.handle(peer.delete("k", null));
+        ReplicaRequest.Merge delete = lane.merge("k", peer.row("k"), dotOfPeer(3));
+        assertFalse(lane.decideWhile(full, true, delete).events().isEmpty());
+        assertEquals(List.of(), lane.decideWhile(full, false, delete).events());
     }
 
     /// The replica holds this object, but has lost others.

@@ -195,6 +195,12 @@ final class TestLane {
 
     /// Decides, and changes nothing.
     Decision<Recorded, ReplicaReply> decideWhile(Set<Refusal> closed, ReplicaRequest.Change... requests) {
+        return decideWhile(closed, false, requests);
+    }
+
+    /// Decides, and changes nothing.
+    Decision<Recorded, ReplicaReply> decideWhile(
+            Set<Refusal> closed, boolean takesRemovals, ReplicaRequest.Change... requests) {
         List<Loaded> batch = new ArrayList<>();
         for (ReplicaRequest.Change request : requests) {
             StoredObject object = request instanceof ReplicaRequest.KeyChange ofKey
@@ -202,7 +208,7 @@ final class TestLane {
                     : StoredObject.ABSENT;
             batch.add(new Loaded(sender, request, object));
         }
-        return decider.decide(state, new LaneCommand.Handle(cluster, batch, closed), now());
+        return decider.decide(state, new LaneCommand.Handle(cluster, batch, closed, List.of(), takesRemovals), now());
     }
 
     /// Decides, and stores the decision.

@@ -185,4 +185,17 @@ final class NodeTlsPathTest {
                 () -> nodes.get(0).view().members().stream()
                         .anyMatch(member -> member.name().equals("n2") && !member.reachable()));
     }
+
+    /// A rolling restart must stop at the first such node, or the second one takes the cluster down.
+    @Test
+    void staysUnreadyWithACertificateThatOthersRefuse() throws Exception {
+        startAll("required", "required", "required");
+        nodes.get(0).close();
+        nodes.get(1).close();
+        restart(2, "required", authority.issue("misnamed", "10.1.2.3"));
+        await(
+                "it names the certificate",
+                () -> nodes.get(2).view().readiness().detail().contains("other nodes refuse its certificate"));
+        assertFalse(nodes.get(2).view().readiness().isReady());
+    }
 }

@@ -1,0 +1,96 @@
+package io.murmur.storage.rocks;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactionOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+
+/// Frees the space of deleted rows on a disk that is nearly full.
+///
+/// RocksDB frees it only when a compaction brings a deletion down to the old row, and starts compactions only because
+/// of further writes. Its compaction of a whole range may need gigabytes at once. So this class moves deletions down
+/// one level at a time, in steps that fit on the disk even if they free nothing.
+public final class Compactions {
+
+    private static final long BOTTOM_FILE_BYTES = 64L << 20;
+
+    /// Small files overlap few files of the next level, which keeps the next step small.
+    private static final long UPPER_FILE_BYTES = 4L << 20;
+
+    private record Step(List<LiveFileMetaData> inputs, int level) {
+
+        long bytes() {
+            return inputs.stream().mapToLong(LiveFileMetaData::size).sum();
+        }
+    }
+
+    private Compactions() {}
+
+    /// Runs one compaction, the lowest one first. Blocks.
+    ///
+    /// @param fits whether the disk has room for so many bytes
+    /// @return false if there is no deletion to move, or no room for that
+    public static boolean step(RocksDB rocks, ColumnFamilyHandle family, LongPredicate fits) throws RocksDBException {
+        byte[] name = family.getName();
+        List<LiveFileMetaData> files = rocks.getLiveFilesMetaData().stream()
+                .filter(file -> Arrays.equals(name, file.columnFamilyName()))
+                .toList();
+        int bottom = rocks.numberLevels(family) - 1;
+        Step step = files.stream()
+                .filter(file -> file.numDeletions() > 0 && file.level() < bottom)
+                .sorted(Comparator.comparingInt(LiveFileMetaData::level).reversed())
+                .map(file -> stepOf(file, files, bottom))
+                .filter(one -> one.inputs().stream().noneMatch(LiveFileMetaData::beingCompacted))
+                .filter(one -> fits.test(one.bytes()))
+                .findFirst()
+                .orElse(null);
+        return step != null && run(rocks, family, step, step.level() == bottom ? BOTTOM_FILE_BYTES : UPPER_FILE_BYTES);
+    }
+
+    /// The files of level 0 overlap each other, so they move together.
+    private static Step stepOf(LiveFileMetaData file, List<LiveFileMetaData> all, int bottom) {
+        List<LiveFileMetaData> upper =
+                file.level() == 0 ? all.stream().filter(one -> one.level() == 0).toList() : List.of(file);
+        int level = all.stream()
+                .mapToInt(LiveFileMetaData::level)
+                .filter(one -> one > file.level())
+                .min()
+                .orElse(bottom);
+        Stream<LiveFileMetaData> lower = all.stream()
+                .filter(one -> one.level() == level)
+                .filter(one -> upper.stream().anyMatch(above -> !isBefore(one, above))
+                        && upper.stream().anyMatch(above -> !isBefore(above, one)));
+        return new Step(Stream.concat(upper.stream(), lower).toList(), level);
+    }
+
+    private static boolean isBefore(LiveFileMetaData one, LiveFileMetaData other) {
+        return Arrays.compareUnsigned(one.largestKey(), other.smallestKey()) < 0;
+    }
+
+    private static boolean run(RocksDB rocks, ColumnFamilyHandle family, Step step, long fileBytes)
+            throws RocksDBException {
+        try (CompactionOptions options = new CompactionOptions()) {
+            options.setCompression(CompressionType.LZ4_COMPRESSION).setOutputFileSizeLimit(fileBytes);
+            List<String> names =
+                    step.inputs().stream().map(LiveFileMetaData::fileName).toList();
+            var _ = rocks.compactFiles(options, family, names, step.level(), 0, null);
+            return true;
+        } catch (RocksDBException failed) {
+            Status.Code code =
+                    failed.getStatus() == null ? null : failed.getStatus().getCode();
+            if (code == Status.Code.Aborted || code == Status.Code.InvalidArgument) {
+                // A compaction of RocksDB's own has taken one of the files meanwhile.
+                return false;
+            }
+            throw failed;
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.murmur.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.server.http.NodeView;
+import io.murmur.storage.Directories;
+import io.murmur.storage.partition.RowFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Nodes with every kind of namespace start again after they have missed or lost something.
+final class RestartPathTest {
+
+    private final Path folder;
+
+    @AutoClose
+    private final OperatedNodes nodes;
+
+    RestartPathTest(@TempDir Path folder) throws Exception {
+        this.folder = folder;
+        this.nodes = new OperatedNodes(folder);
+    }
+
+    private void form(int... all) throws Exception {
+        for (int node : all) {
+            nodes.configure(node, all.length, "murmur.formation.founder-wait = 0 s");
+        }
+        nodes.start(all);
+        nodes.awaitInTouch(all);
+        nodes.writeAll(1, "old");
+    }
+
+    private void awaitReady(int node) throws Exception {
+        Clients.await(
+                "n" + node + " is ready",
+                () -> nodes.node(node).view().readiness().isReady());
+    }
+
+    private void assertReadyOnlyWhenItCounts(int node) throws Exception {
+        awaitReady(node);
+        NodeView view = nodes.node(node).view();
+        assertEquals(0, Objects.requireNonNull(view.led()).fetching());
+        assertTrue(
+                view.readiness().detail().matches("serving on port [^;]*"),
+                view.readiness().detail());
+    }
+
+    /// Only `raft` keys are written, and all leaders are restarted, so only the heartbeats can have told.
+    @Test
+    void anOldCopyIsRefusedAndIsReadyOnlyWhenItHasFetchedEverything() throws Exception {
+        form(1, 2, 3);
+        nodes.stop(3);
+        Path older = copyOf(nodes.data(3));
+        nodes.start(3);
+        nodes.awaitInTouch(1, 2, 3);
+        Path memories = nodes.data(1).resolve("memories");
+        for (int saved = 0; saved < 2; saved++) {
+            var before = Files.exists(memories) ? Files.getLastModifiedTime(memories) : null;
+            Clients.await(
+                    "n1 stores what it has heard",
+                    () -> nodes.ask(3, "SET", "together", "new").equals("OK")
+                            && Files.exists(memories)
+                            && !Files.getLastModifiedTime(memories).equals(before));
+        }
+        nodes.stop(3, 2, 1);
+        nodes.restore(3, older);
+        nodes.start(1, 2, 3);
+        Clients.await("n3 stops", () -> !nodes.stops.isEmpty());
+        assertTrue(nodes.stops.getFirst().contains("remembers writes up to"), nodes.stops.getFirst());
+
+        nodes.stop(3);
+        nodes.awaitInTouch(1, 2);
+        nodes.start(3);
+        assertReadyOnlyWhenItCounts(3);
+        nodes.stop(1);
+        Clients.await(
+                "the write is there", () -> nodes.ask(3, "GET", "together").equals("\"new\""));
+    }
+
+    @Test
+    void aNodeWithoutItsRaftFilesIsNoOldCopyAndAloneItIsReady() throws Exception {
+        form(1, 2, 3);
+        long incarnation = nodes.node(3).view().identity().incarnation();
+        nodes.stop(3);
+        Directories.delete(nodes.data(3).resolve(RowFiles.PARTITIONS));
+        nodes.start(3);
+        assertReadyOnlyWhenItCounts(3);
+        assertNotEquals(incarnation, nodes.node(3).view().identity().incarnation());
+        nodes.stop(1);
+        nodes.awaitAll(3, "old");
+        assertEquals(0, nodes.stops.size(), nodes.stops.toString());
+
+        nodes.stop(2, 3);
+        nodes.start(3);
+        awaitReady(3);
+    }
+
+    @Test
+    void theBackupOfASingleNodeServesEveryNamespace() throws Exception {
+        form(1);
+        nodes.stop(1);
+        Path backup = folder.resolve("backup");
+        nodes.backUp(1, backup);
+        nodes.restore(1, backup);
+        nodes.start(1);
+        nodes.awaitInTouch(1);
+        nodes.awaitAll(1, "old");
+    }
+
+    /// One replica is no majority, so it cannot refill the other one without the operator.
+    @Test
+    void oneOfTwoNodesIsRestoredWithRecover() throws Exception {
+        form(1, 2);
+        nodes.stop(2);
+        Path backup = folder.resolve("backup");
+        nodes.backUp(2, backup);
+        nodes.restore(2, backup);
+        nodes.start(2);
+        awaitReady(2);
+        Clients.await(
+                "recover", () -> nodes.recover(1, "--nodes n1,n2 --accept-loss").exitCode() == 0);
+        nodes.awaitAll(2, "old");
+    }
+
+    private Path copyOf(Path data) throws Exception {
+        Path copy = folder.resolve("copy");
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(data.relativize(file).toString()));
+            }
+        }
+        return copy;
+    }
+}

@@ -1,0 +1,67 @@
+package io.murmur.storage.rocks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+final class CompactionsTest {
+
+    private static final int ROWS = 1_000;
+    private static final int ROW_BYTES = 4_096;
+
+    private static byte[] keyOf(int row) {
+        return ByteBuffer.allocate(4).putInt(row).array();
+    }
+
+    private static long bytesOf(RocksDB rocks) {
+        return rocks.getLiveFilesMetaData().stream()
+                .mapToLong(LiveFileMetaData::size)
+                .sum();
+    }
+
+    @Test
+    void freesDeletedRowsOnlyInStepsThatFit(@TempDir Path folder) throws IOException, RocksDBException {
+        NativeLibrary.load(folder);
+        try (Options options = new Options().setCreateIfMissing(true).setDisableAutoCompactions(true);
+                FlushOptions flush = new FlushOptions().setWaitForFlush(true);
+                RocksDB rocks = RocksDB.open(options, folder.resolve("db").toString())) {
+            Random random = new Random(1);
+            byte[] value = new byte[ROW_BYTES];
+            for (int row = 0; row < ROWS; row++) {
+                random.nextBytes(value);
+                rocks.put(keyOf(row), value);
+            }
+            rocks.compactRange();
+            assertFalse(Compactions.step(rocks, rocks.getDefaultColumnFamily(), _ -> true), "nothing is deleted");
+            for (int row = 0; row < ROWS; row++) {
+                if (row % 10 != 0) {
+                    rocks.delete(keyOf(row));
+                }
+            }
+            rocks.flush(flush);
+            long before = bytesOf(rocks);
+
+            assertFalse(Compactions.step(rocks, rocks.getDefaultColumnFamily(), bytes -> bytes < before / 2));
+            int steps = 0;
+            while (Compactions.step(rocks, rocks.getDefaultColumnFamily(), bytes -> bytes <= before)) {
+                assertTrue(++steps < rocks.numberLevels());
+            }
+            assertTrue(bytesOf(rocks) < before / 8, bytesOf(rocks) + " of " + before);
+            for (int row = 0; row < ROWS; row++) {
+                assertEquals(row % 10 == 0, rocks.get(keyOf(row)) != null);
+            }
+        }
+    }
+}
