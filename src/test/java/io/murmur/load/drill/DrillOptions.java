@@ -23,7 +23,9 @@ public final class DrillOptions {
     @Option(names = "--report", description = "Where the report goes, beside the screen.")
     private Path report;
 
-    @Option(names = "--murmur", description = "Start script of Murmur (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = {"--murmur", "--program"},
+            description = "Start script of Murmur (default: ${DEFAULT-VALUE}).")
     private Path murmur = Path.of("bin/murmur");
 
     /// Uses these paths for data and report by default.

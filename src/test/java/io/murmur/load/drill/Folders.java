@@ -41,6 +41,11 @@ public final class Folders {
                 throw new IOException(folder + " is not empty and not from an earlier run: name another one");
             }
         }
+        remove(folder);
+    }
+
+    /// Deletes a folder that this run has created, with all that it holds.
+    public static void remove(Path folder) throws IOException {
         List<Path> all;
         try (Stream<Path> found = Files.walk(folder)) {
             all = found.sorted(Comparator.reverseOrder()).toList();

@@ -5,12 +5,15 @@ import io.murmur.load.target.Caller;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import io.murmur.load.target.Ports;
+import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.StatusJson;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.URLConnection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +30,6 @@ public record Questions(
 
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long PAUSE_MILLIS = 50;
-    private static final int OK = 200;
 
     /// Something that becomes true.
     public interface Condition {
@@ -80,16 +82,34 @@ public record Questions(
 
     /// Whether a node says that it serves.
     public boolean isReady(int node) {
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            URI page = URI.create("http://" + nodes.httpServer(node) + "/health/ready");
-            return client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.discarding())
-                            .statusCode()
-                    == OK;
+        try {
+            page(node, "/health/ready");
+            return true;
         } catch (IOException notYet) {
             return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+        }
+    }
+
+    /// The members and the plan as a node shows them. Asks by HTTP, since a start of `murmur plan` would take CPU time
+    /// from the nodes.
+    public PlanDocument plan(int node) throws IOException {
+        return StatusJson.readPlan(page(node, "/plan"));
+    }
+
+    /// The status of a node, by HTTP.
+    public NodeStatus status(int node) throws IOException {
+        return StatusJson.read(page(node, "/status"));
+    }
+
+    /// @throws IOException if the node does not answer, or answers with an error
+    private byte[] page(int node, String path) throws IOException {
+        URLConnection page =
+                URI.create("http://" + nodes.httpServer(node) + path).toURL().openConnection(Proxy.NO_PROXY);
+        page.setConnectTimeout(Math.toIntExact(limitMillis));
+        page.setReadTimeout(Math.toIntExact(limitMillis));
+        page.setRequestProperty("Connection", "close");
+        try (InputStream body = page.getInputStream()) {
+            return body.readAllBytes();
         }
     }
 
@@ -125,7 +145,13 @@ public record Questions(
 
     /// Runs a command of `bin/murmur` on the machine of a node.
     public Commands.Ended command(int node, String... words) throws IOException {
+        return commandUnder(List.of(), node, words);
+    }
+
+    /// As [#command], started by another program such as `env` or `timeout`.
+    public Commands.Ended commandUnder(List<String> starter, int node, String... words) throws IOException {
         List<String> all = new ArrayList<>(nodes.site().inside(node));
+        all.addAll(starter);
         all.add(program.toString());
         all.addAll(List.of(words));
         all.addAll(List.of("--config", nodes.configurationFile(node).toString()));

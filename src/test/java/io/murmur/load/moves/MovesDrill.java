@@ -7,11 +7,7 @@ import io.murmur.load.scene.Network;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import io.murmur.server.http.status.PlanDocument;
-import io.murmur.server.http.status.StatusJson;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -309,14 +305,7 @@ final class MovesDrill {
         }
     }
 
-    /// Asks by HTTP, since a start of `murmur plan` would take CPU time from the nodes.
     private PlanDocument show() throws IOException {
-        URLConnection page = URI.create("http://" + fleet.httpServer(ASKED) + "/plan")
-                .toURL()
-                .openConnection();
-        page.setReadTimeout(Math.toIntExact(questions.limitMillis()));
-        try (InputStream body = page.getInputStream()) {
-            return StatusJson.readPlan(body.readAllBytes());
-        }
+        return questions.plan(ASKED);
     }
 }

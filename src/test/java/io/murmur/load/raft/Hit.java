@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// What happens to a node, or to all of them.
-enum Hit {
+public enum Hit {
     KILLED("killed with -9, and started again", false, Silence.ENDED),
     PAUSED("stopped (SIGSTOP), and goes on", false, Silence.SILENT),
     CUT_OFF("cut from all others", true, Silence.SILENT),
@@ -41,7 +41,7 @@ enum Hit {
     }
 
     /// In words.
-    String what() {
+    public String what() {
         return what;
     }
 

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param pids the process of a node
 /// @param network null where nodes share that of the machine, so that it cannot be cut
-record HittableNodes(
+public record HittableNodes(
         Fleet fleet, IntToLongFunction pids, @Nullable Network network) {
 
-    void begin(Hit hit, Set<Integer> nodes) throws IOException {
+    /// Begins a fault of these nodes.
+    public void begin(Hit hit, Set<Integer> nodes) throws IOException {
         switch (hit) {
             case KILLED, ALL_KILLED -> {
                 // The fleet stops a process before it kills it, and a stopped node is silent for others.
@@ -39,7 +40,8 @@ record HittableNodes(
         }
     }
 
-    void end(Hit hit, Set<Integer> nodes) throws IOException {
+    /// Ends the fault. Nodes that were killed are started.
+    public void end(Hit hit, Set<Integer> nodes) throws IOException {
         switch (hit) {
             case KILLED, ALL_KILLED -> {
                 for (int node : nodes) {

@@ -7,10 +7,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/// A site whose last node has a wall clock that can be shifted while the node runs (libfaketime). Its monotonic
-/// clock stays correct, as if an operator had set the clock.
+/// A site where some nodes, at first the last one, have a wall clock that can be shifted while they run
+/// (libfaketime). Their monotonic clock stays correct, as if an operator had set the clock.
 public final class ShiftedClock implements Site {
 
     private static final Path LIBRARY = Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1");
@@ -18,6 +19,7 @@ public final class ShiftedClock implements Site {
     private final Site site;
     private final Path file;
     private final String preloaded;
+    private Set<Integer> shifted;
 
     /// @param folder for the file that contains the shift
     /// @param preloaded libraries that the environment of the nodes already preloads
@@ -25,11 +27,17 @@ public final class ShiftedClock implements Site {
         this.site = site;
         this.file = folder.resolve("clock").toAbsolutePath();
         this.preloaded = preloaded;
+        this.shifted = Set.of(site.nodes() - 1);
         shift(0);
     }
 
     public static boolean isPossible() {
         return Files.exists(LIBRARY);
+    }
+
+    /// Chooses the nodes that get the shifted clock at their next start. It slows them down.
+    public void applyTo(Set<Integer> nodes) {
+        shifted = nodes;
     }
 
     /// Sets the difference to the machine's clock.
@@ -56,7 +64,7 @@ public final class ShiftedClock implements Site {
 
     @Override
     public List<String> inside(int node) {
-        if (node < nodes() - 1) {
+        if (!shifted.contains(node)) {
             return site.inside(node);
         }
         List<String> environment = List.of(

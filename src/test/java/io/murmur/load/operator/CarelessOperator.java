@@ -1,0 +1,183 @@
+package io.murmur.load.operator;
+
+import io.murmur.core.machine.Safeguard;
+import io.murmur.load.drill.DrillOptions;
+import io.murmur.load.drill.Findings;
+import io.murmur.load.drill.Questions;
+import io.murmur.load.scene.Commands;
+import io.murmur.load.scene.Enclosure;
+import io.murmur.load.scene.Network;
+import io.murmur.load.scene.ShiftedClock;
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Site;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The command line of the operator drill.
+@Command(
+        name = "load-tests/operator",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Plays a careless operator on a cluster with every kind of namespace. Checks that nothing acknowledged is"
+                    + " lost or doubled, that commands did what they said, that logs stay bounded, and that everything"
+                    + " serves in the end.",
+            "Network partitions need root, iproute2 and iptables, and wrong clocks need libfaketime. Without them these"
+                    + " actions are skipped."
+        },
+        footer = {"", "Exit code 0: all promises were kept; 1: some were not; 2: wrong options."})
+public final class CarelessOperator implements Callable<Integer> {
+
+    private static final int TCP_RETRIES = 15;
+    private static final int DEFAULT_MINUTES = 10;
+
+    /// Why there can be no network partition; empty if there can.
+    private final String networkObstacle;
+
+    @Option(names = "--seed", description = "Decides the steps (default: a random one).")
+    private long seed = ThreadLocalRandom.current().nextInt(1_000_000);
+
+    @Option(
+            names = "--minutes",
+            description = "No step begins after this time (default: 10, or no limit with --steps).")
+    private @Nullable Double minutes;
+
+    @Option(names = "--steps", description = "The most steps (default: no limit).")
+    private @Nullable Integer steps;
+
+    @Option(names = "--from", description = "Nodes at the start, 1 or 3 (default: 1 for an odd seed, else 3).")
+    private @Nullable Integer firstNodes;
+
+    @Option(names = "--actions", split = ",", description = "To draw from (default: all): ${COMPLETION-CANDIDATES}.")
+    private List<Action> actions = List.of();
+
+    @Option(
+            names = "--without",
+            split = ",",
+            paramLabel = "SAFEGUARD",
+            description = "Switches these safeguards off in all nodes, to see whether the drill notices.")
+    private List<Safeguard> off = List.of();
+
+    @Option(
+            names = "--patience",
+            description = "Seconds to wait for anything that must happen (default: ${DEFAULT-VALUE}).")
+    private int patienceSeconds = 180;
+
+    @Mixin
+    private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/operator.txt");
+
+    private CarelessOperator(String networkObstacle) {
+        this.networkObstacle = networkObstacle;
+    }
+
+    /// Runs the drill in an [Enclosure] if there can be one.
+    public static void main(String[] arguments) throws IOException {
+        String obstacle = Enclosure.obstacle();
+        System.exit(
+                obstacle.isEmpty()
+                        ? Enclosure.run("512m", Inside.class, List.of(arguments))
+                        : new CommandLine(new CarelessOperator(obstacle)).execute(arguments));
+    }
+
+    /// The main class inside the enclosure.
+    public static final class Inside {
+
+        private Inside() {}
+
+        /// Runs the command line.
+        public static void main(String[] arguments) {
+            System.exit(new CommandLine(new CarelessOperator("")).execute(arguments));
+        }
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        List<String> lines = new ArrayList<>();
+        OperatorPlan plan = options.checked(() -> plan(possibleActions(lines)));
+        lines.forEach(System.err::println);
+        System.err.println("seed " + seed);
+        Path data = options.newFolder().toAbsolutePath();
+        Network network = networkObstacle.isEmpty() ? Network.build(Cluster.NODES, TCP_RETRIES) : null;
+        Site site = network == null ? Site.onLoopback(Cluster.NODES) : network;
+        ShiftedClock clock = null;
+        if (plan.actions().contains(Action.WRONG_CLOCKS)) {
+            clock = new ShiftedClock(site, data, "");
+            clock.applyTo(Set.of());
+        }
+        // The start script may have to build the program first, which must not count against the patience.
+        Commands.succeed(List.of(options.program().toString(), "--version"));
+        try (MurmurFleet fleet = new MurmurFleet(
+                        clock == null ? site : clock, options.program(), data, environment(data), Cluster.SETTINGS);
+                PrintWriter journal = new PrintWriter(Files.newBufferedWriter(data.resolve("operator.log")), true);
+                OperatorDrill drill = new OperatorDrill(plan, questionsTo(fleet), network, clock, line -> {
+                    System.err.println(line);
+                    journal.println(line);
+                })) {
+            Findings findings = drill.run();
+            lines.add("logs of the operator and the nodes: " + data);
+            lines.add("to repeat: " + repetition(plan, drill.steps()));
+            lines.addAll(findings.report());
+            options.tell(lines);
+            return findings.allKept() ? 0 : 1;
+        }
+    }
+
+    private Questions questionsTo(MurmurFleet fleet) {
+        return new Questions(fleet, options.program(), List.of(), List.of(), patienceSeconds * 1_000L);
+    }
+
+    /// @param skipped gets a line for each action that this machine cannot do
+    private List<Action> possibleActions(List<String> skipped) {
+        List<Action> possible = new ArrayList<>(actions.isEmpty() ? List.of(Action.values()) : actions);
+        if (!networkObstacle.isEmpty() && possible.removeIf(Action.PARTITION::equals)) {
+            skipped.add("SKIPPED " + Action.PARTITION + ": " + networkObstacle);
+        }
+        if (!ShiftedClock.isPossible() && possible.removeIf(Action.WRONG_CLOCKS::equals)) {
+            skipped.add("SKIPPED " + Action.WRONG_CLOCKS + ": not installed: libfaketime");
+        }
+        return possible;
+    }
+
+    private OperatorPlan plan(List<Action> possible) {
+        Duration unlimited = steps == null ? Duration.ofMinutes(DEFAULT_MINUTES) : Duration.ofDays(365);
+        return new OperatorPlan(
+                seed,
+                Objects.requireNonNullElse(firstNodes, seed % 2 == 0 ? 3 : 1),
+                possible,
+                Objects.requireNonNullElse(steps, Integer.MAX_VALUE),
+                minutes == null ? unlimited : Duration.ofMillis((long) (minutes * 60_000)));
+    }
+
+    private Map<String, String> environment(Path data) throws IOException {
+        Map<String, String> environment = new HashMap<>(MurmurFleet.SHORT_LIVED);
+        if (!off.isEmpty()) {
+            environment.merge("MURMUR_JVM_OPTS", " " + SafeguardAgent.option(data, off), String::concat);
+        }
+        return environment;
+    }
+
+    private String repetition(OperatorPlan plan, int done) {
+        String without = off.stream().map(Safeguard::name).collect(Collectors.joining(","));
+        boolean isOwnProgram = options.program().equals(Path.of("bin/murmur").toAbsolutePath());
+        return "load-tests/operator " + plan.options(done)
+                + (off.isEmpty() ? "" : " --without " + without)
+                + (isOwnProgram ? "" : " --program " + options.program());
+    }
+}

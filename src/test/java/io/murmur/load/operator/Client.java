@@ -1,0 +1,108 @@
+package io.murmur.load.operator;
+
+import io.murmur.load.target.Caller;
+import io.murmur.load.target.Fleet;
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.RespClient;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A client of one namespace at one node, which notes everything in the [Ledger]. It never retries. For one thread.
+///
+/// Its methods return the error that they met, or an empty text.
+final class Client implements AutoCloseable {
+
+    /// Longer than `murmur.redis.command-timeout`, so that a node can say what became of a command.
+    private static final int TIMEOUT_MILLIS = 8_000;
+
+    private static final String NO_CONNECTION = "no connection";
+
+    private final Kind kind;
+    private final int node;
+    private final Ledgers ledgers;
+    private final Ledger ledger;
+    private final Caller caller;
+
+    Client(Fleet fleet, int node, Kind kind, Ledgers ledgers) {
+        this.kind = kind;
+        this.node = node;
+        this.ledgers = ledgers;
+        this.ledger = ledgers.of(kind);
+        this.caller = fleet.caller(node, TIMEOUT_MILLIS);
+    }
+
+    String increment() {
+        if (!caller.connect()) {
+            return NO_CONNECTION;
+        }
+        Ledger.Write write = ledger.beginIncrement();
+        try {
+            caller.call("HINCRBY", keyOf(write.page()), Integer.toString(write.field()), "1");
+            ledger.end(write, Ledger.Outcome.ACKNOWLEDGED);
+            return "";
+        } catch (IOException failed) {
+            return fail(write, failed);
+        }
+    }
+
+    /// Deletes the field that was written `back` increments ago, if it can be deleted.
+    String delete(int back) {
+        if (!caller.connect()) {
+            return NO_CONNECTION;
+        }
+        Ledger.Write write = ledger.beginDelete(back);
+        if (write == null) {
+            return "";
+        }
+        try {
+            // A replica that has not heard of the field yet answers 0, and promises nothing by that.
+            boolean isDeleted = "1".equals(caller.call("HDEL", keyOf(write.page()), Integer.toString(write.field())));
+            ledger.end(write, isDeleted ? Ledger.Outcome.ACKNOWLEDGED : Ledger.Outcome.UNKNOWN);
+            return "";
+        } catch (IOException failed) {
+            return fail(write, failed);
+        }
+    }
+
+    /// Reads a page and lets the ledger judge it.
+    String read(int page) {
+        if (!caller.connect()) {
+            return NO_CONNECTION;
+        }
+        long began = ledger.now();
+        try {
+            List<String> words =
+                    String.valueOf(caller.call("HGETALL", keyOf(page))).lines().toList();
+            Map<Integer, Long> shown = new HashMap<>();
+            for (int index = 0; index < words.size(); index += 2) {
+                shown.put(Integer.valueOf(words.get(index)), Long.valueOf(words.get(index + 1)));
+            }
+            ledger.judge(page, began, shown, "through " + MurmurFleet.name(node) + " at " + OperatorDrill.timeOfDay());
+            return "";
+        } catch (IOException failed) {
+            return count(failed);
+        }
+    }
+
+    private String keyOf(int page) {
+        return kind.key("page-" + page);
+    }
+
+    private String fail(Ledger.Write write, IOException failed) {
+        boolean isRefused = failed instanceof RespClient.RefusedException refused && refused.isFinal();
+        ledger.end(write, isRefused ? Ledger.Outcome.REFUSED : Ledger.Outcome.UNKNOWN);
+        return count(failed);
+    }
+
+    private String count(IOException failed) {
+        ledgers.countError(failed instanceof RespClient.RefusedException refused ? refused.code() : "no answer");
+        return failed.toString();
+    }
+
+    @Override
+    public void close() {
+        caller.close();
+    }
+}

@@ -1,0 +1,286 @@
+package io.murmur.load.operator;
+
+import io.murmur.load.drill.Folders;
+import io.murmur.load.drill.Questions;
+import io.murmur.load.scene.Commands;
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Pause;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/// The nodes as the operator handles them: processes, files and commands. For the thread of the operator.
+///
+/// Whatever goes wrong is thrown as an [IOException] with a sentence for the report.
+final class Cluster {
+
+    /// Three members and a spare machine.
+    static final int NODES = 4;
+
+    static final int REPLICAS = 3;
+    static final int PARTITIONS = 16;
+    /// The node that later ones ask for admission. It never leaves.
+    static final int FOUNDER = 0;
+
+    static final String SETTINGS = "murmur.cluster.partitions = " + PARTITIONS + "\n" + """
+        murmur.ports.single = 0
+        murmur.namespaces.default.protocol = active
+        """ + Kind.configuration();
+
+    static final String ACCEPT_LOSS = "--accept-loss";
+
+    private static final long LOOK_MILLIS = 200;
+    private static final long RETRY_MILLIS = 2_000;
+    /// The exit code of `timeout` when it has ended its command.
+    private static final int TIMED_OUT = 124;
+
+    /// Something that the operator waits for.
+    interface Goal {
+        /// Why it is not reached yet; empty when it is.
+        String obstacle() throws IOException;
+    }
+
+    private final Questions questions;
+    private final MurmurFleet fleet;
+    private final Ledgers ledgers;
+    private final Consumer<String> progress;
+    private final SortedSet<Integer> members = new TreeSet<>();
+    private final Set<Integer> expectedUp = new TreeSet<>();
+    private final Set<Integer> onOldDisk = new TreeSet<>();
+    private final Map<Integer, List<Integer>> listed = new TreeMap<>();
+    private int commands;
+
+    Cluster(Questions questions, Ledgers ledgers, Consumer<String> progress) {
+        this.questions = questions;
+        this.fleet = questions.nodes();
+        this.ledgers = ledgers;
+        this.progress = progress;
+    }
+
+    MurmurFleet fleet() {
+        return fleet;
+    }
+
+    Questions questions() {
+        return questions;
+    }
+
+    void say(String what) {
+        progress.accept("  " + what);
+    }
+
+    List<Integer> members() {
+        return List.copyOf(members);
+    }
+
+    List<Integer> membersExcept(Collection<Integer> nodes) {
+        return members.stream().filter(node -> !nodes.contains(node)).toList();
+    }
+
+    /// The members in random order.
+    List<Integer> shuffled(RandomGenerator random) {
+        List<Integer> nodes = new ArrayList<>(members);
+        Collections.shuffle(nodes, random);
+        return nodes;
+    }
+
+    void admit(int node) {
+        members.add(node);
+    }
+
+    void dismiss(int node) {
+        members.remove(node);
+    }
+
+    static List<String> names(Collection<Integer> nodes) {
+        return nodes.stream().map(MurmurFleet::name).toList();
+    }
+
+    /// Writes `murmur.cluster.nodes` into the file of a node.
+    ///
+    /// @return the nodes that the file has listed before
+    List<Integer> list(int node, List<Integer> nodes) throws IOException {
+        fleet.list(node, nodes);
+        return Objects.requireNonNullElse(listed.put(node, nodes), nodes);
+    }
+
+    void start(int node, String... options) throws IOException {
+        say(("start " + MurmurFleet.name(node) + " " + String.join(" ", options)).strip());
+        fleet.startWith(node, List.of(options));
+        expectedUp.add(node);
+    }
+
+    /// Starts a node whose disk went back without its knowledge. It may stop when it learns of that. Then it is started
+    /// again as its last message advises, until [#trustDisks].
+    void startOnOldDisk(int node) throws IOException {
+        onOldDisk.add(node);
+        start(node);
+    }
+
+    /// From now on no node has a reason to stop by itself.
+    void trustDisks() {
+        onOldDisk.clear();
+    }
+
+    void kill(int node) {
+        say("kill -9 " + MurmurFleet.name(node));
+        expectedUp.remove(node);
+        fleet.kill(node);
+    }
+
+    /// Stops a node as a service manager does.
+    void stop(int node) throws IOException {
+        supervise();
+        expectedUp.remove(node);
+        say("stop " + MurmurFleet.name(node) + ": exit code " + fleet.stop(node));
+    }
+
+    /// Deletes the data directory of a node that is down.
+    void wipe(int node) throws IOException {
+        say("wipe the disk of " + MurmurFleet.name(node));
+        Folders.remove(fleet.dataDirectory(node));
+    }
+
+    /// Moves `copy` into the place of the data directory of a node that is down.
+    void putBack(int node, Path copy) throws IOException {
+        say("put " + copy.getFileName() + " in place of the disk of " + MurmurFleet.name(node));
+        Folders.remove(fleet.dataDirectory(node));
+        Files.move(copy, fleet.dataDirectory(node));
+    }
+
+    /// A place for a copy of a node's data directory.
+    Path placeFor(String copy, int node) {
+        return fleet.dataDirectory(node).resolveSibling(copy + "-of-" + MurmurFleet.name(node));
+    }
+
+    void awaitReady(Collection<Integer> nodes) throws IOException {
+        for (int node : nodes) {
+            await(MurmurFleet.name(node) + " is ready", () -> questions.isReady(node) ? "" : "it is not");
+        }
+    }
+
+    /// Waits for a goal. It gives up at once when a ledger has a violation, or a node has ended without reason.
+    void await(String what, Goal goal) throws IOException {
+        String[] obstacle = {""};
+        try {
+            questions.await(what, () -> {
+                obstacle[0] = "";
+                supervise();
+                obstacle[0] = obstacleOf(goal);
+                if (!obstacle[0].isEmpty()) {
+                    Pause.millis(LOOK_MILLIS);
+                }
+                return obstacle[0].isEmpty();
+            });
+        } catch (IOException failed) {
+            throw obstacle[0].isEmpty() ? failed : new IOException(failed.getMessage() + ": " + obstacle[0], failed);
+        }
+    }
+
+    private static String obstacleOf(Goal goal) {
+        try {
+            return goal.obstacle();
+        } catch (IOException notYet) {
+            return notYet.toString();
+        }
+    }
+
+    /// Lets time pass, and watches the nodes meanwhile.
+    void pass(long millis) throws IOException {
+        for (long left = millis; left > 0; left -= LOOK_MILLIS) {
+            Pause.millis(Math.min(left, LOOK_MILLIS));
+            supervise();
+        }
+    }
+
+    /// @throws IOException if a ledger has a violation, or a node has ended without reason
+    void supervise() throws IOException {
+        if (!ledgers.violations().isEmpty()) {
+            throw new IOException("a read has contradicted what clients were told");
+        }
+        for (int node : List.copyOf(expectedUp)) {
+            if (!fleet.isRunning(node)) {
+                restartEnded(node);
+            }
+        }
+    }
+
+    private void restartEnded(int node) throws IOException {
+        String words = fleet.lastWords(node).strip();
+        if (!onOldDisk.contains(node)) {
+            throw new IOException(MurmurFleet.name(node) + " has ended by itself:\n" + words);
+        }
+        say(MurmurFleet.name(node) + " has ended: " + words.substring(words.lastIndexOf('\n') + 1));
+        fleet.kill(node);
+        if (words.contains(ACCEPT_LOSS)) {
+            start(node, ACCEPT_LOSS);
+        } else {
+            start(node);
+        }
+    }
+
+    /// Runs `bin/murmur` on the machine of a node.
+    ///
+    /// @throws IOException if it does not end in time
+    Commands.Ended command(int node, String... words) throws IOException {
+        return ended(
+                String.join(" ", words) + " at " + MurmurFleet.name(node),
+                questions.commandUnder(starter(), node, words));
+    }
+
+    /// Runs a command until it succeeds. The cluster may refuse it while it has not noticed a change yet.
+    void insist(int node, String... words) throws IOException {
+        await("murmur " + String.join(" ", words) + " succeeds", () -> {
+            Commands.Ended ended = command(node, words);
+            if (ended.exit() == 0) {
+                return "";
+            }
+            Pause.millis(RETRY_MILLIS);
+            return "exit code " + ended.exit() + ": " + ended.output();
+        });
+    }
+
+    /// Runs a command of `bin/murmur` that works on files and must succeed.
+    void runOffline(String... words) throws IOException {
+        List<String> all = new ArrayList<>(starter());
+        all.add(questions.program().toString());
+        all.addAll(List.of(words));
+        Commands.Ended ended = ended(words[0] + " " + words[1], Commands.run(all));
+        if (ended.exit() != 0) {
+            throw new IOException("murmur " + String.join(" ", words) + " has failed: " + ended.output());
+        }
+    }
+
+    private List<String> starter() {
+        List<String> starter = new ArrayList<>(List.of("timeout", questions.limitMillis() / 1000 + "s", "env"));
+        MurmurFleet.SHORT_LIVED.forEach((name, value) -> starter.add(name + "=" + value));
+        return starter;
+    }
+
+    private Commands.Ended ended(String command, Commands.Ended ended) throws IOException {
+        commands++;
+        String last = ended.output().substring(ended.output().lastIndexOf('\n') + 1);
+        say("murmur " + command + ": exit code " + ended.exit() + (ended.exit() == 0 ? "" : ", " + last));
+        if (ended.exit() == TIMED_OUT) {
+            throw new IOException("murmur " + command + " did not end: " + ended.output());
+        }
+        return ended;
+    }
+
+    /// How many commands of `bin/murmur` have run.
+    int commands() {
+        return commands;
+    }
+}

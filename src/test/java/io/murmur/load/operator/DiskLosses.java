@@ -1,0 +1,215 @@
+package io.murmur.load.operator;
+
+import io.murmur.load.drill.Folders;
+import io.murmur.load.raft.Hit;
+import io.murmur.load.raft.HittableNodes;
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Pause;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/// The actions in which disks lose data, and the repairs that `src/docs/backup.md` describes. Each one needs a whole
+/// cluster at its start, and tells the ledgers what may be gone.
+final class DiskLosses {
+
+    private static final int WRITES = 10;
+    /// Nodes tell each other how far their disks are four times a second.
+    private static final long NOTICE_MILLIS = 2_000;
+    /// How long a node that should not serve gets to do so nevertheless.
+    private static final long TEMPT_MILLIS = 4_000;
+    /// The default of `murmur.formation.founder-wait`.
+    private static final long FOUNDER_WAIT_MILLIS = 5_000;
+
+    private final Cluster cluster;
+    private final Ledgers ledgers;
+    private final Writers writers;
+    private final Inspection inspection;
+    private final Plans plans;
+    private final HittableNodes hittable;
+
+    DiskLosses(
+            Cluster cluster,
+            Ledgers ledgers,
+            Writers writers,
+            Inspection inspection,
+            Plans plans,
+            HittableNodes hittable) {
+        this.cluster = cluster;
+        this.ledgers = ledgers;
+        this.writers = writers;
+        this.inspection = inspection;
+        this.plans = plans;
+        this.hittable = hittable;
+    }
+
+    /// Wipes the disk of any node but the founder.
+    void wipeOther(RandomGenerator random) throws IOException {
+        List<Integer> others = cluster.membersExcept(List.of(Cluster.FOUNDER));
+        wipe(others.get(random.nextInt(others.size())), random);
+    }
+
+    /// Wipes the disk of the first node. If the cluster has grown from it, its file lists no other node.
+    void wipeFounder(RandomGenerator random) throws IOException {
+        wipe(Cluster.FOUNDER, random);
+    }
+
+    /// Replaces a lost disk. Half of the time a service manager has started the empty node before the operator comes.
+    private void wipe(int victim, RandomGenerator random) throws IOException {
+        int asked = cluster.membersExcept(List.of(victim)).getFirst();
+        inspection.awaitWrites(Kind.all(), WRITES);
+        cluster.kill(victim);
+        cluster.wipe(victim);
+        ledgers.acceptLossOfOneDisk(inspection.agreed());
+        if (random.nextBoolean()) {
+            cluster.start(victim);
+            cluster.await(
+                    "the empty node answers HTTP",
+                    () -> cluster.questions().status(victim).node().state().isEmpty() ? "it has no state" : "");
+            cluster.pass(FOUNDER_WAIT_MILLIS + TEMPT_MILLIS);
+            inspection.readIfServed(victim);
+            cluster.kill(victim);
+        }
+        cluster.insist(asked, "plan", "replace", MurmurFleet.name(victim));
+        cluster.insist(asked, "plan", "commit", "--no-watch");
+        cluster.start(victim);
+        cluster.awaitReady(List.of(victim));
+        inspection.readIfServed(victim);
+        plans.watch(asked, Cluster.REPLICAS);
+    }
+
+    /// Puts a disk back to a snapshot from while its node ran, and tells nobody. The writes since then were
+    /// acknowledged while a second node was down. Then the third node, which alone still has them, is down for a while.
+    void rollBack(RandomGenerator random) throws IOException {
+        List<Integer> nodes = cluster.shuffled(random);
+        int victim = nodes.get(0);
+        int absent = nodes.get(1);
+        int witness = nodes.get(2);
+        // Writes without a log would give the old disk away by themselves, so they are mostly left out.
+        List<Kind> written = random.nextInt(4) == 0 ? Kind.all() : Kind.where(Kind::hasLog);
+        writers.use(written);
+        cluster.pass(NOTICE_MILLIS);
+        Ledgers.Moment taken = ledgers.now();
+        Path snapshot = snapshot(victim);
+        cluster.kill(absent);
+        inspection.awaitWrites(written, 2 * WRITES);
+        writers.use(List.of());
+        cluster.pass(NOTICE_MILLIS);
+
+        cluster.kill(victim);
+        cluster.putBack(victim, snapshot);
+        ledgers.acceptLossOfOneDisk(taken);
+        cluster.startOnOldDisk(victim);
+        // Murmur can notice the old disk only while a node that knows better is up.
+        cluster.await(MurmurFleet.name(victim) + " has heard the others", () -> hasHeard(victim, witness));
+        cluster.pass(TEMPT_MILLIS);
+
+        cluster.kill(witness);
+        cluster.start(absent);
+        cluster.await(MurmurFleet.name(absent) + " has heard the others", () -> hasHeard(absent, victim));
+        cluster.pass(TEMPT_MILLIS);
+        inspection.readIfServed(absent);
+        cluster.start(witness);
+        writers.use(Kind.all());
+    }
+
+    private String hasHeard(int node, int other) throws IOException {
+        boolean isHeard = cluster.questions().status(node).members().stream()
+                .anyMatch(member -> member.name().equals(MurmurFleet.name(other)) && member.reachable());
+        return isHeard ? "" : "it does not reach " + MurmurFleet.name(other);
+    }
+
+    /// Copies all files of one moment, as a snapshot of a volume does.
+    private Path snapshot(int node) throws IOException {
+        cluster.say("take a snapshot of the disk of " + MurmurFleet.name(node));
+        Path snapshot = cluster.placeFor("snapshot", node);
+        hittable.begin(Hit.PAUSED, Set.of(node));
+        try {
+            // A thread that is in a system call finishes it before it stops.
+            Pause.millis(200);
+            Folders.copy(cluster.fleet().dataDirectory(node), snapshot);
+        } finally {
+            hittable.end(Hit.PAUSED, Set.of(node));
+        }
+        return snapshot;
+    }
+
+    /// Backs up one node, and restores it after further writes.
+    void restoreOne(RandomGenerator random) throws IOException {
+        int victim = cluster.shuffled(random).getFirst();
+        Ledgers.Moment before = ledgers.now();
+        backUp(victim);
+        inspection.awaitWrites(Kind.all(), WRITES);
+        cluster.stop(victim);
+        ledgers.acceptLossOfOneDisk(before);
+        restore(victim);
+    }
+
+    /// Backs up all nodes, one at a time, and restores all after further writes.
+    void restoreAll(RandomGenerator random) throws IOException {
+        List<Integer> nodes = cluster.shuffled(random);
+        inspection.awaitWrites(Kind.all(), WRITES);
+        Ledgers.Moment before = ledgers.now();
+        for (int node : nodes) {
+            backUp(node);
+        }
+        inspection.awaitWrites(Kind.all(), WRITES);
+        nodes.forEach(cluster::kill);
+        ledgers.acceptLossOfMajority(before);
+        for (int node : nodes) {
+            restore(node);
+        }
+        recover(nodes);
+    }
+
+    private void backUp(int node) throws IOException {
+        cluster.stop(node);
+        String data = cluster.fleet().dataDirectory(node).toString();
+        cluster.runOffline(
+                "backup", "--data", data, "--to", cluster.placeFor("backup", node).toString());
+        cluster.start(node);
+        cluster.awaitReady(List.of(node));
+    }
+
+    private void restore(int node) throws IOException {
+        Path backup = cluster.placeFor("backup", node);
+        cluster.runOffline("backup", "--verify", backup.toString());
+        cluster.putBack(node, backup);
+        cluster.start(node, Cluster.ACCEPT_LOSS);
+    }
+
+    /// Loses two disks at once, and goes on with `murmur recover`.
+    void loseMajority(RandomGenerator random) throws IOException {
+        List<Integer> victims = cluster.shuffled(random).subList(0, 2);
+        inspection.awaitWrites(Kind.all(), WRITES);
+        victims.forEach(cluster::kill);
+        ledgers.acceptLossOfMajority(inspection.agreed());
+        for (int node : victims) {
+            cluster.wipe(node);
+        }
+        Map<Integer, List<Integer>> oldLists = new TreeMap<>();
+        for (int node : victims) {
+            oldLists.put(node, cluster.list(node, cluster.members()));
+            cluster.start(node);
+        }
+        recover(cluster.membersExcept(victims));
+        cluster.awaitReady(victims);
+        // The next deployment brings the old files back.
+        for (Map.Entry<Integer, List<Integer>> old : oldLists.entrySet()) {
+            cluster.list(old.getKey(), old.getValue());
+        }
+    }
+
+    private void recover(List<Integer> left) throws IOException {
+        for (int node : left) {
+            cluster.await(MurmurFleet.name(node) + " knows its cluster", () -> cluster.questions().status(node).cluster() == null ? "it does not" : "");
+        }
+        cluster.insist(
+                left.getFirst(), "recover", "--nodes", String.join(",", Cluster.names(left)), Cluster.ACCEPT_LOSS);
+        inspection.requireService("recover", left);
+    }
+}

@@ -1,0 +1,208 @@
+package io.murmur.load.operator;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What the clients of one namespace were told, and the checker of what reads show. Thread-safe.
+///
+/// Each write increments a hash field that no other write uses, so a read shows whether it took effect never, once or
+/// twice. Some fields are deleted later. Each hash is a *page* of the ledger. Time is a counter of this class.
+final class Ledger {
+
+    /// Pages that are written at the same time, so that the writes reach several partitions.
+    private static final int OPEN_PAGES = 8;
+
+    private static final int PAGE_FIELDS = 32;
+    private static final int VIOLATIONS_MAX = 100;
+
+    /// What a client knows about its command.
+    enum Outcome {
+        ACKNOWLEDGED,
+        /// It certainly took no effect.
+        REFUSED,
+        /// It may take effect at any time, or never.
+        UNKNOWN
+    }
+
+    /// The increment of a field, or its delete.
+    static final class Write {
+        private final int field;
+        private final long sent;
+        private long answered = Long.MAX_VALUE;
+        private Outcome outcome = Outcome.UNKNOWN;
+        /// An accepted loss may have undone it.
+        private boolean isExcused;
+
+        private Write(int field, long sent) {
+            this.field = field;
+            this.sent = sent;
+        }
+
+        int field() {
+            return field;
+        }
+
+        int page() {
+            return pageOf(field);
+        }
+
+        private boolean bindsReadAt(long began) {
+            return outcome == Outcome.ACKNOWLEDGED && answered < began && !isExcused;
+        }
+    }
+
+    /// How much the ledger has seen.
+    ///
+    /// @param excused acknowledged writes that an accepted loss may have undone
+    /// @param judged how often a read had to show, or had to lack, a field
+    record Totals(long acknowledged, long deleted, long unknown, long refused, long excused, long reads, long judged) {}
+
+    private final List<Write> increments = new ArrayList<>();
+    private final Map<Integer, Write> deletes = new HashMap<>();
+    private final NavigableMap<Integer, List<Write>> pages = new TreeMap<>();
+    private final Map<Integer, Long> lastChanges = new HashMap<>();
+    private final Map<Integer, String> violations = new LinkedHashMap<>();
+    private long clock;
+    private long acknowledged;
+    private long reads;
+    private long judged;
+
+    private static int pageOf(int field) {
+        return field / (OPEN_PAGES * PAGE_FIELDS) * OPEN_PAGES + field % OPEN_PAGES;
+    }
+
+    synchronized long now() {
+        return ++clock;
+    }
+
+    /// Notes the increment of a new field, before it is sent.
+    synchronized Write beginIncrement() {
+        Write write = new Write(increments.size(), now());
+        increments.add(write);
+        pages.computeIfAbsent(write.page(), _ -> new ArrayList<>()).add(write);
+        lastChanges.put(write.page(), write.sent);
+        return write;
+    }
+
+    /// Notes the delete of a field, before it is sent.
+    ///
+    /// @param back how many increments ago the field was written
+    /// @return null if that increment was not acknowledged, or the field has a delete already
+    synchronized @Nullable Write beginDelete(int back) {
+        int field = increments.size() - 1 - back;
+        if (field < 0 || increments.get(field).outcome != Outcome.ACKNOWLEDGED || deletes.containsKey(field)) {
+            return null;
+        }
+        Write write = new Write(field, now());
+        deletes.put(field, write);
+        lastChanges.put(write.page(), write.sent);
+        return write;
+    }
+
+    synchronized void end(Write write, Outcome outcome) {
+        write.answered = now();
+        write.outcome = outcome;
+        acknowledged += outcome == Outcome.ACKNOWLEDGED ? 1 : 0;
+    }
+
+    /// Accepts the loss of all writes so far that had not been answered at the time `since`. They must still not take
+    /// effect twice.
+    synchronized void acceptLoss(long since) {
+        Stream.concat(increments.stream(), deletes.values().stream())
+                .filter(write -> write.answered > since)
+                .forEach(write -> write.isExcused = true);
+    }
+
+    /// Judges a read of one page.
+    ///
+    /// @param began the time before the read was sent
+    /// @param shown the fields with their values
+    /// @param reader who has read, for the report
+    synchronized void judge(int page, long began, Map<Integer, Long> shown, String reader) {
+        reads++;
+        for (Write increment : pages.getOrDefault(page, List.of())) {
+            String violation = violationOf(increment, began, shown.get(increment.field));
+            if (violation != null) {
+                note(increment.field, violation + ", read " + reader);
+            }
+        }
+        for (int field : shown.keySet()) {
+            if (field < 0 || field >= increments.size() || pageOf(field) != page) {
+                note(field, "was never written to page " + page + ", read " + reader);
+            }
+        }
+    }
+
+    private @Nullable String violationOf(Write increment, long began, @Nullable Long value) {
+        Write delete = deletes.get(increment.field);
+        boolean mustShow = increment.bindsReadAt(began) && (delete == null || delete.outcome == Outcome.REFUSED);
+        boolean isDeleted = delete != null && delete.bindsReadAt(began);
+        boolean isRefused = increment.outcome == Outcome.REFUSED;
+        judged += mustShow || isDeleted || isRefused ? 1 : 0;
+        if (value == null) {
+            return mustShow ? "was acknowledged and is lost" : null;
+        }
+        if (value != 1) {
+            return "took effect " + value + " times";
+        }
+        if (isRefused) {
+            return "was refused and took effect";
+        }
+        return isDeleted ? "is back after its acknowledged delete" : null;
+    }
+
+    private void note(int field, String violation) {
+        if (violations.size() < VIOLATIONS_MAX) {
+            violations.putIfAbsent(field, "write " + field + " of page " + pageOf(field) + " " + violation);
+        }
+    }
+
+    /// The pages with writes that were sent after the time `since`.
+    synchronized List<Integer> pagesChangedAfter(long since) {
+        return pages.keySet().stream()
+                .filter(page -> lastChanges.getOrDefault(page, 0L) > since)
+                .toList();
+    }
+
+    /// The page of one of the latest increments.
+    synchronized int recentPage(RandomGenerator random) {
+        return pageOf(Math.max(0, increments.size() - 1 - random.nextInt(2 * OPEN_PAGES)));
+    }
+
+    /// Acknowledged increments and deletes.
+    synchronized long acknowledged() {
+        return acknowledged;
+    }
+
+    /// One sentence for each write that a read has shown wrongly.
+    synchronized List<String> violations() {
+        return List.copyOf(violations.values());
+    }
+
+    synchronized Totals totals() {
+        List<Write> all =
+                Stream.concat(increments.stream(), deletes.values().stream()).toList();
+        return new Totals(
+                acknowledged,
+                count(deletes.values(), write -> write.outcome == Outcome.ACKNOWLEDGED),
+                count(all, write -> write.outcome == Outcome.UNKNOWN),
+                count(all, write -> write.outcome == Outcome.REFUSED),
+                count(all, write -> write.outcome == Outcome.ACKNOWLEDGED && write.isExcused),
+                reads,
+                judged);
+    }
+
+    private static long count(Collection<Write> writes, Predicate<Write> condition) {
+        return writes.stream().filter(condition).count();
+    }
+}

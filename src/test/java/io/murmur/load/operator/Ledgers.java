@@ -1,0 +1,71 @@
+package io.murmur.load.operator;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/// The [Ledger] of each kind of namespace, and the errors that clients got. Thread-safe.
+final class Ledgers {
+
+    /// One moment, as the time of each ledger.
+    record Moment(Map<Kind, Long> times) {
+        long of(Kind kind) {
+            return times.getOrDefault(kind, 0L);
+        }
+    }
+
+    /// Before all writes.
+    static final Moment BEGINNING = new Moment(Map.of());
+
+    private final Map<Kind, Ledger> ledgers = new EnumMap<>(Kind.class);
+    private final Map<String, Integer> errors = new ConcurrentHashMap<>();
+
+    Ledgers() {
+        Kind.all().forEach(kind -> ledgers.put(kind, new Ledger()));
+    }
+
+    Ledger of(Kind kind) {
+        return Objects.requireNonNull(ledgers.get(kind));
+    }
+
+    Moment now() {
+        return new Moment(Kind.all().stream().collect(Collectors.toMap(kind -> kind, kind -> of(kind).now())));
+    }
+
+    /// One disk has lost what was written after `since`. Only asynchronous namespaces may lose writes by that.
+    void acceptLossOfOneDisk(Moment since) {
+        Kind.where(kind -> !kind.isSynchronous()).forEach(kind -> of(kind).acceptLoss(since.of(kind)));
+    }
+
+    /// A majority of the disks has lost what was written after `since`.
+    void acceptLossOfMajority(Moment since) {
+        Kind.all().forEach(kind -> of(kind).acceptLoss(since.of(kind)));
+    }
+
+    /// @param code the first word of the error
+    void countError(String code) {
+        errors.merge(code, 1, Integer::sum);
+    }
+
+    Map<String, Integer> errors() {
+        return new TreeMap<>(errors);
+    }
+
+    /// Of each namespace the number of violations, and the first one.
+    List<String> violations() {
+        List<String> all = new ArrayList<>();
+        for (Kind kind : Kind.all()) {
+            List<String> found = of(kind).violations();
+            if (!found.isEmpty()) {
+                String more = found.size() == 1 ? "" : "; at least " + (found.size() - 1) + " more writes are wrong";
+                all.add(kind.namespace() + ": " + found.getFirst() + more);
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,165 @@
+package io.murmur.load.operator;
+
+import io.murmur.load.drill.Findings;
+import io.murmur.load.drill.Questions;
+import io.murmur.load.raft.HittableNodes;
+import io.murmur.load.scene.Network;
+import io.murmur.load.scene.ShiftedClock;
+import io.murmur.load.target.MurmurFleet;
+import java.io.IOException;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the steps of a seed under load, up to the first one that breaks a promise.
+final class OperatorDrill implements AutoCloseable {
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
+
+    private final OperatorPlan plan;
+    private final Consumer<String> progress;
+    private final Ledgers ledgers = new Ledgers();
+    private final Cluster cluster;
+    private final Writers writers;
+    private final Inspection inspection;
+    private final Outages outages;
+    private final Plans plans;
+    private final DiskLosses losses;
+    private final Map<Action, Integer> done = new EnumMap<>(Action.class);
+    private int steps;
+
+    /// @param questions to nodes that were not started
+    /// @param network null if there can be no network partition
+    /// @param clock null if no clock can be shifted
+    OperatorDrill(
+            OperatorPlan plan,
+            Questions questions,
+            @Nullable Network network,
+            @Nullable ShiftedClock clock,
+            Consumer<String> progress) {
+        MurmurFleet fleet = questions.nodes();
+        HittableNodes hittable = new HittableNodes(fleet, fleet::pid, network);
+        this.plan = plan;
+        this.progress = line -> progress.accept(timeOfDay() + " " + line);
+        this.cluster = new Cluster(questions, ledgers, this.progress);
+        this.writers = new Writers(fleet, ledgers, plan.seed());
+        this.inspection = new Inspection(cluster, ledgers, writers);
+        this.outages = new Outages(cluster, writers, inspection, hittable, clock);
+        this.plans = new Plans(cluster, inspection);
+        this.losses = new DiskLosses(cluster, ledgers, writers, inspection, plans, hittable);
+    }
+
+    /// The time as the logs of the nodes show it.
+    static String timeOfDay() {
+        return TIME.format(LocalTime.now(ZoneId.systemDefault()));
+    }
+
+    Findings run() {
+        Findings findings = new Findings();
+        try {
+            runSteps();
+        } catch (IOException failed) {
+            findings.fault("step " + steps + ": " + failed.getMessage());
+        }
+        writers.close();
+        findings.faults(ledgers.violations());
+        report(findings);
+        return findings;
+    }
+
+    /// How many steps have begun.
+    int steps() {
+        return steps;
+    }
+
+    private void runSteps() throws IOException {
+        long endNanos = System.nanoTime() + plan.duration().toNanos();
+        Schedule schedule = new Schedule(plan.seed(), plan.actions());
+        RandomGenerator checks = schedule.split();
+        progress.accept("step 0: start from " + plan.firstNodes());
+        writers.use(Kind.all());
+        if (plan.firstNodes() == 1) {
+            plans.growFromOne(schedule.split());
+        } else {
+            plans.formOfThree();
+        }
+        boolean isChecked = false;
+        while (steps < plan.steps() && (steps == 0 || System.nanoTime() - endNanos < 0)) {
+            Schedule.Step step = schedule.next();
+            if (step.action().movesData() && !isChecked) {
+                inspection.checkpoint(checks);
+            }
+            steps++;
+            progress.accept("step " + steps + ": " + step.action());
+            perform(step.action(), step.random());
+            isChecked = step.action().movesData() || step.random().nextInt(3) == 0;
+            if (isChecked) {
+                inspection.checkpoint(checks);
+            }
+            done.merge(step.action(), 1, Integer::sum);
+        }
+        progress.accept("reading everything");
+        if (!isChecked) {
+            inspection.checkpoint(checks);
+        }
+        inspection.readEverything();
+    }
+
+    private void perform(Action action, RandomGenerator random) throws IOException {
+        switch (action) {
+            case KILL -> outages.kill(random);
+            case PAUSE -> outages.pause(random);
+            case PARTITION -> outages.partition(random);
+            case ROLLING_RESTART -> outages.rollingRestart(random);
+            case WRONG_CLOCKS -> outages.wrongClocks(random);
+            case IDLE -> outages.idle(random);
+            case RESIZE -> plans.resize(random);
+            case PLAN -> plans.change(random);
+            case WIPE -> losses.wipeOther(random);
+            case WIPE_FOUNDER -> losses.wipeFounder(random);
+            case ROLL_BACK -> losses.rollBack(random);
+            case RESTORE -> losses.restoreOne(random);
+            case RESTORE_ALL -> losses.restoreAll(random);
+            case RECOVER -> losses.loseMajority(random);
+        }
+    }
+
+    private void report(Findings findings) {
+        findings.say("steps completed: " + done);
+        findings.say(inspection.summary());
+        for (Kind kind : Kind.all()) {
+            Ledger.Totals totals = ledgers.of(kind).totals();
+            findings.say(String.format(
+                    Locale.ROOT,
+                    "%s: %d writes acknowledged (%d deletes, %d within an accepted loss), %d unknown, %d refused;"
+                            + " %d reads judged them %d times",
+                    kind.namespace(),
+                    totals.acknowledged(),
+                    totals.deleted(),
+                    totals.excused(),
+                    totals.unknown(),
+                    totals.refused(),
+                    totals.reads(),
+                    totals.judged()));
+            if (totals.judged() == 0 && findings.allKept()) {
+                findings.fault(kind.namespace() + ": no write was judged, so nothing was tested");
+            }
+        }
+        Map<String, Integer> errors = ledgers.errors();
+        if (plan.actions().contains(Action.WRONG_CLOCKS) && errors.containsKey("CLOCKAHEAD")) {
+            findings.say("refused for a wrong clock: " + errors.remove("CLOCKAHEAD"));
+        }
+        findings.errors("all steps", errors);
+    }
+
+    @Override
+    public void close() {
+        writers.close();
+    }
+}

@@ -1,0 +1,148 @@
+package io.murmur.load.operator;
+
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.server.http.status.PlanDocument;
+import java.io.IOException;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/// Forms the cluster and changes it with `murmur plan`, as `src/docs/membership.md` says.
+final class Plans {
+
+    private static final int WRITES = 5;
+    private static final List<Integer> WEIGHTS = List.of(50, 100, 200, 400);
+
+    private final Cluster cluster;
+    private final Inspection inspection;
+    private int namespaces;
+
+    Plans(Cluster cluster, Inspection inspection) {
+        this.cluster = cluster;
+        this.inspection = inspection;
+    }
+
+    /// Forms a cluster of three nodes that list each other.
+    void formOfThree() throws IOException {
+        form(List.of(0, 1, 2));
+    }
+
+    /// Starts a single node, lets clients write, and grows it to three. The file of the first node stays as it is.
+    void growFromOne(RandomGenerator random) throws IOException {
+        cluster.fleet().configure(Cluster.FOUNDER, "murmur.cluster.replicas = 1\n");
+        form(List.of(Cluster.FOUNDER));
+        inspection.awaitWrites(Kind.all(), WRITES);
+        startNew(List.of(1, 2));
+        cluster.insist(Cluster.FOUNDER, "plan", "join");
+        cluster.insist(Cluster.FOUNDER, "plan", "replicas", Integer.toString(Cluster.REPLICAS));
+        commit(Cluster.REPLICAS, random);
+    }
+
+    private void form(List<Integer> nodes) throws IOException {
+        for (int node : nodes) {
+            cluster.list(node, nodes);
+            cluster.admit(node);
+            cluster.start(node);
+        }
+        cluster.awaitReady(nodes);
+    }
+
+    private void startNew(List<Integer> nodes) throws IOException {
+        String token = cluster.questions().plan(Cluster.FOUNDER).cluster();
+        for (int node : nodes) {
+            cluster.list(node, List.of(Cluster.FOUNDER));
+            cluster.fleet().configure(node, "murmur.cluster.join-token = \"" + token + "\"\n");
+            cluster.admit(node);
+            cluster.start(node);
+        }
+        cluster.awaitReady(nodes);
+    }
+
+    /// Adds the spare node, or removes a node if there are four.
+    void resize(RandomGenerator random) throws IOException {
+        List<Integer> spare = IntStream.range(0, Cluster.NODES)
+                .boxed()
+                .filter(node -> !cluster.members().contains(node))
+                .toList();
+        if (!spare.isEmpty()) {
+            startNew(spare);
+            cluster.insist(Cluster.FOUNDER, "plan", "join");
+            commit(Cluster.REPLICAS, random);
+            return;
+        }
+        int leaving = 1 + random.nextInt(Cluster.NODES - 1);
+        cluster.insist(Cluster.FOUNDER, "plan", "leave", MurmurFleet.name(leaving));
+        cluster.dismiss(leaving);
+        commit(Cluster.REPLICAS, random);
+        cluster.stop(leaving);
+        cluster.wipe(leaving);
+    }
+
+    /// Changes the number of replicas and back, changes a weight, or adds a namespace.
+    void change(RandomGenerator random) throws IOException {
+        switch (random.nextInt(3)) {
+            case 0 -> {
+                for (int replicas : List.of(1 + random.nextInt(2), Cluster.REPLICAS)) {
+                    cluster.insist(Cluster.FOUNDER, "plan", "replicas", Integer.toString(replicas));
+                    commit(replicas, random);
+                }
+            }
+            case 1 -> changeWeight(random);
+            default -> addNamespace(random);
+        }
+    }
+
+    private void changeWeight(RandomGenerator random) throws IOException {
+        String name = MurmurFleet.name(cluster.shuffled(random).getFirst());
+        int old = weightOf(name);
+        List<Integer> others = WEIGHTS.stream().filter(weight -> weight != old).toList();
+        int weight = others.get(random.nextInt(others.size()));
+        cluster.insist(Cluster.FOUNDER, "plan", "weight", name, Integer.toString(weight));
+        commit(Cluster.REPLICAS, random);
+        int now = weightOf(name);
+        inspection.require("plan weight", now == weight ? List.of() : List.of(name + " has the weight " + now));
+    }
+
+    private int weightOf(String name) throws IOException {
+        return cluster.questions().plan(Cluster.FOUNDER).nodes().stream()
+                .filter(node -> node.name().equals(name))
+                .mapToInt(PlanDocument.Node::weight)
+                .sum();
+    }
+
+    /// The new namespace gets one write and stays idle from then on.
+    private void addNamespace(RandomGenerator random) throws IOException {
+        String name = "added" + namespaces++;
+        cluster.insist(Cluster.FOUNDER, "plan", "namespace", name, "protocol=raft");
+        commit(Cluster.REPLICAS, random);
+        for (int node : cluster.members()) {
+            // Only a namespace with a leader has lists.
+            cluster.await(MurmurFleet.name(node) + " serves the namespace " + name, () -> {
+                String answer = cluster.questions().ask(node, "RPUSH", name + ":list", "element");
+                return answer.matches("\\d+") ? "" : answer;
+            });
+        }
+    }
+
+    /// Commits the draft and watches the plan. One time in three a node is killed while it runs.
+    private void commit(int replicas, RandomGenerator random) throws IOException {
+        int victim = cluster.shuffled(random).getFirst();
+        cluster.insist(Cluster.FOUNDER, "plan", "commit", "--no-watch");
+        if (random.nextInt(3) == 0) {
+            cluster.pass(random.nextInt(2_000));
+            cluster.kill(victim);
+            cluster.start(victim);
+            cluster.awaitReady(List.of(victim));
+        }
+        watch(Cluster.FOUNDER, replicas);
+    }
+
+    /// Watches the running plan until the command says that it is done, and checks that.
+    void watch(int node, int replicas) throws IOException {
+        cluster.insist(node, "plan", "watch");
+        PlanDocument plan = cluster.questions().plan(node);
+        inspection.require(
+                "plan watch",
+                Claims.ofFinishedPlan(plan, Cluster.names(cluster.members()), replicas, Cluster.PARTITIONS));
+    }
+}

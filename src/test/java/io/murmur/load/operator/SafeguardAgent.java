@@ -1,0 +1,54 @@
+package io.murmur.load.operator;
+
+import io.murmur.core.machine.Safeguard;
+import io.murmur.core.machine.Safeguards;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+
+/// A Java agent that switches safeguards off in a node, to show that the drill notices their absence.
+///
+/// It exists in the test sources only. The packaged program has no way to switch a safeguard off.
+public final class SafeguardAgent {
+
+    private SafeguardAgent() {}
+
+    /// Runs in the node before its main method.
+    ///
+    /// @param names constants of [Safeguard], separated by commas
+    public static void premain(String names) throws ReflectiveOperationException {
+        Safeguard[] off =
+                Arrays.stream(names.split(",", -1)).map(Safeguard::valueOf).toArray(Safeguard[]::new);
+        Field on = Safeguards.class.getDeclaredField("on");
+        on.setAccessible(true);
+        on.set(Safeguards.ALL, on.get(Safeguards.without(off)));
+        System.err.println("This node runs with " + Safeguards.ALL);
+    }
+
+    /// Packs this class into a jar in `folder`.
+    ///
+    /// @return the option that makes a JVM load it
+    static String option(Path folder, List<Safeguard> off) throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().putValue("Premain-Class", SafeguardAgent.class.getName());
+        String entry = SafeguardAgent.class.getName().replace('.', '/') + ".class";
+        Path jar = folder.resolve("safeguard-agent.jar").toAbsolutePath();
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest);
+                InputStream code = Objects.requireNonNull(SafeguardAgent.class.getResourceAsStream("/" + entry))) {
+            out.putNextEntry(new JarEntry(entry));
+            code.transferTo(out);
+        }
+        return "-javaagent:" + jar + "=" + off.stream().map(Safeguard::name).collect(Collectors.joining(","));
+    }
+}

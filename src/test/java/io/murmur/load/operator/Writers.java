@@ -1,0 +1,90 @@
+package io.murmur.load.operator;
+
+import io.murmur.load.target.Fleet;
+import io.murmur.load.target.Pause;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.random.RandomGenerator;
+
+/// The light load of the drill: one client for each namespace at each node. Like real programs they use every node
+/// that accepts a connection, whether it is ready or not.
+final class Writers implements AutoCloseable {
+
+    private static final int THINK_MILLIS_MAX = 600;
+    /// Of ten operations one is a delete, and two are reads where a read must show all acknowledged writes.
+    private static final int DRAWS = 10;
+
+    private static final int READS = 2;
+    private static final int DELETE_BACK_MAX = 400;
+
+    private final Fleet fleet;
+    private final Ledgers ledgers;
+    /// Clients share it during an operation, so that [#use] can wait for those that are under way.
+    private final ReadWriteLock operating = new ReentrantReadWriteLock(true);
+
+    private List<Kind> used = List.of();
+    private volatile boolean isClosed;
+
+    /// Starts the clients. They wait for [#use].
+    Writers(Fleet fleet, Ledgers ledgers, long seed) {
+        this.fleet = fleet;
+        this.ledgers = ledgers;
+        SplittableRandom seeds = new SplittableRandom(seed);
+        for (Kind kind : Kind.all()) {
+            for (int index = 0; index < fleet.size(); index++) {
+                int node = index;
+                RandomGenerator random = seeds.split();
+                Thread.ofPlatform().daemon().start(() -> work(kind, node, random));
+            }
+        }
+    }
+
+    /// From now on the clients use these namespaces only. When this returns, no operation on another is under way.
+    void use(List<Kind> kinds) {
+        operating.writeLock().lock();
+        try {
+            used = kinds;
+        } finally {
+            operating.writeLock().unlock();
+        }
+    }
+
+    private void work(Kind kind, int node, RandomGenerator random) {
+        try (Client client = new Client(fleet, node, kind, ledgers)) {
+            while (!isClosed) {
+                Pause.millis(random.nextInt(THINK_MILLIS_MAX));
+                operateIfUsed(client, kind, random);
+            }
+        }
+    }
+
+    private void operateIfUsed(Client client, Kind kind, RandomGenerator random) {
+        operating.readLock().lock();
+        try {
+            if (used.contains(kind)) {
+                operate(client, kind, random);
+            }
+        } finally {
+            operating.readLock().unlock();
+        }
+    }
+
+    private void operate(Client client, Kind kind, RandomGenerator random) {
+        int draw = random.nextInt(DRAWS);
+        if (draw == 0) {
+            client.delete(random.nextInt(DELETE_BACK_MAX));
+        } else if (draw <= READS && kind.isSynchronous()) {
+            client.read(ledgers.of(kind).recentPage(random));
+        } else {
+            client.increment();
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        use(List.of());
+    }
+}
