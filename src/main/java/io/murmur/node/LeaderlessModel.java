@@ -149,6 +149,11 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     @Override
+    public void recovered(Set<NodeId> left) {
+        // A further rebuild begins only with a new process.
+    }
+
+    @Override
     public long newestWrite() {
         return replicas.newest();
     }

@@ -214,6 +214,8 @@ public final class MurmurNode implements AutoCloseable {
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(
                         DUPLICATE_PAUSE, DUPLICATE_PAUSE, this::lookForDuplicate, system.executionContext());
+        var _ = system.scheduler()
+                .scheduleWithFixedDelay(SECOND, SECOND, recoveries::finishIfFilled, system.executionContext());
         actors.startForming(this::bootstrapChanged, this::lost);
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(JOIN_EVERY, JOIN_EVERY, this::askToJoin, system.executionContext());

@@ -118,6 +118,11 @@ final class RaftModel implements ReplicationModel {
     }
 
     @Override
+    public void recovered(Set<NodeId> left) {
+        groups.recovered(left);
+    }
+
+    @Override
     public long newestWrite() {
         return groups.ofShard(shard -> HybridTime.atMillis(shard.statistics().newestMillis()), 0L);
     }

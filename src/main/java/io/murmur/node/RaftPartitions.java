@@ -289,6 +289,16 @@ final class RaftPartitions implements AutoCloseable {
         });
     }
 
+    /// That recovery has filled this node.
+    void recovered(Set<NodeId> left) {
+        loop.execute(() -> {
+            Shard opened = shard;
+            if (opened != null) {
+                opened.recovered(left);
+            }
+        });
+    }
+
     /// Asks the shard something that it answers on any thread.
     ///
     /// @param closed the answer until the partitions are open

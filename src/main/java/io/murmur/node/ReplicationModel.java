@@ -55,6 +55,9 @@ interface ReplicationModel extends AutoCloseable {
     /// An operator has declared all data directories lost but those of these nodes.
     void recover(Set<NodeId> left);
 
+    /// The last recovery, which has left these nodes, has filled this one. Also called at each later start.
+    void recovered(Set<NodeId> left);
+
     /// The hybrid time of the newest write on this node; 0 if there is none.
     long newestWrite();
 
@@ -104,7 +107,8 @@ interface ReplicationModel extends AutoCloseable {
     ///
     /// @param storedBytes about how much disk space the rows take
     /// @param led null without Raft groups
-    record Status(NodeStatus.Keys keys, long storedBytes, NodeStatus.Integrity integrity, NodeStatus.@Nullable Led led) {
+    record Status(
+            NodeStatus.Keys keys, long storedBytes, NodeStatus.Integrity integrity, NodeStatus.@Nullable Led led) {
 
         Status plus(Status other) {
             NodeStatus.Integrity theirs = other.integrity;

@@ -6,6 +6,7 @@ import io.murmur.core.machine.Key;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.namespace.Namespace;
 import io.murmur.metrics.NodeMetrics;
+import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.settings.AgreedSettings;
 import io.murmur.server.http.NodeView;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// All replication models of a node. Each method combines the method of the same name of every [ReplicationModel].
 /// Thread-safe.
-final class ReplicationModels implements AutoCloseable {
+final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
 
     private final List<ReplicationModel> all;
 
@@ -46,7 +47,8 @@ final class ReplicationModels implements AutoCloseable {
         return all.stream().mapToLong(ReplicationModel::openedProgress).sum();
     }
 
-    boolean isRebuilt() {
+    @Override
+    public boolean isRebuilt() {
         return all.stream().allMatch(ReplicationModel::isRebuilt);
     }
 
@@ -59,8 +61,14 @@ final class ReplicationModels implements AutoCloseable {
         return all.stream().mapToInt(ReplicationModel::sourcesOfRebuild).max().orElse(0);
     }
 
-    void recover(Set<NodeId> left) {
+    @Override
+    public void recover(Set<NodeId> left) {
         all.forEach(model -> model.recover(left));
+    }
+
+    @Override
+    public void recovered(Set<NodeId> left) {
+        all.forEach(model -> model.recovered(left));
     }
 
     long newestWrite() {

@@ -38,6 +38,7 @@ import io.murmur.node.epochs.Plans;
 import io.murmur.node.epochs.PrefixSearch;
 import io.murmur.node.recovery.RecoveryOrder;
 import io.murmur.node.recovery.RecoveryState;
+import io.murmur.node.recovery.ServiceCheck;
 import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.MembershipSettings;
 import io.murmur.node.settings.NodePlace;
@@ -95,6 +96,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final OutageWatch outages;
     private final RebuildWatch rebuilding;
     private final DataPath path;
+    private final ClientOperations carriedOut;
     private final MeasuredOperations operations;
     private final ClusterClock clock = new ClusterClock();
     private final ClusterTracker tracker;
@@ -191,7 +193,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.models =
                 new ReplicationModels(List.of(leaderless, new RaftModel(raft, settings, data, aroundRaft, cluster)));
         this.rebuilding = new RebuildWatch(data, models, this::knowsEpoch);
-        ClientOperations carriedOut = models.operations();
+        this.carriedOut = models.operations();
         this.operations = new MeasuredOperations(carriedOut, metrics.operations(), metrics.delays(), System::nanoTime);
         this.search = new PrefixSearch(
                 carriedOut,
@@ -200,8 +202,10 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 () -> features.has(Feature.DATABASES) ? Key.DATABASES : 1);
         this.epochs =
                 new EpochHost(settings, data, formed, actors.epochs(), actors.addresses(), recoveries, features, this);
-        tracker.whenUpdated(
-                view -> BrokerHost.show(view, tracker.members(), actors.self().node(), broker));
+        tracker.whenUpdated(view -> {
+            BrokerHost.show(view, tracker.members(), actors.self().node(), broker);
+            recoveries.noteMembers(view, cluster.get().peers()::contains);
+        });
     }
 
     /// An old copy of a data directory may have an old map, by which it lacks nothing. Those who confirm a start know
@@ -298,9 +302,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         actors.noteStart(models);
         Promise promise = epochs.readPromise();
         recoveries.belongTo(
-                formed.cluster(),
-                recovery -> models.recover(recovery.named().keySet()),
-                () -> cluster.get().partitions().isEmpty());
+                formed.cluster(), models, () -> cluster.get().partitions().isEmpty());
         actors.belongTo(
                 formed, path.dispatcher(actors.transfers(), users.inbox(), raft::receive, broker, metrics.keys()));
         rebuilding.watch();
@@ -502,8 +504,10 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     }
 
     private RecoveryOrder recoveryOrder() {
+        var check = new ServiceCheck(
+                epochs, cluster, cluster, carriedOut, () -> report.readiness().isReady());
         return new RecoveryOrder(
-                () -> formed, recoveries, tracker::members, models::newestWrite, models::sourcesOfRebuild);
+                () -> formed, recoveries, tracker::members, models::newestWrite, models::sourcesOfRebuild, check);
     }
 
     /// The addresses of the unreachable members.

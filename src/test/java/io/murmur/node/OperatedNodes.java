@@ -13,7 +13,6 @@ import io.murmur.load.target.Ports;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.storage.Backup;
-import io.murmur.storage.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,12 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/// Nodes n1 to n3 in this process, with every kind of namespace, and the commands of an operator. Not thread-safe.
+/// Nodes n1 to n3 in this process, with every kind of namespace, and the commands of an operator.
 final class OperatedNodes implements AutoCloseable {
 
     /// One key of each kind of namespace.
@@ -50,7 +50,7 @@ final class OperatedNodes implements AutoCloseable {
 
     private final Path folder;
     private final List<Integer> ports;
-    private final Map<Integer, MurmurNode> nodes = new TreeMap<>();
+    private final Map<Integer, MurmurNode> nodes = new ConcurrentSkipListMap<>();
     private final Map<Integer, NodeSettings> settings = new TreeMap<>();
 
     OperatedNodes(Path folder) throws IOException {
@@ -62,8 +62,12 @@ final class OperatedNodes implements AutoCloseable {
         return folder.resolve("n" + node);
     }
 
+    String address(int node) {
+        return "127.0.0.1:" + ports.get(node - 1);
+    }
+
     String entry(int node) {
-        return "\"n" + node + "=127.0.0.1:" + ports.get(node - 1) + "\"";
+        return "\"n" + node + "=" + address(node) + "\"";
     }
 
     /// Writes the configuration of a node.
@@ -128,7 +132,10 @@ final class OperatedNodes implements AutoCloseable {
     }
 
     void wipe(int node) throws IOException {
-        Directories.delete(data(node));
+        if (Files.exists(data(node))) {
+            // Moved, since a node that has stopped may still be writing a small file.
+            Files.move(data(node), Files.createTempDirectory(folder, "wiped").resolve("data"));
+        }
     }
 
     void backUp(int node, Path to) throws IOException {

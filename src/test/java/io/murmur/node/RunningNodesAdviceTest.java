@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -192,11 +193,14 @@ final class RunningNodesAdviceTest {
         Files.move(data(2), away);
         start(2);
         awaitSaid(2, "if most disks are lost, name the nodes that are left in murmur recover");
-        String said = recover("--nodes", "n0,n1", "--accept-loss");
-        assertTrue(said.contains("They answer and acknowledge again"), said);
+        // The command waits for the empty node, which is restarted here as its process would do.
+        CompletableFuture<String> ended = CompletableFuture.supplyAsync(
+                () -> recover("--nodes", "n0,n1", "--accept-loss"), Thread::startVirtualThread);
         node(2).awaitEnd();
         assertTrue(node(2).beginsAnew());
         start(2);
+        String said = ended.get();
+        assertTrue(said.contains("They answer and acknowledge again"), said);
         awaitAllInTouch();
         assertEquals("\"value\"", ask(2, "GET", "key"));
 

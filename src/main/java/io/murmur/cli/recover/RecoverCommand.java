@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +27,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `murmur recover`: declares data directories lost. Exit code 0 when the remaining nodes answer and acknowledge
-/// again, 1 when nothing was done or the nodes are not ready yet, 2 when the command is wrong.
+/// `murmur recover`: declares data directories lost. Exit code 0 when the remaining nodes serve every namespace
+/// again, 1 when nothing was done or they do not serve yet, 2 when the command is wrong.
 @Command(
         name = "recover",
         mixinStandardHelpOptions = true,
@@ -57,7 +59,12 @@ public final class RecoverCommand implements Callable<Integer> {
     @Option(names = "--accept-loss", description = "Do it. What only lost data directories had is gone for good.")
     private boolean acceptLoss;
 
-    @Option(names = "--wait", defaultValue = "300", paramLabel = "SECONDS", description = "Until all is filled.")
+    @Option(
+            names = "--keep-newer",
+            description = "Go on although running nodes have replaced the restored backups with newer data.")
+    private boolean keepNewer;
+
+    @Option(names = "--wait", defaultValue = "300", paramLabel = "SECONDS", description = "Until the nodes serve.")
     private int waitSeconds = 300;
 
     @Mixin
@@ -73,25 +80,50 @@ public final class RecoverCommand implements Callable<Integer> {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         String query = "/recover?nodes=" + URLEncoder.encode(String.join(",", nodes), StandardCharsets.UTF_8);
         try (NodeClient server = servers.open()) {
-            server.get(query);
+            try {
+                server.get(query);
+            } catch (CommandFailed refused) {
+                throw explained(refused, server.status());
+            }
             List<Address> left = addressesOf(server.status());
             List<RecoveryDocument> remains = ask(left);
+            String superseded = SupersededBackups.refusal(remains);
+            if (superseded != null && !keepNewer) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "Not done: " + superseded + " To go on with the newer data instead, add --keep-newer.");
+            }
             out.print(LossWarning.text(remains, gone(server.status())));
+            out.print(SupersededBackups.note(remains));
             if (!acceptLoss) {
                 out.println("Nothing was done. To go on with these nodes, say --accept-loss, too.");
                 out.flush();
                 return ExitCode.FAILURE;
             }
-            server.post(query + "&cluster=" + remains.getFirst().cluster());
+            RecoveryDocument declared =
+                    server.post(query + "&cluster=" + remains.getFirst().cluster(), StatusJson::readRemains);
             out.println("Declared. The nodes give each other what they have left.");
             out.flush();
-            boolean isDone = awaitFilled(left, remains.getFirst().recoveries() + 1);
+            boolean isDone = awaitServing(left, declared.recoveries(), out);
             out.println(
                     isDone
                             ? "They answer and acknowledge again."
-                            : "Not all of them answer yet; they go on by themselves, and their logs say when.");
+                            : "They do not serve yet. The recovery goes on by itself; murmur status shows how far it"
+                                    + " is.");
             out.flush();
             return isDone ? ExitCode.OK : ExitCode.FAILURE;
+        }
+    }
+
+    /// Adds to a refusal what has become of backups: the operator may expect the command to bring them back.
+    private CommandFailed explained(CommandFailed refused, NodeStatus status) throws InterruptedException {
+        try {
+            List<RecoveryDocument> remains = ask(addressesOf(status));
+            String superseded = SupersededBackups.refusal(remains);
+            String more = superseded == null ? SupersededBackups.note(remains).strip() : "But " + superseded;
+            return new CommandFailed(refused.exitCode(), (refused.getMessage() + " " + more).strip());
+        } catch (CommandFailed unanswered) {
+            return refused;
         }
     }
 
@@ -126,18 +158,39 @@ public final class RecoverCommand implements Callable<Integer> {
         return remains;
     }
 
-    private boolean awaitFilled(List<Address> left, long recoveries) throws InterruptedException {
+    /// Prints what it waits for whenever that changes.
+    private boolean awaitServing(List<Address> left, long recoveries, PrintWriter out) throws InterruptedException {
         long until = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
+        Set<String> told = Set.of();
         while (System.nanoTime() < until && !Thread.currentThread().isInterrupted()) {
-            try {
-                if (ask(left).stream().allMatch(node -> !node.lacksData() && node.recoveries() >= recoveries)) {
-                    return true;
-                }
-            } catch (CommandFailed away) {
-                // The node may return. Until then the others cannot report that they are done.
+            Set<String> waits = new TreeSet<>();
+            for (Address address : left) {
+                waits.addAll(waitsOf(address, recoveries));
+            }
+            if (waits.isEmpty()) {
+                return true;
+            } else if (!waits.equals(told)) {
+                out.println("Waiting for " + String.join("; ", waits) + ".");
+                out.flush();
+                told = waits;
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }
         return false;
+    }
+
+    private List<String> waitsOf(Address address, long recoveries) throws InterruptedException {
+        try (NodeClient server = servers.open(address, PATIENCE)) {
+            RecoveryDocument node = server.get("/recover?progress=true", StatusJson::readRemains);
+            List<String> waits = new ArrayList<>(Objects.requireNonNullElse(node.waitsFor(), List.of()));
+            if (node.recoveries() < recoveries) {
+                return List.of(node.node() + " to hear of the recovery");
+            } else if (node.lacksData()) {
+                waits.add(node.node() + " to be filled");
+            }
+            return waits;
+        } catch (CommandFailed away) {
+            return List.of("an answer from " + address);
+        }
     }
 }

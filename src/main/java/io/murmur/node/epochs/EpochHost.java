@@ -296,6 +296,11 @@ public final class EpochHost implements EpochActor.Host {
         return member.isHeard(node);
     }
 
+    /// Whether a process runs under the name of a member, even if it has still to take that member's place.
+    public boolean isRunning(FormedCluster.Member one) {
+        return member.isHeard(one.node()) || (recovery().isVacant(one.node()) && mail.hasAskedLately(one.name()));
+    }
+
     @Override
     public void store(Promise promise) {
         try {

@@ -20,6 +20,7 @@ import io.murmur.node.transport.FrameGreeter;
 import io.murmur.wire.FrameHeader;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -33,6 +34,9 @@ public final class EpochMail {
 
     private static final Logger LOG = LoggerFactory.getLogger(EpochMail.class);
 
+    /// An empty node stops asking when it takes the place of a lost one, and needs some time to start again.
+    private static final long ASKED_NANOS = TimeUnit.SECONDS.toNanos(20);
+
     private final NodeSettings settings;
     private final LocalIdentity identity;
     private final FrameGreeter sender;
@@ -42,6 +46,10 @@ public final class EpochMail {
     private volatile Consumer<FormedCluster> admitted = _ -> {};
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
     private volatile String rejection = "";
+
+    /// When a node has last asked to join under the name of a member.
+    private final Map<String, Long> askedNanos = new ConcurrentHashMap<>();
+
     private volatile BiConsumer<ClusterId, String> called = (_, _) -> {};
 
     /// The address of the last member of another cluster that has called this node; null if none has.
@@ -104,6 +112,11 @@ public final class EpochMail {
         sender.callFormerMember(address, frameOf(message));
     }
 
+    boolean hasAskedLately(String name) {
+        Long asked = askedNanos.get(name);
+        return asked != null && System.nanoTime() - asked < ASKED_NANOS;
+    }
+
     /// Whether the last process of a member has said that its configuration names no other member.
     boolean namesOnlyItself(NodeId node) {
         return namingOnlyThemselves.containsKey(node);
@@ -145,6 +158,9 @@ public final class EpochMail {
                 storedBytes.put(from.node(), known.bytes());
                 namingOnlyThemselves.computeIfPresent(from.node(), (_, boot) -> boot == from.boot() ? boot : null);
                 addresses.heardFrom(from.node(), known.address(), System.nanoTime());
+            } else if (message instanceof EpochMessage.Join join
+                    && addresses.current().addressOf(join.name()).isPresent()) {
+                askedNanos.put(join.name(), System.nanoTime());
             } else if (message instanceof EpochMessage.NamesOnlyItself) {
                 namingOnlyThemselves.put(from.node(), from.boot());
             }

@@ -12,8 +12,8 @@ import java.io.IOException;
 /// The file `recovery` in a data directory. It is always replaced as a whole (`src/docs/formats.md`, "Data
 /// directory").
 ///
-/// @param filledAs the incarnation that is being filled because of the recovery; 0 if the data directory lacked
-///     nothing
+/// @param filledAs the incarnation that is being filled because of the recovery; 0 if the data directory lacks
+///     nothing any more
 record RecoveryFile(long filledAs, Recovery recovery) {
 
     private static final String NAME = "recovery";

@@ -32,6 +32,7 @@ public final class RecoveryOrder implements RecoveryService {
     private final Supplier<@Nullable MembershipView> members;
     private final LongSupplier newest;
     private final IntSupplier sourcesNeeded;
+    private final ServiceCheck check;
     private final SecureRandom random = new SecureRandom();
 
     /// Creates the service for a member of a cluster.
@@ -44,7 +45,9 @@ public final class RecoveryOrder implements RecoveryService {
             RecoveryState recovery,
             Supplier<@Nullable MembershipView> members,
             LongSupplier newest,
-            IntSupplier sourcesNeeded) {
+            IntSupplier sourcesNeeded,
+            ServiceCheck check) {
+        this.check = check;
         this.cluster = cluster;
         this.recovery = recovery;
         this.members = members;
@@ -54,6 +57,15 @@ public final class RecoveryOrder implements RecoveryService {
 
     @Override
     public RecoveryDocument remains() {
+        return document(null);
+    }
+
+    @Override
+    public RecoveryDocument progress() {
+        return document(check.waitsFor());
+    }
+
+    private RecoveryDocument document(@Nullable List<String> waitsFor) {
         FormedCluster formed = cluster.get();
         Recovery known = Objects.requireNonNull(recovery.known());
         return new RecoveryDocument(
@@ -63,7 +75,9 @@ public final class RecoveryOrder implements RecoveryService {
                 recovery.lacksData(),
                 HybridTime.millisOf(newest.getAsLong()),
                 known.number(),
-                known.named().size());
+                known.named().size(),
+                recovery.supersededBy(),
+                waitsFor);
     }
 
     @Override
@@ -117,7 +131,7 @@ public final class RecoveryOrder implements RecoveryService {
                 return member.name() + " is there: name it, too, or stop it if its data directory is to be given up";
             }
         }
-        if (named.size() == view.members().size() && fillsByItself(view)) {
+        if (named.size() == view.members().size() && fillsByItself(view) && check.readsEverywhere()) {
             return "nothing needs to be given up: enough nodes hold all data, and fill the others by themselves";
         }
         return null;

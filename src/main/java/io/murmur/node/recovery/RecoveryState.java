@@ -6,12 +6,18 @@ import io.murmur.core.bootstrap.recovery.RecoveryLedger;
 import io.murmur.core.bootstrap.recovery.RecoveryLedger.Finding;
 import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
+import io.murmur.core.membership.MemberView;
+import io.murmur.core.membership.MembershipView;
 import io.murmur.core.operation.message.Envelope.Peer;
 import io.murmur.core.ring.ClusterId;
 import io.murmur.storage.DataDirectory;
 import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,11 +29,30 @@ public final class RecoveryState {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryState.class);
 
+    /// The replicas of this node, of all replication models.
+    public interface Replicas {
+
+        /// They may be filled from these nodes, because all other data directories are lost.
+        void recover(Set<NodeId> left);
+
+        /// The recovery that has left these nodes has filled them.
+        void recovered(Set<NodeId> left);
+
+        /// Whether none of them lacks data.
+        boolean isRebuilt();
+    }
+
     private final DataDirectory dataDirectory;
     private final Peer self;
     private final Consumer<String> stop;
     private final NodeReplacement replacement;
-    private Consumer<Recovery> filling = _ -> {};
+    private final RestoreHistory history;
+
+    private @Nullable Replicas replicas;
+
+    /// Whether the data directory was put back to an older state, and no recovery has named it since.
+    private boolean isRestored;
+
     private @Nullable RecoveryLedger ledger;
     private BooleanSupplier holdsNothing = () -> false;
     private volatile long filledAs;
@@ -41,21 +66,24 @@ public final class RecoveryState {
         this.self = self;
         this.stop = stop;
         this.replacement = replacement;
+        this.history = new RestoreHistory(dataDirectory);
     }
 
     /// Starts to track recoveries of the cluster that this node now belongs to.
     ///
-    /// @param whenFilling called when this data directory begins to be filled because of a recovery
+    /// @param own are told of the last recovery now, and of each later one
     /// @param isEmpty whether this node has no replicas; then it has joined later, or has nothing to give up
     /// @throws IOException when the stored recovery cannot be read
-    public synchronized void belongTo(ClusterId cluster, Consumer<Recovery> whenFilling, BooleanSupplier isEmpty)
-            throws IOException {
+    public synchronized void belongTo(ClusterId cluster, Replicas own, BooleanSupplier isEmpty) throws IOException {
         holdsNothing = isEmpty;
         RecoveryFile kept = RecoveryFile.read(dataDirectory, cluster);
         filledAs = kept.filledAs();
-        filling = whenFilling;
-        if (isFilling()) {
-            whenFilling.accept(kept.recovery());
+        replicas = own;
+        isRestored = dataDirectory.isRebuilding() && !isFilling();
+        if (filledAs == self.incarnation()) {
+            own.recover(kept.recovery().named().keySet());
+        } else if (!kept.recovery().isNone()) {
+            own.recovered(kept.recovery().named().keySet());
         }
         ledger = new RecoveryLedger(self.node(), self.incarnation(), kept.recovery(), Safeguards.ALL);
     }
@@ -68,6 +96,42 @@ public final class RecoveryState {
     /// Whether the remaining nodes are filling this data directory. In this state they exchange all that they hold.
     public boolean isFilling() {
         return dataDirectory.isRebuilding() && filledAs == self.incarnation();
+    }
+
+    /// Ends this node's part in a recovery once all its replicas are filled. Until then each start resumes it.
+    /// Afterwards a replica that loses data needs a majority again.
+    public synchronized void finishIfFilled() {
+        RecoveryLedger known = ledger;
+        Replicas own = replicas;
+        if (known == null
+                || own == null
+                || filledAs != self.incarnation()
+                || dataDirectory.isRebuilding()
+                || !own.isRebuilt()) {
+            return;
+        }
+        if (store(0, known.known())) {
+            own.recovered(known.known().named().keySet());
+        }
+    }
+
+    /// Notes which members can bring a restored data directory up to date.
+    ///
+    /// @param sharesData whether a member has replicas of this node's partitions
+    public synchronized void noteMembers(MembershipView view, Predicate<NodeId> sharesData) {
+        if (isRestored && dataDirectory.isRebuilding()) {
+            history.meet(
+                    view.members().stream()
+                            .filter(member -> member.answers() && sharesData.test(member.node()))
+                            .map(MemberView::name)
+                            .toList(),
+                    System.currentTimeMillis());
+        }
+    }
+
+    /// The running nodes whose data has replaced that of a recently restored backup here.
+    List<String> supersededBy() {
+        return history.supersededBy(System.currentTimeMillis());
     }
 
     Peer self() {
@@ -113,11 +177,8 @@ public final class RecoveryState {
         }
         boolean isNew = recovery.number() != known.known().number()
                 || recovery.mark() != known.known().mark();
-        boolean begins = isNew && dataDirectory.isRebuilding();
-        try {
-            new RecoveryFile(begins ? self.incarnation() : filledAs, recovery).keepIn(dataDirectory);
-        } catch (IOException failed) {
-            LOG.error("A recovery could not be kept, and is waited for again: {}", failed.getMessage());
+        // A data directory that is whole may still have a replica that lacks data.
+        if (!store(isNew ? self.incarnation() : filledAs, recovery)) {
             return;
         }
         known.keep(recovery);
@@ -126,10 +187,22 @@ public final class RecoveryState {
                     "An operator has declared all data directories lost but those of {} nodes: this node goes on with"
                             + " them",
                     recovery.named().size());
+            if (recovery.has(self.node(), self.incarnation())) {
+                isRestored = false;
+                history.forget();
+            }
+            Objects.requireNonNull(replicas).recover(recovery.named().keySet());
         }
-        if (begins) {
-            filledAs = self.incarnation();
-            filling.accept(recovery);
+    }
+
+    private boolean store(long filling, Recovery recovery) {
+        try {
+            new RecoveryFile(filling, recovery).keepIn(dataDirectory);
+            filledAs = filling;
+            return true;
+        } catch (IOException failed) {
+            LOG.error("A recovery could not be kept, and is waited for again: {}", failed.getMessage());
+            return false;
         }
     }
 }

@@ -80,7 +80,7 @@ final class HttpRoutes {
     private CompletionStage<HttpResponse> answered(HttpRequest request) {
         try {
             if (request.getUri().path().equals(RecoverPage.PATH)) {
-                return CompletableFuture.completedFuture(recover.answer(request));
+                return recover.answer(request);
             } else if (request.getUri().path().equals(PlanPage.PATH)) {
                 return plan.answer(request);
             } else if (request.getUri().path().equals(DatabasesPage.PATH)) {

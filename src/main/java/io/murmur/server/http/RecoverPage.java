@@ -2,6 +2,8 @@ package io.murmur.server.http;
 
 import io.murmur.server.http.status.StatusJson;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -22,7 +24,11 @@ final class RecoverPage {
         this.recovery = recovery;
     }
 
-    HttpResponse answer(HttpRequest request) {
+    CompletionStage<HttpResponse> answer(HttpRequest request) {
+        return CompletableFuture.supplyAsync(() -> blockingAnswer(request), Thread::startVirtualThread);
+    }
+
+    private HttpResponse blockingAnswer(HttpRequest request) {
         RecoveryService recoveryService = recovery.get();
         boolean isMeant = request.method().equals(HttpMethods.POST);
         if (recoveryService == null) {
@@ -37,7 +43,9 @@ final class RecoverPage {
         }
         Query query = request.getUri().query();
         String nodes = query.getOrElse("nodes", "");
-        if (nodes.isEmpty()) {
+        if (nodes.isEmpty() && !isMeant && query.getOrElse("progress", "").equals("true")) {
+            return HttpRoutes.json(200, StatusJson.write(recoveryService.progress()));
+        } else if (nodes.isEmpty()) {
             return isMeant
                     ? HttpRoutes.sentence(400, "The parameter nodes must name the nodes that are left.")
                     : HttpRoutes.json(200, StatusJson.write(recoveryService.remains()));

@@ -10,6 +10,9 @@ public interface RecoveryService {
     /// What data this node has left.
     RecoveryDocument remains();
 
+    /// The same, with what a recovery still waits for. Blocks while it tries to read from all partitions.
+    RecoveryDocument progress();
+
     /// Checks whether all nodes except the given ones may be declared lost, and does so if requested.
     ///
     /// @param left names of the remaining nodes

@@ -86,4 +86,14 @@ final class RaftRecoveryTest {
         RaftFormat.write(vote, out);
         assertEquals(vote, RaftFormat.readMessage(new BytesReader(out.toByteArray())));
     }
+
+    @Test
+    void anEarlierRecoveryDoesNotKeepTheOnlyReplicaFromLeadingAfterARestore() {
+        List<TestReplica> all = TestReplica.ofOneLog(1, Safeguards.ALL);
+        TestReplica only = all.getFirst();
+        only.restartSuspended();
+        only.raft.recover(Set.of(only.node));
+        only.raft.recovered(Set.of(only.node));
+        assertTrue(isElected(all, 0));
+    }
 }

@@ -1,5 +1,8 @@
 package io.murmur.server.http.status;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// The document of `/recover`: what data a node has left after data directories were lost.
 ///
 /// @param format version of this document
@@ -9,6 +12,10 @@ package io.murmur.server.http.status;
 /// @param newestWriteMillis wall clock of the newest write on this node, 0 if there is none
 /// @param recoveries how often data directories of this cluster were declared lost, as far as this node knows
 /// @param left number of nodes that remained the last time; 0 if it never happened
+/// @param supersededBy the running nodes whose newer data has replaced that of a backup which was restored here within
+///     the last day; null from older versions
+/// @param waitsFor why the node does not serve all namespaces yet, empty if it does; null unless it was asked for with
+///     `?progress=true`, and from older versions
 public record RecoveryDocument(
         int format,
         String node,
@@ -16,4 +23,6 @@ public record RecoveryDocument(
         boolean lacksData,
         long newestWriteMillis,
         long recoveries,
-        int left) {}
+        int left,
+        @Nullable List<String> supersededBy,
+        @Nullable List<String> waitsFor) {}

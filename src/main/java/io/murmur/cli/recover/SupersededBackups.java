@@ -1,0 +1,49 @@
+package io.murmur.cli.recover;
+
+import io.murmur.server.http.status.RecoveryDocument;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Tells an operator when a recovery will not bring back the state of the restored backups.
+final class SupersededBackups {
+
+    private static final String WAY_BACK = "To go back to the backups, stop all nodes, restore every node again or"
+            + " empty its data directory, and only then start them.";
+
+    private SupersededBackups() {}
+
+    /// Why the command should not go on; null if there is no reason. If every named node was restored, the operator
+    /// wants the state of the backups.
+    static @Nullable String refusal(List<RecoveryDocument> named) {
+        String superseded = namesOf(named, SupersededBackups::isSuperseded);
+        return superseded.isEmpty() || !named.stream().allMatch(SupersededBackups::isRestored)
+                ? null
+                : "nodes that were still running have superseded the backups restored on " + superseded
+                        + " with their newer data. " + WAY_BACK;
+    }
+
+    /// A line for the case that only some nodes were restored, so that the newest data is wanted; else empty.
+    static String note(List<RecoveryDocument> named) {
+        String whole = namesOf(named, node -> !isRestored(node));
+        String restored = namesOf(named, SupersededBackups::isRestored);
+        return whole.isEmpty() || restored.isEmpty()
+                ? ""
+                : "The newer data of " + whole + " supersedes what was restored on " + restored + ". " + WAY_BACK
+                        + "\n";
+    }
+
+    private static boolean isSuperseded(RecoveryDocument node) {
+        return !Objects.requireNonNullElse(node.supersededBy(), List.of()).isEmpty();
+    }
+
+    private static boolean isRestored(RecoveryDocument node) {
+        return node.lacksData() || isSuperseded(node);
+    }
+
+    private static String namesOf(List<RecoveryDocument> nodes, Predicate<RecoveryDocument> wanted) {
+        return nodes.stream().filter(wanted).map(RecoveryDocument::node).collect(Collectors.joining(", "));
+    }
+}

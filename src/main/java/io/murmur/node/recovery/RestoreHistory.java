@@ -1,0 +1,95 @@
+package io.murmur.node.recovery;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.core.bootstrap.durable.Texts;
+import io.murmur.storage.DataDirectory;
+import io.murmur.storage.StateFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/// Remembers which running nodes a restored data directory has met. They have replaced what the backup held with their
+/// newer data, so a later `murmur recover` cannot go back to that backup. Thread-safe.
+final class RestoreHistory {
+
+    private static final String NAME = "superseded";
+    private static final int FORMAT = 1;
+
+    /// After this time a restore is not taken for a part of the operator's current procedure.
+    private static final long RECENT_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+    /// What the file holds.
+    ///
+    /// @param incarnation of the restored data directory
+    /// @param wallMillis when it last met another one of `names`
+    private record Met(long incarnation, long wallMillis, List<String> names) {
+
+        static final Met NOBODY = new Met(0, 0, List.of());
+
+        byte[] encode() {
+            BytesWriter out = new BytesWriter(64).u8(FORMAT).i64(incarnation).i64(wallMillis);
+            out.varint(names.size());
+            names.forEach(name -> Texts.write(out, name));
+            return out.toByteArray();
+        }
+
+        static Met decode(byte[] bytes) {
+            BytesReader in = new BytesReader(bytes);
+            int format = in.u8();
+            if (format != FORMAT) {
+                throw new MalformedBytes("its format is " + format);
+            }
+            long incarnation = in.i64();
+            long wallMillis = in.i64();
+            List<String> names = new ArrayList<>();
+            for (int left = in.count(in.remaining()); left > 0; left--) {
+                names.add(Texts.read(in));
+            }
+            in.expectEnd();
+            return new Met(incarnation, wallMillis, names);
+        }
+    }
+
+    private final StateFile<Met> file;
+    private final long incarnation;
+    private Met met;
+
+    RestoreHistory(DataDirectory dataDirectory) {
+        this.file = new StateFile<>(
+                dataDirectory.file(NAME),
+                new StateFile.Form<>(
+                        Met.NOBODY,
+                        Met::encode,
+                        Met::decode,
+                        "murmur recover cannot tell whether a backup was superseded"));
+        this.incarnation = dataDirectory.identity().incarnation();
+        Met kept = file.read();
+        this.met = kept.incarnation() == incarnation ? kept : Met.NOBODY;
+    }
+
+    /// These nodes hold current data, and can send it to this one.
+    synchronized void meet(List<String> names, long wallMillis) {
+        Set<String> all = new TreeSet<>(met.names());
+        if (all.addAll(names)) {
+            met = new Met(incarnation, wallMillis, List.copyOf(all));
+            file.keep(met);
+        }
+    }
+
+    /// An operator has chosen to go on with what the data directory holds now.
+    synchronized void forget() {
+        if (!met.names().isEmpty()) {
+            met = Met.NOBODY;
+            file.keep(met);
+        }
+    }
+
+    /// The nodes that have superseded a recent restore.
+    synchronized List<String> supersededBy(long wallMillis) {
+        return wallMillis - met.wallMillis() < RECENT_MILLIS ? met.names() : List.of();
+    }
+}

@@ -1,0 +1,123 @@
+package io.murmur.node.recovery;
+
+import io.murmur.actor.coordinator.ClientOperations;
+import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.core.bootstrap.recovery.Recovery;
+import io.murmur.core.machine.NodeId;
+import io.murmur.core.namespace.NamespaceSource;
+import io.murmur.core.operation.message.ClientOperation;
+import io.murmur.core.operation.message.Outcome;
+import io.murmur.core.plan.Orders;
+import io.murmur.core.ring.ClusterState;
+import io.murmur.node.epochs.EpochHost;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/// Finds out whether this node serves again after a recovery. It reads from every partition as a client would, so it
+/// covers every kind of namespace. Thread-safe.
+public final class ServiceCheck {
+
+    private static final long READ_MILLIS = 3_000;
+    private static final int READS_AT_ONCE = 64;
+
+    private final EpochHost epochs;
+    private final Supplier<ClusterState> cluster;
+    private final NamespaceSource namespaces;
+    private final ClientOperations operations;
+    private final BooleanSupplier isReady;
+
+    /// @param isReady whether this node reports that it is ready
+    public ServiceCheck(
+            EpochHost epochs,
+            Supplier<ClusterState> cluster,
+            NamespaceSource namespaces,
+            ClientOperations operations,
+            BooleanSupplier isReady) {
+        this.epochs = epochs;
+        this.cluster = cluster;
+        this.namespaces = namespaces;
+        this.operations = operations;
+        this.isReady = isReady;
+    }
+
+    /// What the recovery still waits for, each as the end of a sentence that begins with "Waiting for"; empty if it is
+    /// complete as far as this node can tell. Blocks.
+    List<String> waitsFor() {
+        FormedCluster formed = epochs.formed();
+        Recovery recovery = epochs.recovery();
+        ClusterState known = cluster.get();
+        List<String> waits = new ArrayList<>();
+        List<String> absent = new ArrayList<>();
+        for (FormedCluster.Member member : formed.members()) {
+            if (known.isReachable(member.node())) {
+                continue;
+            }
+            if (epochs.isRunning(member)) {
+                waits.add(member.name() + " to be filled");
+            } else if (recovery.named().containsKey(member.node())) {
+                waits.add(member.name() + " to be started again");
+            } else {
+                absent.add(member.name() + (recovery.isVacant(member.node()) ? " (with an empty data directory)" : ""));
+            }
+        }
+        if (!absent.isEmpty() && !hasQuorums(formed, node -> !isAbsent(formed, known, node))) {
+            waits.add("more nodes to be started, since too few replicas are left: " + String.join(", ", absent));
+        }
+        String self = String.valueOf(formed.nameOf(known.self()));
+        if (waits.isEmpty()
+                && !(isReady.getAsBoolean() && hasQuorums(formed, known::isReachable) && readsEverywhere())) {
+            waits.add(self + " to serve all partitions");
+        }
+        // A cluster with members of an earlier version decides no epochs.
+        if (waits.isEmpty()
+                && epochs.obstacle() == null
+                && (formed.stewards().recovery() < recovery.number()
+                        || Orders.lacksStewards(formed, epochs.viewpoint()))) {
+            waits.add("new stewards to be chosen");
+        }
+        return waits;
+    }
+
+    private boolean isAbsent(FormedCluster formed, ClusterState known, NodeId node) {
+        FormedCluster.Member member = formed.member(node);
+        return !known.isReachable(node) && (member == null || !epochs.isRunning(member));
+    }
+
+    /// Whether these nodes are enough for the reads and writes of every namespace.
+    private boolean hasQuorums(FormedCluster formed, Predicate<NodeId> counts) {
+        int needed = namespaces.current().all().stream()
+                .mapToInt(namespace -> Math.max(namespace.writeQuorum(), namespace.readQuorum()))
+                .max()
+                .orElseThrow();
+        return formed.partitionMap().replicaSets().stream()
+                .allMatch(set -> set.nodes().stream().filter(counts).count()
+                        >= Math.min(needed, set.nodes().size()));
+    }
+
+    /// Whether every partition answers a read in all namespaces. Blocks.
+    boolean readsEverywhere() {
+        int partitions = epochs.formed().terms().partitions();
+        for (int first = 0; first < partitions; first += READS_AT_ONCE) {
+            List<CompletableFuture<Outcome>> answers = IntStream.range(
+                            first, Math.min(partitions, first + READS_AT_ONCE))
+                    .mapToObj(this::read)
+                    .toList();
+            if (!answers.stream().allMatch(answer -> answer.join() instanceof Outcome.Listed)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private CompletableFuture<Outcome> read(int partition) {
+        CompletableFuture<Outcome> answer = new CompletableFuture<>();
+        operations.submit(
+                new ClientOperation.List(partition, 0, 1, 0), READ_MILLIS, (outcome, _) -> answer.complete(outcome));
+        return answer;
+    }
+}
