@@ -19,7 +19,7 @@ public final class Elements {
     private static final byte[] NOTHING = {};
 
     // What the same work costs Redis, see Workspace#spend.
-    private static final int VISIT_STEPS = 8;
+    private static final int VISIT_STEPS = 10;
     private static final int VISITED_BYTES_PER_STEP = 128;
     private static final int LOOKUP_STEPS = 20;
     private static final int CHANGE_STEPS = 30;

@@ -55,7 +55,7 @@ final class Page {
     /// 0 for a leaf.
     final int height;
 
-    final List<Element> elements = new ArrayList<>();
+    final ArrayList<Element> elements = new ArrayList<>();
     final List<Child> children = new ArrayList<>();
 
     Page(int height) {
@@ -180,11 +180,22 @@ final class Page {
         return encoded.bytes()[0] == 0;
     }
 
+    /// The elements of a list share one empty name.
+    private static byte[] readName(BytesReader in) {
+        if (in.peek() != 0) {
+            return in.bytes();
+        }
+        in.skip(1);
+        return Value.EMPTY.bytes();
+    }
+
     static Page readFrom(BytesReader in) {
         Page page = new Page(in.u8());
-        for (int left = in.count(in.remaining()); left > 0; left--) {
+        int count = in.count(in.remaining());
+        page.elements.ensureCapacity(page.isLeaf() ? count : 0);
+        for (int left = count; left > 0; left--) {
             if (page.isLeaf()) {
-                page.elements.add(new Element(in.bytes(), in.bytes()));
+                page.elements.add(new Element(readName(in), in.bytes()));
             } else {
                 page.children.add(new Child(in.bytes(), in.varint(), in.varint()));
             }
