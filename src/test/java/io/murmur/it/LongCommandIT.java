@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A command that occupies its leader for longer than every timeout between the nodes.
 final class LongCommandIT {
 
-    private static final int SECONDS = 60;
+    private static final int SECONDS = 180;
     private static final String SETTINGS = """
         murmur.namespaces.raft { protocol = raft }
         murmur.commands { time-max = 6 s, script-steps-max = 2147483647 }

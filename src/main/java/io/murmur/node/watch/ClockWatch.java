@@ -1,6 +1,7 @@
 package io.murmur.node.watch;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +19,7 @@ public final class ClockWatch {
 
     private boolean hasLooked;
     private long offsetMillis;
-    private volatile long jumpedMillis;
+    private final AtomicLong jumpedMillis = new AtomicLong();
     private volatile long aheadMillis;
 
     /// Call it about once a second.
@@ -32,7 +33,7 @@ public final class ClockWatch {
         hasLooked = true;
         offsetMillis = offset;
         if (Math.abs(jump) >= NOTED_MILLIS_MIN) {
-            jumpedMillis += jump;
+            jumpedMillis.addAndGet(jump);
             LOG.warn(
                     "The time of the cluster has jumped {} by {}. Keys expire by it, so check the clocks of all nodes",
                     jump > 0 ? "ahead" : "back",
@@ -61,6 +62,6 @@ public final class ClockWatch {
 
     /// The sum of the jumps of the cluster's time since this process started; those back count as negative.
     public double jumpedSeconds() {
-        return jumpedMillis / MILLIS_PER_SECOND;
+        return jumpedMillis.get() / MILLIS_PER_SECOND;
     }
 }
