@@ -38,7 +38,6 @@ import io.murmur.node.epochs.Plans;
 import io.murmur.node.epochs.PrefixSearch;
 import io.murmur.node.recovery.RecoveryOrder;
 import io.murmur.node.recovery.RecoveryState;
-import io.murmur.node.recovery.ServiceCheck;
 import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.MembershipSettings;
 import io.murmur.node.settings.NodePlace;

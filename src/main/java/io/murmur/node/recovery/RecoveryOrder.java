@@ -25,6 +25,17 @@ import org.jspecify.annotations.Nullable;
 /// is lost already.
 public final class RecoveryOrder implements RecoveryService {
 
+    /// How well this node serves. Both methods block.
+    public interface Service {
+
+        /// What the recovery still waits for, each as the end of a sentence that begins with "Waiting for". Empty if
+        /// it is complete as far as this node can tell.
+        List<String> waitsFor();
+
+        /// Whether every partition answers a read in all namespaces.
+        boolean readsEverywhere();
+    }
+
     private static final int FORMAT = 1;
 
     private final Supplier<FormedCluster> cluster;
@@ -32,7 +43,7 @@ public final class RecoveryOrder implements RecoveryService {
     private final Supplier<@Nullable MembershipView> members;
     private final LongSupplier newest;
     private final IntSupplier sourcesNeeded;
-    private final ServiceCheck check;
+    private final Service check;
     private final SecureRandom random = new SecureRandom();
 
     /// Creates the service for a member of a cluster.
@@ -46,7 +57,7 @@ public final class RecoveryOrder implements RecoveryService {
             Supplier<@Nullable MembershipView> members,
             LongSupplier newest,
             IntSupplier sourcesNeeded,
-            ServiceCheck check) {
+            Service check) {
         this.check = check;
         this.cluster = cluster;
         this.recovery = recovery;

@@ -1,4 +1,4 @@
-package io.murmur.node.recovery;
+package io.murmur.node;
 
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.core.bootstrap.durable.FormedCluster;
@@ -10,6 +10,7 @@ import io.murmur.core.operation.message.Outcome;
 import io.murmur.core.plan.Orders;
 import io.murmur.core.ring.ClusterState;
 import io.murmur.node.epochs.EpochHost;
+import io.murmur.node.recovery.RecoveryOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
 
 /// Finds out whether this node serves again after a recovery. It reads from every partition as a client would, so it
 /// covers every kind of namespace. Thread-safe.
-public final class ServiceCheck {
+final class ServiceCheck implements RecoveryOrder.Service {
 
     private static final long READ_MILLIS = 3_000;
     private static final int READS_AT_ONCE = 64;
@@ -32,7 +33,7 @@ public final class ServiceCheck {
     private final BooleanSupplier isReady;
 
     /// @param isReady whether this node reports that it is ready
-    public ServiceCheck(
+    ServiceCheck(
             EpochHost epochs,
             Supplier<ClusterState> cluster,
             NamespaceSource namespaces,
@@ -45,9 +46,8 @@ public final class ServiceCheck {
         this.isReady = isReady;
     }
 
-    /// What the recovery still waits for, each as the end of a sentence that begins with "Waiting for"; empty if it is
-    /// complete as far as this node can tell. Blocks.
-    List<String> waitsFor() {
+    @Override
+    public List<String> waitsFor() {
         FormedCluster formed = epochs.formed();
         Recovery recovery = epochs.recovery();
         ClusterState known = cluster.get();
@@ -99,8 +99,8 @@ public final class ServiceCheck {
                         >= Math.min(needed, set.nodes().size()));
     }
 
-    /// Whether every partition answers a read in all namespaces. Blocks.
-    boolean readsEverywhere() {
+    @Override
+    public boolean readsEverywhere() {
         int partitions = epochs.formed().terms().partitions();
         for (int first = 0; first < partitions; first += READS_AT_ONCE) {
             List<CompletableFuture<Outcome>> answers = IntStream.range(
