@@ -38,8 +38,8 @@ final class LongCommandIT {
             try (RespClient one = new RespClient(fleet.address(0), SECONDS * 1_000);
                     RespClient other = new RespClient(fleet.address(1), SECONDS * 1_000)) {
                 one.send("EVAL", ENDLESS, "1", "raft:k");
-                other.send("EVAL", ENDLESS, "1", "raft:k");
                 assertOutOfTime(one);
+                other.send("EVAL", ENDLESS, "1", "raft:k");
                 assertOutOfTime(other);
                 assertEquals("kept", one.call("GET", "raft:k"));
             }
