@@ -84,7 +84,7 @@ public final class DataDirectory implements AutoCloseable {
                         .factory());
         this.objects = new ObjectTable(database);
         this.reclaimer = new SpaceReclaimer(space);
-        reclaimer.add(fits -> database.reclaim(fits, !space.hasRoom()));
+        reclaimer.add(database::reclaim);
         committer.start();
     }
 

@@ -10,12 +10,16 @@ import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives the space of deleted keys back to the file system once a disk is down to its reserve. It goes on until no
-/// deletion is left, so that the next writes do not fill the disk again. Thread-safe.
+/// Gives the space of deleted keys back to the file system once a disk is down to its reserve. It goes on for some
+/// minutes after the shortage, since the first freed bytes end that before most deletions are flushed. Thread-safe.
 public final class SpaceReclaimer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
     private static final long PERIOD_MILLIS = 2_000;
+    private static final int ROUNDS_AFTER_SHORTAGE = 90;
+
+    /// Each round flushes, so rounds are rarer while clients write.
+    private static final int EVERY_AFTER_SHORTAGE = 10;
 
     /// A database on the disk.
     @FunctionalInterface
@@ -33,6 +37,8 @@ public final class SpaceReclaimer implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("murmur-reclaim").daemon(true).factory());
 
+    private int roundsLeft = -1;
+
     SpaceReclaimer(DiskSpace space) {
         this.space = space;
         var _ = thread.scheduleWithFixedDelay(this::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
@@ -44,7 +50,8 @@ public final class SpaceReclaimer implements AutoCloseable {
     }
 
     private void run() {
-        boolean isDue = !space.hasRoom();
+        roundsLeft = space.hasRoom() ? Math.max(-1, roundsLeft - 1) : ROUNDS_AFTER_SHORTAGE;
+        boolean isDue = roundsLeft % EVERY_AFTER_SHORTAGE == 0;
         while (isDue && !thread.isShutdown()) {
             isDue = stores.stream().filter(this::step).count() > 0;
         }

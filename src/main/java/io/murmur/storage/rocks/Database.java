@@ -245,9 +245,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     }
 
     /// Runs one step of [Compactions]. If none is left, it flushes deletions that are in memory, for the next call.
-    ///
-    /// @param mayFlush false once the disk has room again, since a busy node always has such deletions
-    public boolean reclaim(LongPredicate fits, boolean mayFlush) throws StorageFailure {
+    public boolean reclaim(LongPredicate fits) throws StorageFailure {
         Lock held = enter();
         try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
             for (ColumnFamilyHandle family : families) {
@@ -256,8 +254,7 @@ public final class Database implements BatchWriter, AutoCloseable {
                 }
             }
             for (ColumnFamilyHandle family : families) {
-                if (mayFlush
-                        && rocks.getLongProperty(family, "rocksdb.num-deletes-active-mem-table") > 0
+                if (rocks.getLongProperty(family, "rocksdb.num-deletes-active-mem-table") > 0
                         && fits.test(rocks.getLongProperty(family, "rocksdb.cur-size-all-mem-tables"))) {
                     rocks.flush(waiting, family);
                 }
