@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import io.murmur.engine.keys.KeyCommands;
 import io.murmur.access.Users;
 import io.murmur.actor.Outbox;
 import io.murmur.consensus.audit.ComparedReplicas;
@@ -221,7 +222,7 @@ final class RaftPartitions implements AutoCloseable {
                 group -> plan.namespaceOf(group).name(), node -> nodeNames.getOrDefault(node, node.toString()));
         loop.execute(() -> opened.reportTo(figures, data.counters(), names));
         RowScrub reading = new RowScrub(settings.scrub());
-        loop.execute(() -> opened.watchDisk(reading, data::room, command -> isWrite(table.find(command.at(0)))));
+        loop.execute(() -> opened.watchDisk(reading, data::room, command -> command.is(0, KeyCommands.FLUSH_KEY) || isWrite(table.find(command.at(0)))));
         CompletableFuture.runAsync(opened::catchUpAfterStart, loop).join();
         busyLinks = around.busyLinks();
         watch = new ShardWatch(

@@ -1,0 +1,44 @@
+package io.murmur.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// All disks of a cluster are down to their reserve.
+final class FullDiskPathTest {
+
+    private static void startAll(OperatedNodes nodes, String settings) throws Exception {
+        for (int node = 1; node <= 3; node++) {
+            nodes.configure(node, 3, settings);
+        }
+        nodes.start(1, 2, 3);
+        nodes.awaitInTouch(1, 2, 3);
+    }
+
+    @Test
+    void deletesAndFlushesInEveryKindOfNamespace(@TempDir Path folder) throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(folder)) {
+            startAll(nodes, "");
+            nodes.writeAll(1, "value");
+            for (String key : OperatedNodes.KEYS) {
+                Clients.await(
+                        "SET", () -> nodes.ask(1, "SET", key + "2", "value").equals("OK"));
+            }
+            nodes.stop(1, 2, 3);
+            startAll(
+                    nodes,
+                    "murmur.storage.reserve = " + 2 * Files.getFileStore(folder).getUsableSpace());
+
+            for (String key : OperatedNodes.KEYS) {
+                Clients.await(key, () -> nodes.ask(2, "SET", key, "value").contains("DISKFULL"));
+                Clients.await("DEL " + key, () -> nodes.ask(2, "DEL", key).matches("[01]"));
+                assertEquals("0", nodes.ask(2, "EXISTS", key));
+            }
+            Clients.await("FLUSHALL", () -> nodes.ask(3, "FLUSHALL").equals("OK"));
+            Clients.await("all are gone", () -> nodes.ask(3, "DBSIZE").equals("0"));
+        }
+    }
+}
