@@ -1,6 +1,5 @@
 package io.murmur.node;
 
-import io.murmur.engine.keys.KeyCommands;
 import io.murmur.access.Users;
 import io.murmur.actor.Outbox;
 import io.murmur.consensus.audit.ComparedReplicas;
@@ -13,6 +12,7 @@ import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.core.machine.Value;
 import io.murmur.core.operation.message.PartitionFrame;
+import io.murmur.engine.keys.KeyCommands;
 import io.murmur.link.LinkThread;
 import io.murmur.log.LogSettings;
 import io.murmur.node.settings.NodeSettings;
@@ -222,7 +222,10 @@ final class RaftPartitions implements AutoCloseable {
                 group -> plan.namespaceOf(group).name(), node -> nodeNames.getOrDefault(node, node.toString()));
         loop.execute(() -> opened.reportTo(figures, data.counters(), names));
         RowScrub reading = new RowScrub(settings.scrub());
-        loop.execute(() -> opened.watchDisk(reading, data::room, command -> command.is(0, KeyCommands.FLUSH_KEY) || isWrite(table.find(command.at(0)))));
+        loop.execute(() -> opened.watchDisk(
+                reading,
+                data::room,
+                command -> command.is(0, KeyCommands.FLUSH_KEY) || isWrite(table.find(command.at(0)))));
         CompletableFuture.runAsync(opened::catchUpAfterStart, loop).join();
         busyLinks = around.busyLinks();
         watch = new ShardWatch(
