@@ -154,6 +154,11 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     @Override
+    public void acceptLossOfSoleReplicas() {
+        // The rebuild of a partition without other replicas waits for nothing.
+    }
+
+    @Override
     public long newestWrite() {
         return replicas.newest();
     }

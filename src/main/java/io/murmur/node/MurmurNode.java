@@ -278,7 +278,7 @@ public final class MurmurNode implements AutoCloseable {
                 waiting.waitFor(
                         "listening for members of an existing cluster; a new one is formed when none has called for"
                                 + " murmur.formation.founder-wait. A call that TLS refuses counts, too: then name the"
-                                + " other members in murmur.cluster.nodes",
+                                + " other members in murmur.cluster.nodes, or stop the nodes that want to join",
                         List.of());
             case BootstrapStatus.WaitingFor(var names) ->
                 waiting.waitFor(

@@ -101,7 +101,8 @@ final class RaftModel implements ReplicationModel {
         Replicas replicas = groups.plan().replicas().get(replica.group());
         ClusterState known = cluster.get();
         return replicas != null
-                && replicas.isMajority(node -> node.equals(known.self()) ? replica.isVoter() : known.isReachable(node));
+                && replicas.isMajority(node ->
+                        replica.available().contains(node) && (node.equals(known.self()) || known.isReachable(node)));
     }
 
     /// A replica that has lost data gets its rows from a majority without it.
@@ -120,6 +121,11 @@ final class RaftModel implements ReplicationModel {
     @Override
     public void recovered(Set<NodeId> left) {
         groups.recovered(left);
+    }
+
+    @Override
+    public void acceptLossOfSoleReplicas() {
+        groups.recoverSoleReplicas();
     }
 
     @Override

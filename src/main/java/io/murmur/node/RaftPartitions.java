@@ -303,6 +303,16 @@ final class RaftPartitions implements AutoCloseable {
         });
     }
 
+    /// See [Shard#recoverSoleReplicas].
+    void recoverSoleReplicas() {
+        loop.execute(() -> {
+            Shard opened = shard;
+            if (opened != null) {
+                opened.recoverSoleReplicas();
+            }
+        });
+    }
+
     /// Asks the shard something that it answers on any thread.
     ///
     /// @param closed the answer until the partitions are open

@@ -22,10 +22,18 @@ final class RebuildWatch implements AutoCloseable {
     private final DataDirectory dataDirectory;
     private final ReplicationModels models;
     private final BooleanSupplier knowsEpoch;
+    private final BooleanSupplier hasListened;
+    private boolean hasAcceptedLoss;
     private boolean isClosed;
 
     /// @param knowsEpoch whether this node can be sure that it has no other partitions than its map says
-    RebuildWatch(DataDirectory dataDirectory, ReplicationModels models, BooleanSupplier knowsEpoch) {
+    /// @param hasListened whether members that its map does not name have had time to call
+    RebuildWatch(
+            DataDirectory dataDirectory,
+            ReplicationModels models,
+            BooleanSupplier knowsEpoch,
+            BooleanSupplier hasListened) {
+        this.hasListened = hasListened;
         this.dataDirectory = dataDirectory;
         this.models = models;
         this.knowsEpoch = knowsEpoch;
@@ -35,6 +43,10 @@ final class RebuildWatch implements AutoCloseable {
     synchronized void watch() {
         if (isClosed || !dataDirectory.isRebuilding()) {
             return;
+        }
+        if (!hasAcceptedLoss && knowsEpoch.getAsBoolean() && hasListened.getAsBoolean()) {
+            hasAcceptedLoss = true;
+            models.acceptLossOfSoleReplicas();
         }
         if (knowsEpoch.getAsBoolean() && models.isRebuilt()) {
             finish();

@@ -43,11 +43,15 @@ interface ReplicationModel extends AutoCloseable {
     /// for all models.
     boolean isRebuilt();
 
-    /// What the replicas here still fetch before they count for a quorum, as the end of a sentence that begins with
-    /// "it". Null if they are up to date, and also if too few other replicas are available to fetch from. A starting
-    /// node is not ready until this is null for all models.
+    /// What the replicas here still fetch before they count for a quorum, as a verb phrase. Null if they are up to
+    /// date, and also if too few other replicas are available to fetch from. A starting node is not ready until
+    /// this is null for all models.
     @Nullable
     String catchingUp();
+
+    /// Lets replicas that have lost data, and are the only ones of their partitions, go on with what they have. Called
+    /// when the node is sure that its map is not an old one from a backup.
+    void acceptLossOfSoleReplicas();
 
     /// How many complete replicas of a partition can rebuild another one without `murmur recover`.
     int sourcesOfRebuild();

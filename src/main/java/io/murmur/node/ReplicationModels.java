@@ -57,6 +57,10 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
         return joined(ReplicationModel::catchingUp);
     }
 
+    void acceptLossOfSoleReplicas() {
+        all.forEach(ReplicationModel::acceptLossOfSoleReplicas);
+    }
+
     int sourcesOfRebuild() {
         return all.stream().mapToInt(ReplicationModel::sourcesOfRebuild).max().orElse(0);
     }

@@ -67,6 +67,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +110,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private volatile FormedCluster formed;
     private volatile AgreedSettings agreed;
     private volatile @Nullable PlanService plans;
+    /// Since when this node takes later epochs from other members.
+    private volatile @Nullable Long listeningNanos;
 
     private volatile @Nullable RecoveryService recovery;
     private volatile @Nullable RedisServer server;
@@ -191,7 +194,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.leaderless = new LeaderlessModel(data, cluster, path, replicas);
         this.models =
                 new ReplicationModels(List.of(leaderless, new RaftModel(raft, settings, data, aroundRaft, cluster)));
-        this.rebuilding = new RebuildWatch(data, models, this::knowsEpoch);
+        this.rebuilding = new RebuildWatch(data, models, this::knowsEpoch, this::hasListened);
         this.carriedOut = models.operations();
         this.operations = new MeasuredOperations(carriedOut, metrics.operations(), metrics.delays(), System::nanoTime);
         this.search = new PrefixSearch(
@@ -235,6 +238,15 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 watch.look(now.nanos(), now.wallMillis(), HybridTime.millisOf(models.newestWrite()));
             }
         });
+    }
+
+    /// The backup of a single node may be older than the growth of its cluster, and only a call of a member tells that.
+    private boolean hasListened() {
+        Long since = listeningNanos;
+        long waitNanos = formed.nodes().size() == 1
+                ? TimeUnit.MILLISECONDS.toNanos(settings.bootstrap().founderWaitMillis())
+                : 0;
+        return since != null && System.nanoTime() - since >= waitNanos;
     }
 
     private Broker openBroker() {
@@ -358,6 +370,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         tracker.opened(endpoints);
         actors.startMembership(formed, endpoints, tracker, outages, features, models, epochs::withHeartbeat);
         epochs.start(actors.guardian(), actors.self(), promise);
+        listeningNanos = System.nanoTime();
         plans = new Plans(epochs, search, settings.exchange().bytesPerSecond());
         watchClocks();
         lookForDuplicate();
@@ -386,7 +399,15 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
             return "other nodes refuse its certificate: " + refusal;
         }
         String lacking = models.catchingUp();
+        if (lacking == null && isAboutToAnswer()) {
+            lacking = "ends its rebuild";
+        }
         return lacking == null ? null : "it serves clients, but does not count for a majority while it " + lacking;
+    }
+
+    /// Whether the replicas lack nothing, and only the heartbeats do not say so yet.
+    private boolean isAboutToAnswer() {
+        return tracker.isConfirmed() && !tracker.answers() && knowsEpoch() && models.isRebuilt();
     }
 
     @Override

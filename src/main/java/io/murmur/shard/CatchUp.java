@@ -5,8 +5,10 @@ import io.murmur.core.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Brings the replicas of a started node up to date, and tells the node how far they are. The public methods run on
 /// any thread, the others on that of the shard.
@@ -19,8 +21,8 @@ public final class CatchUp {
 
     /// A replica that has not caught up since the start.
     ///
-    /// @param isVoter whether it counts for a majority as soon as it has the entries
-    public record Behind(int group, boolean isVoter) {}
+    /// @param available the replicas whose disks let them take part; this one only if it can vote
+    public record Behind(int group, List<NodeId> available) {}
 
     private static final int ASK_EVERY_TICKS = 2;
     private static final int STAND_AFTER_TICKS = 4;
@@ -55,10 +57,10 @@ public final class CatchUp {
     }
 
     /// Makes the replicas that are here now ask for their leaders.
-    void begin(Map<Integer, HostedPartition> hosted) {
+    void begin(Map<Integer, Replicas> groups, Map<Integer, HostedPartition> hosted) {
         hosted.keySet().forEach(group -> waiting.put(group, 0));
         behind = hosted.values().stream()
-                .map(one -> new Behind(one.number, one.isVoter()))
+                .map(one -> behind(one, Objects.requireNonNull(groups.get(one.number))))
                 .toList();
     }
 
@@ -77,7 +79,7 @@ public final class CatchUp {
             if (one == null || replicas == null || !replicas.whole().contains(self) || one.isUpToDate()) {
                 waiting.remove(group);
             } else if (shard.disk.takesPart() && seekLeader(one, replicas)) {
-                found.add(new Behind(group, one.isVoter()));
+                found.add(behind(one, replicas));
             }
         }
         if (waiting.isEmpty()) {
@@ -87,15 +89,28 @@ public final class CatchUp {
         behind = List.copyOf(found);
     }
 
+    private Behind behind(HostedPartition one, Replicas replicas) {
+        boolean counts = one.isVoter() || one.isSoleAndRestored(replicas);
+        List<NodeId> available = replicas.all().stream()
+                .filter(node ->
+                        node.equals(self) ? counts : shard.disk.states.of(node).takesPart())
+                .toList();
+        return new Behind(one.number, available);
+    }
+
     /// Also called when the map changes, since a node that has lost data may be given further groups.
     void noteVoters(Map<Integer, Replicas> groups, Map<Integer, HostedPartition> hosted) {
         List<Integer> lacking = groups.entrySet().stream()
                 .filter(group -> group.getValue().whole().contains(self))
                 .map(Map.Entry::getKey)
-                .filter(group -> !(hosted.get(group) instanceof HostedPartition one && one.isVoter()))
+                .filter(group -> !isVoter(hosted.get(group)))
                 .toList();
         lacking.forEach(group -> waiting.putIfAbsent(group, 0));
         isRebuilt = lacking.isEmpty();
+    }
+
+    private static boolean isVoter(@Nullable HostedPartition one) {
+        return one != null && one.isVoter();
     }
 
     /// @return whether the replica may still catch up

@@ -5,6 +5,7 @@ import io.murmur.consensus.partition.PartitionReplica;
 import io.murmur.consensus.partition.PartitionStep;
 import io.murmur.consensus.partition.WantedRows;
 import io.murmur.consensus.raft.LogEntry;
+import io.murmur.consensus.raft.Membership;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
@@ -103,6 +104,12 @@ final class HostedPartition implements PartitionStep {
 
     boolean isVoter() {
         return replica.log().isVoter();
+    }
+
+    /// A replica whose files are gone is not restored: only `murmur recover` lets it begin empty.
+    boolean isSoleAndRestored(Replicas replicas) {
+        Membership membership = replica.log().membership();
+        return replicas.all().size() == 1 && !membership.isMember() && membership.suspensions() > 0;
     }
 
     boolean isUpToDate() {

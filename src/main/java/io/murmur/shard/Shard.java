@@ -335,11 +335,6 @@ public final class Shard implements AutoCloseable {
         RecentRows rows = new RecentRows(number, stored, cache);
         RaftReplica raft =
                 new RaftReplica(supplies.self(), replicasOf(number), one.log(), settings.raft(), random.split());
-        if (replicasOf(number).all().equals(List.of(supplies.self()))
-                && raft.membership().suspensions() > 0) {
-            // The operator has accepted a loss, and no other replica can hold more than the only one.
-            raft.recover(Set.of(supplies.self()));
-        }
         PartitionReplica replica = new PartitionReplica(
                 raft,
                 engine,
@@ -388,7 +383,7 @@ public final class Shard implements AutoCloseable {
     public void catchUpAfterStart() {
         afterStart.noteVoters(replicas, partitions);
         if (settings.raft().safeguards().has(Safeguard.RELEASE_IDLE_LOG)) {
-            afterStart.begin(partitions);
+            afterStart.begin(replicas, partitions);
         }
     }
 
@@ -440,6 +435,13 @@ public final class Shard implements AutoCloseable {
             recovery = telling;
             partitions.values().forEach(one -> telling.accept(touch(one)));
         });
+    }
+
+    /// Lets restored replicas lead that are the only ones of their groups, since no other one can hold more.
+    public void recoverSoleReplicas() {
+        run(() -> partitions.values().stream()
+                .filter(one -> one.isSoleAndRestored(replicasOf(one.number)))
+                .forEach(one -> touch(one).recover(Set.of(supplies.self()))));
     }
 
     public ShardStatistics statistics() {
@@ -576,6 +578,7 @@ public final class Shard implements AutoCloseable {
                 host(blank);
                 // The map may have changed meanwhile.
                 replicas.forEach((number, one) -> adjust(number, one, true));
+                afterStart.noteVoters(replicas, partitions);
                 disk.replaced(RowFiles.asideOf(folder), stored);
             } else {
                 fail("the corrupt files in " + folder + " cannot be replaced: " + failed.getMessage());
@@ -587,9 +590,8 @@ public final class Shard implements AutoCloseable {
         try {
             damaged.close();
             RowFiles.setAside(folder);
-            StoredShard blank = openFiles(new NodeDisk(supplies.disk().incarnation(), false));
+            StoredShard blank = openFiles(new NodeDisk(supplies.disk().incarnation(), false, true, progress.synced()));
             var _ = blank.rows.nextStart(start);
-            blank.rows.followRecords(progress.synced());
             return blank;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

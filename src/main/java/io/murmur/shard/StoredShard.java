@@ -116,6 +116,7 @@ final class StoredShard {
         });
         rows.write(states, 0);
         rows.flush();
+        rows.followRecords(disk.earlierRecords());
         rows.belongTo(disk.incarnation());
     }
 

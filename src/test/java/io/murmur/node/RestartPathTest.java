@@ -9,6 +9,7 @@ import io.murmur.storage.Directories;
 import io.murmur.storage.partition.RowFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -112,6 +113,29 @@ final class RestartPathTest {
         nodes.start(1);
         nodes.awaitInTouch(1);
         nodes.awaitAll(1, "old");
+    }
+
+    /// By its old map the restored replica is the only one, and could elect itself.
+    @Test
+    void aBackupFromBeforeTheClusterGrewDoesNotLeadAlone() throws Exception {
+        form(1);
+        nodes.stop(1);
+        Path backup = folder.resolve("backup");
+        nodes.backUp(1, backup);
+        nodes.grow();
+        nodes.writeAll(1, "new");
+        nodes.stop(1);
+        nodes.restore(1, backup);
+        nodes.configure(1, 1, "murmur.formation.founder-wait = 5 minutes");
+        nodes.stop(2, 3);
+        nodes.start(1);
+        nodes.awaitSaid(1, "catches up");
+        assertNotEquals("\"old\"", nodes.ask(1, "GET", "together"));
+        nodes.start(2, 3);
+        nodes.awaitInTouch(1, 2, 3);
+        nodes.stop(2);
+        nodes.awaitAll(1, "new");
+        assertEquals(List.of(), nodes.stops);
     }
 
     /// One replica is no majority, so it cannot refill the other one without the operator.

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.raft.Replicas;
+import io.murmur.core.machine.NodeId;
 import io.murmur.core.machine.Safeguard;
 import io.murmur.core.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.storage.Room;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +84,20 @@ final class IdleGroupTest {
         shards.safeguards = Safeguards.without(Safeguard.RELEASE_IDLE_LOG);
         strandEntries();
         assertTrue(segmentsAfterWriting() >= SEGMENTS_WRITTEN);
+    }
+
+    @Test
+    void replicasOnFullDisksAreNoMajorityToCatchUpFrom() {
+        shards.kill(0);
+        for (int place = 1; place < 3; place++) {
+            shards.watchDisk(place);
+            shards.setRoom(place, Room.NONE);
+        }
+        shards.start(0);
+        shards.on(0, Shard::catchUpAfterStart);
+        List<NodeId> alone = List.of(shards.nodeAt(0));
+        shards.await(
+                0, shard -> shard.afterStart().behind().getFirst().available().equals(alone));
     }
 
     @Test

@@ -97,6 +97,10 @@ final class RowSupply {
             receiver = new Receiver(ask, mustWait ? raft.append(Value.EMPTY, step) : 0);
             receivers.put(from, receiver);
         }
+        if (!mustWait) {
+            // A recovery may have begun since the replica first asked.
+            receiver.neededIndex = 0;
+        }
         receiver.asked = ask;
         receiver.silentNanos = step.now().nanosAfterMillis(SILENCE_MILLIS);
         raft.rest(from, step);

@@ -266,8 +266,7 @@ public final class RaftReplica {
     /// together with those of `remaining`.
     public void recovered(Set<NodeId> remaining) {
         named = new TreeSet<>(remaining);
-        // The only replica of a group has nobody to be filled by, and recovers without an operator.
-        isRecovering &= replicas.whole().size() == 1;
+        isRecovering = false;
     }
 
     /// The replicas that the last recovery has left. If it has left none, the empty ones begin the log anew.

@@ -178,11 +178,15 @@ public final class RecoveryState {
         boolean isNew = recovery.number() != known.known().number()
                 || recovery.mark() != known.known().mark();
         // A data directory that is whole may still have a replica that lacks data.
-        if (!store(isNew ? self.incarnation() : filledAs, recovery)) {
+        boolean fills = recovery.fills(self.node(), self.incarnation());
+        long filling = fills ? self.incarnation() : 0;
+        if (!store(isNew ? filling : filledAs, recovery)) {
             return;
         }
         known.keep(recovery);
-        if (isNew) {
+        if (isNew && !fills) {
+            Objects.requireNonNull(replicas).recovered(recovery.named().keySet());
+        } else if (isNew) {
             LOG.warn(
                     "An operator has declared all data directories lost but those of {} nodes: this node goes on with"
                             + " them",

@@ -60,10 +60,9 @@ public final class RowFiles {
         }
     }
 
-    /// Whether a data directory has had rows and a log, and they were removed.
+    /// Whether a data directory has had a log, and it was removed or its replacement was interrupted.
     public static boolean areGone(Path dataDirectory) {
         return Files.exists(dataDirectory.resolve(MARK))
-                && !Files.exists(dataDirectory.resolve(PARTITIONS).resolve(ROWS))
                 && !Files.exists(dataDirectory.resolve(PARTITIONS).resolve("log"));
     }
 

@@ -205,6 +205,15 @@ class PartitionReplicaTest {
         assertTrue(a.hasSentRowsTo(c));
     }
 
+    @Test
+    void blankReplicaThatWaitsForAMajorityGetsRowsOnceARecoveryBegins() {
+        a.lead(b, c);
+        a.askForRows(c);
+        assertFalse(a.hasSentRowsTo(c));
+        a.askForRows(c, true);
+        assertTrue(a.hasSentRowsTo(c));
+    }
+
     @ParameterizedTest(name = "the rate allows it again: {0}")
     @ValueSource(booleans = {true, false})
     void copiesAtTheRateOfItsNodeButBeforeTheLeaderForgetsIt(boolean isAllowed) {

@@ -303,7 +303,11 @@ final class TestPartition implements PartitionStep {
 
     /// A replica of another node whose disk is blank asks for rows.
     void askForRows(TestPartition blank) {
-        replica.supply(blank.node, new AskRows(raft.term(), false, 1, 0, 0), this);
+        askForRows(blank, false);
+    }
+
+    void askForRows(TestPartition blank, boolean isRecovering) {
+        replica.supply(blank.node, new AskRows(raft.term(), isRecovering, 1, 0, 0), this);
         replica.endBatch(this);
     }
 

@@ -92,8 +92,8 @@ final class RaftRecoveryTest {
         List<TestReplica> all = TestReplica.ofOneLog(1, Safeguards.ALL);
         TestReplica only = all.getFirst();
         only.restartSuspended();
-        only.raft.recover(Set.of(only.node));
         only.raft.recovered(Set.of(only.node));
+        only.raft.recover(Set.of(only.node));
         assertTrue(isElected(all, 0));
     }
 }

@@ -55,6 +55,12 @@ public record Recovery(
         return !isNone() && !named.containsKey(node) && !seated.containsKey(node);
     }
 
+    /// Whether it lets a data directory be filled from the named nodes alone. It does not for one that lost data after
+    /// its node had taken part: other nodes may have acknowledged writes since.
+    public boolean fills(NodeId node, long incarnation) {
+        return has(node, incarnation) || isVacant(node);
+    }
+
     /// Whether the data directories of all `nodes` but `self` were declared lost and have not been replaced.
     public boolean leavesOnly(NodeId self, List<NodeId> nodes) {
         return nodes.stream().allMatch(node -> node.equals(self) || isVacant(node));

@@ -48,6 +48,8 @@ public final class KeySearch implements KeyWalk.Visitor {
     public void take(List<Key> keys) {
         keys.stream().filter(isWanted).findFirst().ifPresent(key -> found = key);
         call.keepOnly(0);
+        // Each page has the whole timeout, or a large namespace could never be searched.
+        var _ = call.renew();
     }
 
     @Override

@@ -119,4 +119,14 @@ class RecoveryLedgerTest {
         Recovery foreign = new Recovery(new ClusterId(3, 4), 9, 9, new TreeMap<>(), new TreeMap<>());
         assertInstanceOf(Finding.Nothing.class, ledger(A, FIRST).hear(B, 1, foreign, false));
     }
+
+    /// A backup from before the recovery hears of it as news, however long ago it has ended.
+    @Test
+    void aRecoveryFillsNoNodeThatHasLostDataAgain() {
+        assertTrue(FIRST.fills(A, 1));
+        assertTrue(FIRST.fills(C, 5));
+        assertTrue(FIRST.with(C, 5).fills(C, 5));
+        assertFalse(FIRST.with(C, 5).fills(C, 6));
+        assertFalse(FIRST.fills(A, 2));
+    }
 }
