@@ -62,6 +62,13 @@ spec:
             severity: warning
           annotations:
             summary: "the clock of {{ or $labels.pod $labels.instance }} is off by {{ $value | humanizeDuration }}"
+        - alert: MurmurClocksWereAhead
+          expr: max by (namespace) (murmur_clock_written_ahead_seconds) > 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: "there are writes from {{ $value | humanizeDuration }} in the future: most clocks were ahead, or are behind"
         - alert: MurmurCertificateExpires
           expr: murmur_tls_expiry_seconds < 30 * 86400
           for: 1h
