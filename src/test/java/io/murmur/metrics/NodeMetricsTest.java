@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Test;
 /// The exported metrics of a node, parsed strictly.
 final class NodeMetricsTest {
 
+    private static final String OF_KEYS_AND_CLOCKS =
+            "murmur_(keyspace_.*|clock_(jumped|written_ahead)_seconds|partitions_degraded)";
+
     private static final String OPERATION = "murmur_operation_seconds";
 
     private final NodeMetrics metrics = BoundMetrics.create();
@@ -162,7 +165,7 @@ final class NodeMetricsTest {
                 metrics.operations().end(kind, new Outcome.Failed(failure), 1_000);
             }
         }
-        int series = seriesOf(name -> !name.startsWith("murmur_raft_"));
+        int series = seriesOf(name -> !name.startsWith("murmur_raft_") && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
     }
 
@@ -170,6 +173,11 @@ final class NodeMetricsTest {
     @Test
     void limitsTheNumberOfRaftSeries() {
         assertEquals(21 + 17 + 2, seriesOf(name -> name.startsWith("murmur_raft_")));
+    }
+
+    @Test
+    void limitsTheNumberOfSeriesOfKeysAndClocks() {
+        assertEquals(6, seriesOf(name -> name.matches(OF_KEYS_AND_CLOCKS)));
     }
 
     private int seriesOf(Predicate<String> isCounted) {

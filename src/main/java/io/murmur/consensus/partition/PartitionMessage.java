@@ -37,8 +37,8 @@ public sealed interface PartitionMessage extends Message {
     ///
     /// @param floor the caller waits for no answer below this number
     /// @param after the number of the previous command of the same connection; 0 if that was answered
-    /// @param mayHaveRun whether an attempt of this command, or of an earlier one, was left unanswered. The leader then
-    ///     logs the command even if it changes nothing
+    /// @param mayHaveRun whether an attempt of this command, or of an earlier one, was left unanswered. The leader
+    ///     then logs the command even if it changes nothing
     /// @param waiter who is to be woken if the command blocks; null if nobody waits
     /// @param watched keys on whose versions the commands depend
     /// @param commands one command, or those between `MULTI` and `EXEC`

@@ -83,7 +83,8 @@ final class DiskLosses {
     }
 
     /// Puts a disk back to a snapshot from while its node ran, and tells nobody. The writes since then were
-    /// acknowledged while a second node was down. Then the third node, which alone still has them, is down for a while.
+    /// acknowledged while a second node was down. Then the third node, which alone still has them, is down
+    /// for a while.
     void rollBack(RandomGenerator random) throws IOException {
         List<Integer> nodes = cluster.shuffled(random);
         int victim = nodes.get(0);
@@ -170,7 +171,11 @@ final class DiskLosses {
         cluster.stop(node);
         String data = cluster.fleet().dataDirectory(node).toString();
         cluster.runOffline(
-                "backup", "--data", data, "--to", cluster.placeFor("backup", node).toString());
+                "backup",
+                "--data",
+                data,
+                "--to",
+                cluster.placeFor("backup", node).toString());
         cluster.start(node);
         cluster.awaitReady(List.of(node));
     }
@@ -206,7 +211,9 @@ final class DiskLosses {
 
     private void recover(List<Integer> left) throws IOException {
         for (int node : left) {
-            cluster.await(MurmurFleet.name(node) + " knows its cluster", () -> cluster.questions().status(node).cluster() == null ? "it does not" : "");
+            cluster.await(
+                    MurmurFleet.name(node) + " knows its cluster",
+                    () -> cluster.questions().status(node).cluster() == null ? "it does not" : "");
         }
         cluster.insist(
                 left.getFirst(), "recover", "--nodes", String.join(",", Cluster.names(left)), Cluster.ACCEPT_LOSS);
