@@ -124,7 +124,10 @@ final class DataDirectoryOpener {
             moveIntoPlace();
         }
         if (Files.exists(manifest) && !acceptLoss) {
-            return refuse(Opening.Reason.ROLLED_BACK, backupSentence(identity) + WHAT_TO_DO);
+            return refuse(
+                    Opening.Reason.ROLLED_BACK,
+                    backupSentence(identity) + WHAT_TO_DO
+                            + " That undoes no write. To undo writes, stop all nodes before you restore any.");
         }
         if (Files.exists(oldCopy) && !acceptLoss) {
             return refuse(Opening.Reason.ROLLED_BACK, oldCopySentence() + WHAT_TO_DO);

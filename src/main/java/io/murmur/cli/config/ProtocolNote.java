@@ -27,7 +27,7 @@ final class ProtocolNote {
                 KEY + (isChosen ? " is " : " is not set, so it is ")
                         + protocol.name().toLowerCase(Locale.ROOT) + ": " + meaningOf(protocol),
                 "Once the cluster is formed, murmur plan namespace changes to or from raft only while the namespace"
-                        + " has no keys.");
+                        + " has no keys. The file has no say then; murmur status shows the protocols in force.");
     }
 
     private static String meaningOf(ReplicationProtocol protocol) {

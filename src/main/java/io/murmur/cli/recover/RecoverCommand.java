@@ -109,7 +109,7 @@ public final class RecoverCommand implements Callable<Integer> {
                     isDone
                             ? "They answer and acknowledge again."
                             : "They do not serve yet. The recovery goes on by itself; murmur status shows how far it"
-                                    + " is.");
+                                    + " is. An empty node takes part only if its own murmur.cluster.nodes names it.");
             out.flush();
             return isDone ? ExitCode.OK : ExitCode.FAILURE;
         }

@@ -173,7 +173,9 @@ public final class Orders {
                     + ", or a copy of it; a new node needs an empty one");
         } else if (last.idOf(name) != null) {
             throw new PlanRefused("the cluster has a node " + name + " with another data directory. If that one is"
-                    + " lost for good, murmur plan replace " + name + " gives its places to this one");
+                    + " lost for good, murmur plan replace " + name
+                    + " gives its places to this one. For murmur recover, add this node to its own"
+                    + " murmur.cluster.nodes instead, and restart it");
         } else if (last.members().size() >= ClusterTerms.NODES_MAX) {
             throw new PlanRefused("a cluster has at most " + ClusterTerms.NODES_MAX + " members");
         }

@@ -31,7 +31,10 @@ final class PlanPage {
     CompletionStage<HttpResponse> answer(HttpRequest request) {
         PlanService service = plans.get();
         if (service == null) {
-            return sentence(503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
+            return sentence(
+                    503,
+                    "This node belongs to no cluster yet; /health/ready says what it waits for. Send plans to another"
+                            + " member.");
         } else if (request.method().equals(HttpMethods.GET)) {
             // A draft is planned anew, which may take a while.
             return CompletableFuture.supplyAsync(() -> page(service.show()), Thread::startVirtualThread);
