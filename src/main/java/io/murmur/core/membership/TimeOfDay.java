@@ -12,6 +12,8 @@ import io.murmur.core.machine.Now;
 /// @param latestLeadMillis how far it is ahead of the time for lifetimes; at most `leadMillis`
 public record TimeOfDay(long baseMillis, long leadMillis, long latestLeadMillis) {
 
+    private static final long AGREES_MILLIS = 1_000;
+
     /// The own wall clock alone.
     public static TimeOfDay own(Now now) {
         return new TimeOfDay(baseMillis(now), 0, 0);
@@ -27,11 +29,14 @@ public record TimeOfDay(long baseMillis, long leadMillis, long latestLeadMillis)
     }
 
     /// The time to which lifetimes are added. If the wall clock has jumped ahead of the monotonic clock, the machine
-    /// may have been suspended; then the wall clock is right.
+    /// may have been suspended; then the wall clock is right. But a clock that was far behind, and now shows the
+    /// time of the others, was corrected: its old difference must not be added.
     ///
     /// @param ownMillis the own wall clock
     public long latestMillis(long nanos, long ownMillis) {
-        return Math.max(ClockOffsetWindow.monotonicMillis(nanos) + baseMillis, ownMillis) - latestLeadMillis;
+        long steady = ClockOffsetWindow.monotonicMillis(nanos) + baseMillis - latestLeadMillis;
+        boolean wasCorrected = latestLeadMillis < -2 * AGREES_MILLIS && Math.abs(ownMillis - steady) <= AGREES_MILLIS;
+        return Math.max(steady, wasCorrected ? ownMillis : ownMillis - latestLeadMillis);
     }
 
     /// The difference between the two times.

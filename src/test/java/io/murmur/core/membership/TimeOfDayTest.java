@@ -121,4 +121,15 @@ class TimeOfDayTest {
         hearFor(a, 1_000, 0, 0);
         assertTime(0, 0, a);
     }
+
+    /// The clock is set a moment before the next comparison with the others.
+    @Test
+    void aClockThatWasADayBehindAndIsCorrectedAddsNoDayToLifetimes() {
+        long day = 86_400_000;
+        long now = 100 * day;
+        TimeOfDay behind = new TimeOfDay(now - day, -day, -day);
+        assertEquals(now, behind.latestMillis(0, now - day));
+        assertEquals(now + 20, behind.latestMillis(0, now + 20));
+        assertEquals(now + 60_000, behind.latestMillis(0, now - day + 60_000), "it was suspended for a minute");
+    }
 }
