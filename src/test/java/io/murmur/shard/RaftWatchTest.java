@@ -75,7 +75,10 @@ final class RaftWatchTest {
         await(1, _ -> won(1, ElectionReason.UNREACHABLE) + won(2, ElectionReason.UNREACHABLE) == 1);
 
         shards.start(0);
-        write(1);
+        // Only a group that is in use hands over, and not right after an election.
+        while (won(0, ElectionReason.HANDOVER) == 0) {
+            write(1);
+        }
         awaitLine("This node is now the leader of namespace jobs .*: n[23] handed over to the preferred leader");
         await(0, jobs -> jobs.local().leaders() == 1 && won(0, ElectionReason.HANDOVER) == 1);
     }
