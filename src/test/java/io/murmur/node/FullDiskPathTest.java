@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +36,14 @@ final class FullDiskPathTest {
             for (String key : OperatedNodes.KEYS) {
                 Clients.await(key, () -> nodes.ask(2, "SET", key, "value").contains("DISKFULL"));
                 Clients.await("DEL " + key, () -> nodes.ask(2, "DEL", key).matches("[01]"));
-                assertEquals("0", nodes.ask(2, "EXISTS", key));
+                if (!key.startsWith("passive:")) {
+                    assertEquals("0", nodes.ask(2, "EXISTS", key), key);
+                }
+                for (int node : List.of(1, 2, 3)) {
+                    Clients.await(
+                            key + " is gone",
+                            () -> nodes.ask(node, "EXISTS", key).equals("0"));
+                }
             }
             Clients.await("FLUSHALL", () -> nodes.ask(3, "FLUSHALL").equals("OK"));
             Clients.await("all are gone", () -> nodes.ask(3, "DBSIZE").equals("0"));

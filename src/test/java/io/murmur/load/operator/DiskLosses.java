@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// The actions in which disks lose data, and the repairs that `src/docs/backup.md` describes. Each one needs a whole
 /// cluster at its start, and tells the ledgers what may be gone.
@@ -201,7 +202,8 @@ final class DiskLosses {
             oldLists.put(node, cluster.list(node, cluster.members()));
             cluster.start(node);
         }
-        recover(cluster.membersExcept(victims));
+        // The survivor may have been restored in an earlier step. Its newer data is what the operator wants here.
+        recover(cluster.membersExcept(victims), "--keep-newer");
         cluster.awaitReady(victims);
         // The next deployment brings the old files back.
         for (Map.Entry<Integer, List<Integer>> old : oldLists.entrySet()) {
@@ -209,14 +211,15 @@ final class DiskLosses {
         }
     }
 
-    private void recover(List<Integer> left) throws IOException {
+    private void recover(List<Integer> left, String... flags) throws IOException {
         for (int node : left) {
             cluster.await(
                     MurmurFleet.name(node) + " knows its cluster",
                     () -> cluster.questions().status(node).cluster() == null ? "it does not" : "");
         }
-        cluster.insist(
-                left.getFirst(), "recover", "--nodes", String.join(",", Cluster.names(left)), Cluster.ACCEPT_LOSS);
+        Stream<String> words =
+                Stream.of("recover", "--nodes", String.join(",", Cluster.names(left)), Cluster.ACCEPT_LOSS);
+        cluster.insist(left.getFirst(), Stream.concat(words, Stream.of(flags)).toArray(String[]::new));
         inspection.requireService("recover", left);
     }
 }
