@@ -108,6 +108,12 @@ public final class EpochAgreement {
                 && safeguards.has(Safeguard.BLANK_STEWARD_IS_SILENT);
     }
 
+    /// A silent steward answers for a recovery only once it has heard of it. If the epoch were decided before that, it
+    /// would not recognise that epoch as the one that lets it speak again.
+    private boolean mayAnswer(boolean isForRecovery, Recovery known) {
+        return !isSilent() || (isForRecovery && isRecovering(known));
+    }
+
     private boolean isRecovering(Recovery recovery) {
         return recovery.number() > formed.stewards().recovery();
     }
@@ -181,7 +187,7 @@ public final class EpochAgreement {
     public void answer(NodeId from, EpochMessage.Ask ask, EpochStep step) {
         if (ask.epoch() <= formed.epoch()) {
             send(from, new EpochMessage.Decided(formed), step);
-        } else if (ask.epoch() == formed.epoch() + 1 && (ask.isRecovery() || !isSilent())) {
+        } else if (ask.epoch() == formed.epoch() + 1 && mayAnswer(ask.isRecovery(), step.recovery())) {
             Acceptor before = promise.epoch() == ask.epoch() ? promise.acceptor() : Acceptor.NEW;
             Acceptor.Step after = before.on(ask.request(), safeguards);
             keep(new Promise(promise.incarnation(), ask.epoch(), after.stored()), step);

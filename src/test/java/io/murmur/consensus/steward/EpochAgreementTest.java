@@ -50,6 +50,7 @@ class EpochAgreementTest {
 
         private final int place;
         private final EpochAgreement agreement;
+        private boolean hearsOfRecovery = true;
 
         /// @param incarnation 1 unless it has lost its disk
         Node(int place, long incarnation, Safeguards safeguards) {
@@ -99,7 +100,7 @@ class EpochAgreementTest {
 
         @Override
         public Recovery recovery() {
-            return recovery;
+            return hearsOfRecovery ? recovery : Recovery.none(FIRST.cluster());
         }
 
         @Override
@@ -190,5 +191,24 @@ class EpochAgreementTest {
         assertEquals(2, steward.epoch());
         assertEquals(proposer.agreement.formed(), steward.agreement.formed());
         assertFalse(steward.agreement.needsEpoch(recovery));
+    }
+
+    /// The request of the proposer overtakes the heartbeat that tells of the recovery.
+    @Test
+    void restoredStewardsSpeakAgainEvenIfTheyHearOfTheRecoveryLate() {
+        TreeMap<NodeId, Long> named = new TreeMap<>();
+        for (int place = 0; place < 3; place++) {
+            nodes.set(place, new Node(place, 2, Safeguards.ALL));
+            nodes.get(place).hearsOfRecovery = place == 0;
+            named.put(idOf(place), 2L);
+        }
+        recovery = new Recovery(FIRST.cluster(), 1, 1, named, new TreeMap<>());
+        nodes.getFirst().propose(0, 1, 2);
+        assertEquals(1, nodes.getFirst().epoch());
+
+        nodes.forEach(node -> node.hearsOfRecovery = true);
+        nodes.getFirst().propose(0, 1, 2);
+        nodes.get(1).propose(1, 2);
+        assertEquals(3, nodes.get(1).epoch());
     }
 }
