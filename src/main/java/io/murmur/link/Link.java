@@ -25,9 +25,10 @@ final class Link {
 
     private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
-    /// How often, and how long after each other, a node whose connection was closed is asked whether it has ended.
-    private static final int QUESTIONS = 10;
-    private static final int QUESTION_MILLIS = 20;
+    /// The number of probes that find out whether a node has ended after its connection was closed.
+    private static final int PROBES = 12;
+    /// The pause after the first probe. It doubles with every second one.
+    private static final int PROBE_MILLIS = 20;
 
     private final String name;
     private final Bootstrap bootstrap;
@@ -195,7 +196,7 @@ final class Link {
             complained = false;
         }
         LOG.debug("Frames for {} go over a link of their own", name);
-        fresh.closeFuture().addListener(_ -> askWhetherEnded(fresh, attempt, QUESTIONS));
+        fresh.closeFuture().addListener(_ -> probe(fresh, attempt, 0));
         if (attempt.isDetour()) {
             // The next heartbeat opens the link again. By then the name leads to the right node.
             Runnable end = () -> {
@@ -207,18 +208,21 @@ final class Link {
 
     /// A process that ends closes its connections and its port, so a refused connection tells at once what silence
     /// tells only after a while. An accepted one is closed again: the node's next announcement opens the link. But
-    /// the kernel closes what a killed process had in any order, and its port may still accept for a moment.
-    private void askWhetherEnded(Channel closed, Attempt attempt, int questions) {
-        if (closed.eventLoop().isShuttingDown() || questions == 0 || isOpen()) {
+    /// the kernel closes the sockets of a killed process in any order. For a moment its port may still accept a
+    /// connection, reset it, or drop the request, so only a refusal ends the probes.
+    private void probe(Channel closed, Attempt attempt, int earlier) {
+        if (closed.eventLoop().isShuttingDown() || earlier == PROBES || isOpen()) {
             return;
         }
         bootstrap.connect(attempt.where()).addListener((ChannelFuture done) -> {
-            if (done.isSuccess()) {
-                var _ = done.channel().close();
-                Runnable again = () -> askWhetherEnded(closed, attempt, questions - 1);
-                var _ = closed.eventLoop().schedule(again, QUESTION_MILLIS, TimeUnit.MILLISECONDS);
-            } else if (done.cause() instanceof ConnectException && !(done.cause() instanceof ConnectTimeoutException)) {
+            if (done.cause() instanceof ConnectException && !(done.cause() instanceof ConnectTimeoutException)) {
                 attempt.ended().run();
+                return;
+            }
+            var _ = done.channel().close();
+            if (!closed.eventLoop().isShuttingDown()) {
+                Runnable again = () -> probe(closed, attempt, earlier + 1);
+                var _ = closed.eventLoop().schedule(again, PROBE_MILLIS << (earlier / 2), TimeUnit.MILLISECONDS);
             }
         });
     }
