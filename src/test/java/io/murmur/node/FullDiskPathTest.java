@@ -24,11 +24,15 @@ final class FullDiskPathTest {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             startAll(nodes, "");
             nodes.writeAll(1, "value");
+            // Replicas differ when their disks fill up: n3 lacks some keys, and only n1 has the last one.
+            nodes.stop(3);
             for (String key : OperatedNodes.KEYS) {
                 Clients.await(
                         "SET", () -> nodes.ask(1, "SET", key + "2", "value").equals("OK"));
             }
-            nodes.stop(1, 2, 3);
+            nodes.stop(2);
+            assertEquals("OK", nodes.ask(1, "SET", "passive:unreplicated", "value"));
+            nodes.stop(1);
             startAll(
                     nodes,
                     "murmur.storage.reserve = " + 2 * Files.getFileStore(folder).getUsableSpace());
@@ -45,8 +49,14 @@ final class FullDiskPathTest {
                             () -> nodes.ask(node, "EXISTS", key).equals("0"));
                 }
             }
-            Clients.await("FLUSHALL", () -> nodes.ask(3, "FLUSHALL").equals("OK"));
-            Clients.await("all are gone", () -> nodes.ask(3, "DBSIZE").equals("0"));
+            Clients.await("KEYS", () -> nodes.ask(1, "KEYS", "*").contains("passive:unreplicated"));
+            // A flush deletes what it reads, and a passive key is read at one replica.
+            for (int node : List.of(3, 1)) {
+                Clients.await("FLUSHALL", () -> nodes.ask(node, "FLUSHALL").equals("OK"));
+            }
+            for (int node : List.of(1, 2, 3)) {
+                Clients.await("all are gone", () -> nodes.ask(node, "DBSIZE").equals("0"));
+            }
         }
     }
 }

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// 4. Start again if a replica that knew nothing of a value does not accept it. If read repair does not block, or
 ///    fallback nodes replace replicas, only such replicas are waited for.
 ///
-/// If the deadline passes, the read fails with [Failure#TRY_AGAIN].
+/// If the deadline passes, the read fails with [Failure#TRY_AGAIN]. A read for a page of a scan does not wait in step 3
+/// when a disk is full. Otherwise one such key would stop `SCAN` and `FLUSHALL`, which are needed to make room.
 ///
 /// Why start again: a replica that knows nothing of a value may have purged the delete that superseded it, just after
 /// another replica sent the value (found by simulation). If the other one still sends the value when asked again, it
@@ -125,6 +126,9 @@ final class ReadMachine implements RequestMachine {
                     beginAnew(now, out);
                 }
             }
+            case ReplicaReply.Refused(_, var reason)
+            when reason == Refusal.DISK_FULL && ticket.part() != null && repairing != null && !repairing.lacksSome() ->
+                finish(out);
             case ReplicaReply.Refused(_, var reason) -> {
                 trustsFallbacks &= isFallback || reason != Refusal.SEEN_BEFORE;
                 turnToOthers(from, now, out);
