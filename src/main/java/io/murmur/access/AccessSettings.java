@@ -1,6 +1,6 @@
 package io.murmur.access;
 
-import io.murmur.core.access.User;
+import io.murmur.access.rules.User;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.murmur.access;
 
+import io.murmur.access.rules.User;
+import io.murmur.access.rules.UserEditor;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.access.User;
-import io.murmur.core.access.UserEditor;
 import io.murmur.resp.CommandTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.murmur.access;
 
-import io.murmur.core.access.UserTable;
+import io.murmur.access.rules.UserTable;
 import java.io.IOException;
 
 /// Keeps the table of users on disk, and tells other nodes of changes.

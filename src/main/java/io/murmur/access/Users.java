@@ -1,13 +1,13 @@
 package io.murmur.access;
 
+import io.murmur.access.rules.Refusal;
+import io.murmur.access.rules.User;
+import io.murmur.access.rules.UserEditor;
+import io.murmur.access.rules.UserRecord;
+import io.murmur.access.rules.UserTable;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.access.Refusal;
-import io.murmur.core.access.User;
-import io.murmur.core.access.UserEditor;
-import io.murmur.core.access.UserRecord;
-import io.murmur.core.access.UserTable;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;

@@ -1,7 +1,7 @@
 package io.murmur.actor;
 
-import io.murmur.core.machine.Now;
-import io.murmur.core.membership.TimeOfDay;
+import io.murmur.cluster.membership.TimeOfDay;
+import io.murmur.machine.Now;
 
 /// The clock for expiry: it follows the clocks of most members, see [TimeOfDay]. Thread-safe: membership updates it,
 /// all others read it.

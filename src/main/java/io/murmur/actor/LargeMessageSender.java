@@ -1,6 +1,6 @@
 package io.murmur.actor;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import io.murmur.wire.FramedMessage;
 
 /// Sends messages that are too large for a frame, in pieces. Safe to call from any thread.

@@ -1,7 +1,7 @@
 package io.murmur.actor;
 
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
 import io.murmur.wire.Timing;
 
 /// Delivers messages to this node's own actors. Safe to call from any thread.

@@ -1,9 +1,9 @@
 package io.murmur.actor;
 
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.operation.message.Envelope.Peer;
-import io.murmur.core.ring.ClusterId;
-import io.murmur.core.version.HybridTime;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.leaderless.version.HybridTime;
 import io.murmur.wire.FrameHeader;
 import org.jspecify.annotations.Nullable;
 

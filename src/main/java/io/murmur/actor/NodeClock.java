@@ -1,6 +1,6 @@
 package io.murmur.actor;
 
-import io.murmur.core.machine.Now;
+import io.murmur.machine.Now;
 
 /// The clock from which actors take the time that they pass to state machines. Safe to call from any thread.
 @FunctionalInterface

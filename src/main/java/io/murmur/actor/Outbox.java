@@ -1,8 +1,8 @@
 package io.murmur.actor;
 
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Outputs;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Outputs;
 import io.murmur.wire.EncodedBatch;
 import io.murmur.wire.Frame;
 import io.murmur.wire.FrameEncoder;

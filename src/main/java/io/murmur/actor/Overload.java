@@ -1,12 +1,12 @@
 package io.murmur.actor;
 
-import io.murmur.core.machine.Message;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.operation.message.PeerMessage;
-import io.murmur.core.replica.message.ReplicaReply;
-import io.murmur.core.replica.message.ReplicaRequest;
-import io.murmur.core.value.change.Refusal;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.PeerMessage;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.Message;
 import org.jspecify.annotations.Nullable;
 
 /// Replies to requests that an overloaded actor did not accept.

@@ -1,7 +1,7 @@
 package io.murmur.actor;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.Envelope.Peer;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.NodeId;
 import io.murmur.wire.Frame;
 import java.util.Collections;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.murmur.engine;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

@@ -1,7 +1,7 @@
 package io.murmur.log;
 
-import io.murmur.core.machine.Invariant;
-import io.murmur.core.machine.Safeguard;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.Safeguard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.murmur.log;
 
-import io.murmur.core.machine.Invariant;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.Safeguards;
 import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
 

@@ -1,8 +1,8 @@
 package io.murmur.log;
 
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
 import io.murmur.log.SectorReader.Kind;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

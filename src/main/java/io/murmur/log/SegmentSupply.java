@@ -1,6 +1,6 @@
 package io.murmur.log;
 
-import io.murmur.core.machine.Safeguard;
+import io.murmur.machine.Safeguard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package io.murmur.metrics;
 
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.trace.Span;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.trace.Span;
 import io.murmur.server.redis.raft.CommandMeter;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package io.murmur.metrics;
 
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.coordinator.OutcomeReceiver;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.trace.OperationTrace;
-import io.murmur.core.trace.Span;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.trace.OperationTrace;
+import io.murmur.machine.trace.Span;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

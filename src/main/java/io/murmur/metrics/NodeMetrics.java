@@ -11,7 +11,7 @@ import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
-import io.murmur.core.sync.message.Flaw;
+import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.shard.RaftStatistics;

@@ -1,6 +1,6 @@
 package io.murmur.metrics;
 
-import io.murmur.core.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.ClientOperation;
 
 /// The kinds of operations, used as values of the tag `kind`.
 public enum OperationKind {

@@ -1,11 +1,11 @@
 package io.murmur.node;
 
 import io.murmur.actor.Outbox;
-import io.murmur.core.bootstrap.message.Introduction;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.membership.MemberView;
-import io.murmur.core.membership.MembershipView;
-import io.murmur.core.operation.message.BrokerFrame;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.membership.MemberView;
+import io.murmur.cluster.membership.MembershipView;
+import io.murmur.leaderless.operation.message.BrokerFrame;
+import io.murmur.machine.NodeId;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.EventSetting;
 import io.murmur.storage.DataDirectory;

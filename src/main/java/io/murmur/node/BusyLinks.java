@@ -1,9 +1,9 @@
 package io.murmur.node;
 
 import io.murmur.actor.Outbox;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Value;
-import io.murmur.core.operation.message.PartitionFrame;
+import io.murmur.leaderless.operation.message.PartitionFrame;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
 import io.murmur.node.watch.ShardWatch;
 import io.murmur.shard.BusyNodes;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.murmur.node;
 
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.NamespaceSource;
-import io.murmur.core.namespace.Namespaces;
-import io.murmur.core.ring.ClusterState;
-import io.murmur.core.version.ActorId;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

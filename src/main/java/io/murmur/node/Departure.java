@@ -1,8 +1,8 @@
 package io.murmur.node;
 
-import io.murmur.core.bootstrap.BootstrapStatus;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.machine.NodeId;
+import io.murmur.cluster.bootstrap.BootstrapStatus;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.machine.NodeId;
 import io.murmur.node.watch.NodeLife;
 import io.murmur.server.http.NodeView;
 import java.util.concurrent.atomic.AtomicBoolean;

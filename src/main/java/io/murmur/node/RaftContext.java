@@ -1,12 +1,12 @@
 package io.murmur.node;
 
 import io.murmur.bytes.SlotHash;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.engine.keyspace.WorkLimits;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;

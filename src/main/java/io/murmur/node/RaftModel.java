@@ -1,17 +1,17 @@
 package io.murmur.node;
 
 import io.murmur.actor.coordinator.ClientOperations;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.consensus.raft.Replicas;
-import io.murmur.core.audit.AuditReport;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.dialogue.Quorums;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.ring.ClusterState;
-import io.murmur.core.version.HybridTime;
+import io.murmur.leaderless.audit.AuditReport;
+import io.murmur.leaderless.version.HybridTime;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.dialogue.Quorums;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.NodeSettings;

@@ -1,10 +1,10 @@
 package io.murmur.node;
 
 import io.murmur.actor.coordinator.ClientOperations;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.Namespace;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.settings.AgreedSettings;

@@ -1,14 +1,14 @@
 package io.murmur.node;
 
 import io.murmur.actor.coordinator.ClientOperations;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.recovery.Recovery;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.NamespaceSource;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.plan.Orders;
-import io.murmur.core.ring.ClusterState;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.plan.Orders;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.NodeId;
 import io.murmur.node.epochs.EpochHost;
 import io.murmur.node.recovery.RecoveryOrder;
 import java.util.ArrayList;

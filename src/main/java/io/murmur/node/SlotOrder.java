@@ -1,10 +1,10 @@
 package io.murmur.node;
 
-import io.murmur.core.features.CommonFeatures;
-import io.murmur.core.features.Feature;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.ContactOrder;
-import io.murmur.core.ring.PartitionMap;
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.ring.ContactOrder;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

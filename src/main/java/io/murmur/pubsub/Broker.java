@@ -1,10 +1,10 @@
 package io.murmur.pubsub;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Value;
-import io.murmur.core.operation.message.BrokerFrame;
+import io.murmur.leaderless.operation.message.BrokerFrame;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

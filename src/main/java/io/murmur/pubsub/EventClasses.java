@@ -2,7 +2,7 @@ package io.murmur.pubsub;
 
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 

@@ -1,8 +1,8 @@
 package io.murmur.pubsub;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Value;
-import io.murmur.core.operation.message.BrokerFrame;
+import io.murmur.leaderless.operation.message.BrokerFrame;
+import io.murmur.machine.Value;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.murmur.pubsub;
 
-import io.murmur.core.machine.Value;
-import io.murmur.core.operation.message.BrokerFrame;
+import io.murmur.leaderless.operation.message.BrokerFrame;
+import io.murmur.machine.Value;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;

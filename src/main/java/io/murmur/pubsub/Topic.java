@@ -1,6 +1,6 @@
 package io.murmur.pubsub;
 
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 
 /// What a client can subscribe to.

@@ -4,7 +4,7 @@ import io.murmur.bytes.ByteSlice;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 
 /// What one broker tells another through its stream.
 sealed interface Update {

@@ -1,8 +1,8 @@
 package io.murmur.script;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
 import java.util.stream.LongStream;

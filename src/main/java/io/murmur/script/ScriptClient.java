@@ -1,8 +1,8 @@
 package io.murmur.script;
 
+import io.murmur.access.rules.Refusal;
+import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.access.Refusal;
-import io.murmur.core.access.User;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Client;

@@ -1,10 +1,10 @@
 package io.murmur.script;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
 import io.murmur.script.lua.Values;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.murmur.shard;
 
 import io.murmur.consensus.partition.PartitionMessage;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.murmur.consensus.partition.PartitionMessage.Digests;
 import io.murmur.consensus.partition.PartitionMessage.Held;
 import io.murmur.consensus.partition.PartitionMessage.Standing;
 import io.murmur.consensus.partition.RowSummaries;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;

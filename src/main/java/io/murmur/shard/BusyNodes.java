@@ -1,7 +1,7 @@
 package io.murmur.shard;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -4,10 +4,10 @@ import io.murmur.consensus.partition.CallerStep;
 import io.murmur.consensus.partition.PartitionCaller;
 import io.murmur.consensus.partition.PartitionMessage;
 import io.murmur.consensus.partition.Served;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.consensus.raft.Replicas;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.murmur.shard;
 
 import io.murmur.consensus.partition.PartitionCaller;
 import io.murmur.consensus.partition.Served;
-import io.murmur.core.machine.LookupTable;
+import io.murmur.machine.LookupTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 package io.murmur.shard;
 
 import io.murmur.consensus.audit.ComparedReplicas;
-import io.murmur.core.dialogue.Quorums;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.dialogue.Quorums;
 import io.murmur.storage.partition.RowFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;

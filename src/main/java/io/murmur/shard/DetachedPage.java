@@ -2,7 +2,7 @@ package io.murmur.shard;
 
 import io.murmur.consensus.partition.KeyedRow;
 import io.murmur.consensus.partition.Row;
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.storage.partition.StoredRows;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.murmur.shard;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.murmur.shard;
 
-import io.murmur.core.dialogue.Quorums;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.dialogue.Quorums;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.murmur.shard;
 
-import io.murmur.core.machine.NodeId;
 import io.murmur.log.Log;
+import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
 import io.murmur.storage.Room;
 import io.murmur.storage.failure.LastingTrouble;

@@ -7,9 +7,9 @@ import io.murmur.consensus.partition.PartitionFormat;
 import io.murmur.consensus.partition.PartitionMessage;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftMessage;
-import io.murmur.core.machine.InvariantViolation;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -1,13 +1,13 @@
 package io.murmur.shard;
 
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.ring.ContactOrder;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.consensus.raft.Replicas;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
-import io.murmur.core.ring.ContactOrder;
-import io.murmur.core.ring.PartitionMap;
-import io.murmur.core.ring.Partitions;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.murmur.shard;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 

@@ -1,7 +1,7 @@
 package io.murmur.shard;
 
-import io.murmur.core.dialogue.Quorums;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.dialogue.Quorums;
 import io.murmur.storage.rocks.StorageCounters;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.murmur.shard;
 
-import io.murmur.core.machine.NodeId;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.machine.NodeId;
 import java.util.List;
 
 /// What the commands of a shard need of the rest of their node. Called on the thread of the shard.

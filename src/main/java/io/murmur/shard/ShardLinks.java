@@ -1,6 +1,6 @@
 package io.murmur.shard;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 
 /// The way to the other nodes. What is sent may be lost, late, or come twice.
 public interface ShardLinks {

@@ -1,7 +1,7 @@
 package io.murmur.storage;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import io.murmur.storage.backup.BackupRoom;
 import io.murmur.storage.backup.DatabaseCheck;
 import io.murmur.storage.backup.Manifest;

@@ -2,8 +2,8 @@ package io.murmur.storage;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Committer;
 import io.murmur.storage.rocks.CommitterRules;

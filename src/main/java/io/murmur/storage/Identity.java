@@ -3,8 +3,8 @@ package io.murmur.storage;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.version.ActorId;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.machine.NodeId;
 
 /// Who a data directory is (`src/docs/formats.md`, "Data directory"). Lives outside of the database, so that a
 /// database that was lost or put back to an older state is noticed.

@@ -1,8 +1,8 @@
 package io.murmur.storage;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.version.ActorId;
-import io.murmur.core.version.Dot;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Database.Reading;

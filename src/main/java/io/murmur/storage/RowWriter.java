@@ -1,7 +1,7 @@
 package io.murmur.storage;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.version.Dot;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.WriteOperations;

@@ -7,7 +7,7 @@
 ///
 /// Invariants: nothing is reported durable before its sync returned; a failed write is never tried again; a hole in
 /// the log before synced data is never passed over. What is not here: what the bytes of rows mean
-/// (`core.replica.event`, `core.value`), the actors that persist (`actor.replica`).
+/// (`leaderless.replica.event`, `leaderless.value`), the actors that persist (`actor.replica`).
 @NullMarked
 package io.murmur.storage;
 

@@ -2,9 +2,9 @@ package io.murmur.wire;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.operation.message.Envelope.Peer;
-import io.murmur.core.operation.message.EnvelopeCheck;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.leaderless.operation.message.EnvelopeCheck;
 import io.murmur.wire.message.Audience;
 import io.murmur.wire.message.MessageKind;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.murmur.wire;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Invariant;
+import io.murmur.machine.Invariant;
 import io.murmur.wire.message.Audience;
 import io.murmur.wire.message.MessageKind;
 import java.nio.ByteBuffer;

@@ -2,9 +2,9 @@ package io.murmur.wire;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.Envelope.Peer;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /// What a frame says about itself, for all of its messages.
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param sender the node that made the frame
 /// @param target the node it is for, as the sender knows it; null for a greeting: whoever listens at the address
 /// @param settingsVersion the version of the namespaces' settings the sender works with
-/// @param hybridTime reading of the sender's hybrid clock, see [io.murmur.core.version.HybridTime]
+/// @param hybridTime reading of the sender's hybrid clock, see [io.murmur.leaderless.version.HybridTime]
 public record FrameHeader(
         ClusterId cluster, Peer sender, @Nullable Peer target, long settingsVersion, long hybridTime) {
 

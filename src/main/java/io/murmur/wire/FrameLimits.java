@@ -1,6 +1,6 @@
 package io.murmur.wire;
 
-import io.murmur.core.machine.Invariant;
+import io.murmur.machine.Invariant;
 
 /// Maximum sizes of frames. They are the same on all nodes of a cluster, so that every node accepts what another one
 /// sends.

@@ -1,6 +1,6 @@
 package io.murmur.wire;
 
-import io.murmur.core.machine.Message;
+import io.murmur.machine.Message;
 
 /// A message with its timing.
 public record FramedMessage(Message message, Timing timing) {}

@@ -4,17 +4,17 @@ import io.murmur.bytes.ByteChain;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
-import io.murmur.core.machine.Outputs;
-import io.murmur.core.operation.message.Envelope.Peer;
-import io.murmur.core.transfer.ChunkReceiver;
-import io.murmur.core.transfer.ChunkSender;
-import io.murmur.core.transfer.Subject;
-import io.murmur.core.transfer.TransferLimits;
-import io.murmur.core.transfer.TransferResult;
-import io.murmur.core.transfer.message.ChunkMessage;
-import io.murmur.core.transfer.message.StopReason;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.transfer.ChunkReceiver;
+import io.murmur.machine.transfer.ChunkSender;
+import io.murmur.machine.transfer.Subject;
+import io.murmur.machine.transfer.TransferLimits;
+import io.murmur.machine.transfer.TransferResult;
+import io.murmur.machine.transfer.message.ChunkMessage;
+import io.murmur.machine.transfer.message.StopReason;
 import io.murmur.wire.message.MessageKind;
 
 /// Sends messages that do not fit into a frame ([EncodedBatch#oversized]) in pieces, and receives them. Uses limited

@@ -3,8 +3,8 @@ package io.murmur.wire;
 import io.murmur.bytes.ByteSlice;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.InvariantViolation;
-import io.murmur.core.machine.Message;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.Message;
 import io.murmur.wire.message.MessageKind;
 
 /// The encoding of a message in a frame: length, tag, flags, timing, body.

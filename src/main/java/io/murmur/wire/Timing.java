@@ -1,7 +1,7 @@
 package io.murmur.wire;
 
-import io.murmur.core.machine.Invariant;
-import io.murmur.core.machine.Outputs;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.Outputs;
 
 /// What a message says about time: the sender's part of the latency breakdown, and how long somebody still waits.
 /// Durations only, so that clocks need not agree.

@@ -1,7 +1,7 @@
 package io.murmur.access;
 
-import io.murmur.core.access.UserTable;
-import io.murmur.core.machine.NodeId;
+import io.murmur.access.rules.UserTable;
+import io.murmur.machine.NodeId;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.access.Refusal;
-import io.murmur.core.access.User;
-import io.murmur.core.access.UserTable;
-import io.murmur.core.machine.NodeId;
+import io.murmur.access.rules.Refusal;
+import io.murmur.access.rules.User;
+import io.murmur.access.rules.UserTable;
+import io.murmur.machine.NodeId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

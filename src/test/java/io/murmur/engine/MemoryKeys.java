@@ -1,11 +1,11 @@
 package io.murmur.engine;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;

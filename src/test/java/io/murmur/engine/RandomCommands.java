@@ -1,8 +1,8 @@
 package io.murmur.engine;
 
-import io.murmur.core.machine.Value;
-import io.murmur.core.value.dump.Content;
-import io.murmur.core.value.dump.DumpWriter;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.machine.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.murmur.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
 import io.murmur.resp.CommandTable;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.value.dump.Checksums;
+import io.murmur.encoding.rdb.Checksums;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

@@ -1,8 +1,8 @@
 package io.murmur.engine;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.machine.Key;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Key;
-import io.murmur.core.value.dump.Checksums;
+import io.murmur.encoding.rdb.Checksums;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.List;

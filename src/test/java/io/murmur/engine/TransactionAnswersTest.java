@@ -3,8 +3,8 @@ package io.murmur.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;

@@ -1,7 +1,7 @@
 package io.murmur.linear;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.Engine;
+import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.NameTable;

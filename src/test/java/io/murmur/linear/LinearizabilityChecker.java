@@ -1,6 +1,6 @@
 package io.murmur.linear;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

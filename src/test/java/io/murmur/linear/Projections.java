@@ -1,6 +1,6 @@
 package io.murmur.linear;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.murmur.linear;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;

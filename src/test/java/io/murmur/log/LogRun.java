@@ -1,6 +1,6 @@
 package io.murmur.log;
 
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Safeguards;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

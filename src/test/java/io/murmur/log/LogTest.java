@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.InvariantViolation;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.Safeguards;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.murmur.node;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.AttemptCount;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.OperationId;
-import io.murmur.core.value.change.Mutation;
+import io.murmur.leaderless.operation.message.AttemptCount;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.machine.Key;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

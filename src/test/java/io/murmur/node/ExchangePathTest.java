@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
-import io.murmur.core.replica.event.Provenance;
-import io.murmur.core.value.change.Mutation;
+import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.murmur.node;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.change.Mutation;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,13 +2,13 @@ package io.murmur.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
-import io.murmur.core.namespace.TestNamespace;
-import io.murmur.core.ring.ClusterState;
-import io.murmur.core.ring.PartitionMap;
-import io.murmur.core.ring.Partitions;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.TestNamespace;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.machine.NodeId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -4,9 +4,9 @@ import static io.murmur.node.Clients.await;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
-import io.murmur.core.value.change.Mutation;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,16 +1,16 @@
 package io.murmur.node;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.murmur.core.audit.AuditReport.Verdict;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
-import io.murmur.core.operation.message.AttemptCount;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.OperationId;
-import io.murmur.core.value.change.Lifetime;
-import io.murmur.core.value.change.Mutation;
+import io.murmur.leaderless.audit.AuditReport.Verdict;
+import io.murmur.leaderless.operation.message.AttemptCount;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.load.drill.Folders;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

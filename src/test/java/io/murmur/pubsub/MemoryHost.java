@@ -1,7 +1,7 @@
 package io.murmur.pubsub;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.BrokerFrame;
+import io.murmur.leaderless.operation.message.BrokerFrame;
+import io.murmur.machine.NodeId;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Request;
 import io.murmur.script.lua.Compiler;

@@ -1,12 +1,12 @@
 package io.murmur.script;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.Engine;
 import io.murmur.engine.SortedKeys;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.partition.Caller;
 import io.murmur.consensus.partition.PartitionMessage;
-import io.murmur.core.machine.NodeId;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.consensus.partition.PartitionCaller;
 import io.murmur.consensus.partition.Served;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

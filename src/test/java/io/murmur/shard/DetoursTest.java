@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

@@ -3,7 +3,7 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.consensus.raft.Replicas;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.partition.Row;
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;

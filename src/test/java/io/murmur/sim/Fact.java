@@ -1,14 +1,14 @@
 package io.murmur.sim;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.version.ActorId;
-import io.murmur.core.version.Dot;
-import io.murmur.core.version.IntervalSet;
-import io.murmur.core.version.PartitionClock;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.IntervalSet;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SortedMap;

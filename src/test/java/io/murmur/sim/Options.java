@@ -1,9 +1,9 @@
 package io.murmur.sim;
 
-import io.murmur.core.namespace.ReadRepair;
-import io.murmur.core.operation.ReplicationLimits;
-import io.murmur.core.replica.ReplicaLimits;
-import io.murmur.core.value.ConflictRule;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.cluster.namespace.ReadRepair;
+import io.murmur.leaderless.operation.ReplicationLimits;
+import io.murmur.leaderless.replica.ReplicaLimits;
 import io.murmur.sim.epochs.SimEpochs;
 import java.util.SplittableRandom;
 

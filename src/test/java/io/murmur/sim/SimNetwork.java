@@ -1,9 +1,9 @@
 package io.murmur.sim;
 
-import io.murmur.core.machine.Message;
-import io.murmur.core.operation.message.Envelope;
-import io.murmur.core.replica.message.ReplicaRequest;
-import io.murmur.core.sync.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.operation.message.Envelope;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.machine.Message;
 import io.murmur.sim.SimWire.Arriving;
 import io.murmur.sim.check.Conditions;
 import java.util.Arrays;

@@ -1,46 +1,46 @@
 package io.murmur.sim;
 
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.heartbeat.OwnProgress;
-import io.murmur.core.bootstrap.heartbeat.PeerProgress;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
-import io.murmur.core.machine.Output;
-import io.murmur.core.machine.Outputs;
-import io.murmur.core.machine.RecordedOutputs;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.namespace.Namespaces;
-import io.murmur.core.operation.CoordinatorInput;
-import io.murmur.core.operation.CoordinatorMachine;
-import io.murmur.core.operation.CoordinatorSettings;
-import io.murmur.core.operation.ReplicationLimits;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Envelope;
-import io.murmur.core.operation.message.Envelope.Peer;
-import io.murmur.core.operation.message.EnvelopeCheck;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.operation.message.PeerMessage;
-import io.murmur.core.plan.Steps;
-import io.murmur.core.replica.LaneDecider;
-import io.murmur.core.replica.Loaded;
-import io.murmur.core.replica.ReplicaState;
-import io.murmur.core.replica.event.Recorded;
-import io.murmur.core.replica.event.ReplicaNotice;
-import io.murmur.core.replica.message.Deadline;
-import io.murmur.core.replica.message.KeyCounts;
-import io.murmur.core.replica.message.ReplicaReply;
-import io.murmur.core.replica.message.ReplicaRequest;
-import io.murmur.core.ring.ClusterState;
-import io.murmur.core.sync.ExchangeNotice;
-import io.murmur.core.sync.Rebuild;
-import io.murmur.core.sync.message.SyncMessage;
-import io.murmur.core.trace.OperationTrace;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.change.Refusal;
-import io.murmur.core.version.ActorId;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
+import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.plan.Steps;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.antientropy.ExchangeNotice;
+import io.murmur.leaderless.antientropy.Rebuild;
+import io.murmur.leaderless.antientropy.message.SyncMessage;
+import io.murmur.leaderless.operation.CoordinatorInput;
+import io.murmur.leaderless.operation.CoordinatorMachine;
+import io.murmur.leaderless.operation.CoordinatorSettings;
+import io.murmur.leaderless.operation.ReplicationLimits;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Envelope;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.leaderless.operation.message.EnvelopeCheck;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.PeerMessage;
+import io.murmur.leaderless.replica.LaneDecider;
+import io.murmur.leaderless.replica.Loaded;
+import io.murmur.leaderless.replica.ReplicaState;
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.ReplicaNotice;
+import io.murmur.leaderless.replica.message.Deadline;
+import io.murmur.leaderless.replica.message.KeyCounts;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.machine.Key;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Output;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.RecordedOutputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.trace.OperationTrace;
 import io.murmur.sim.epochs.SimEpochs;
 import io.murmur.sim.epochs.SimSteward;
 import io.murmur.sim.trace.LatencyChecks;
@@ -243,7 +243,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return new OwnProgress(disk.starts(), disk.chain(), answers());
     }
 
-    /// Whether the node serves. Its rule is that of [io.murmur.core.membership.MembershipMachine]. However,
+    /// Whether the node serves. Its rule is that of [io.murmur.cluster.membership.MembershipMachine]. However,
     /// where only other nodes can notice that a data directory was replaced by an old copy, it waits for them
     /// without limit.
     private boolean answers() {

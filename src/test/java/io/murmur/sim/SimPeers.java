@@ -1,18 +1,18 @@
 package io.murmur.sim;
 
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.heartbeat.OwnProgress;
-import io.murmur.core.bootstrap.heartbeat.PeerProgress;
-import io.murmur.core.bootstrap.message.Introduction;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.Envelope.Peer;
-import io.murmur.core.ring.ClusterState;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
+import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// What one simulated node knows of the others from their heartbeats. The rules are those of
-/// [io.murmur.core.membership.MembershipMachine], without its timing. What it remembers of other data
+/// [io.murmur.cluster.membership.MembershipMachine], without its timing. What it remembers of other data
 /// directories outlives the process.
 final class SimPeers {
 

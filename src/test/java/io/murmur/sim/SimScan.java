@@ -1,9 +1,9 @@
 package io.murmur.sim;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,13 +1,13 @@
 package io.murmur.sim;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.operation.message.Envelope;
-import io.murmur.core.operation.message.Envelope.Peer;
-import io.murmur.core.operation.message.EnvelopeCheck;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.operation.message.PeerMessage;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.leaderless.operation.message.Envelope;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.leaderless.operation.message.EnvelopeCheck;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.PeerMessage;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
 import io.murmur.wire.EncodedBatch;
 import io.murmur.wire.Frame;
 import io.murmur.wire.FrameDecoder;

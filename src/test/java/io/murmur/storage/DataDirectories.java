@@ -2,7 +2,7 @@ package io.murmur.storage;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.StorageSettings;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.murmur.storage;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 
 /// An event that writes one object row named after itself into partition 7.

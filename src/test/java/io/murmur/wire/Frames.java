@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.operation.message.Envelope.Peer;
-import io.murmur.core.operation.message.EnvelopeCheck;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.leaderless.operation.message.EnvelopeCheck;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;

@@ -3,10 +3,10 @@ package io.murmur.wire;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.operation.message.EnvelopeCheck;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.leaderless.operation.message.EnvelopeCheck;
+import io.murmur.machine.Message;
+import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -1,16 +1,16 @@
 package io.murmur.actor.access;
 
+import io.murmur.access.exchange.UserExchange;
+import io.murmur.access.exchange.UserInput;
+import io.murmur.access.exchange.UserMessage;
+import io.murmur.access.exchange.UserNotice;
+import io.murmur.access.rules.UserTable;
 import io.murmur.actor.Inbox;
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
-import io.murmur.core.access.UserTable;
-import io.murmur.core.access.exchange.UserExchange;
-import io.murmur.core.access.exchange.UserInput;
-import io.murmur.core.access.exchange.UserMessage;
-import io.murmur.core.access.exchange.UserNotice;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Outputs;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Outputs;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

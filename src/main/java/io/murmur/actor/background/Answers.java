@@ -1,13 +1,13 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.sync.answer.Holdings;
-import io.murmur.core.sync.answer.Responder;
-import io.murmur.core.sync.answer.Survey;
-import io.murmur.core.sync.answer.SurveyAnswer;
-import io.murmur.core.sync.message.SyncReply;
-import io.murmur.core.sync.message.SyncRequest;
-import io.murmur.core.value.change.Refusal;
+import io.murmur.leaderless.antientropy.answer.Holdings;
+import io.murmur.leaderless.antientropy.answer.Responder;
+import io.murmur.leaderless.antientropy.answer.Survey;
+import io.murmur.leaderless.antientropy.answer.SurveyAnswer;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.NodeId;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

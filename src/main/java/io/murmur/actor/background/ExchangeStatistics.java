@@ -1,7 +1,7 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.sync.ExchangeNotice;
+import io.murmur.leaderless.antientropy.ExchangeNotice;
+import io.murmur.machine.NodeId;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;

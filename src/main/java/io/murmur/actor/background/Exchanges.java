@@ -1,12 +1,12 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.replica.message.ReplicaReply;
-import io.murmur.core.sync.ExchangeInput;
-import io.murmur.core.sync.ExchangeMachine;
-import io.murmur.core.sync.ExchangeNotice;
-import io.murmur.core.sync.message.SyncMessage;
-import io.murmur.core.sync.message.SyncReply;
+import io.murmur.leaderless.antientropy.ExchangeInput;
+import io.murmur.leaderless.antientropy.ExchangeMachine;
+import io.murmur.leaderless.antientropy.ExchangeNotice;
+import io.murmur.leaderless.antientropy.message.SyncMessage;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.NodeId;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;

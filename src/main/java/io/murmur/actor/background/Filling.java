@@ -1,12 +1,12 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.handoff.HandoffMachine;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.replica.message.ReplicaReply;
-import io.murmur.core.ring.Moves;
-import io.murmur.core.sync.ExchangeNotice;
-import io.murmur.core.sync.FillMachine;
-import io.murmur.core.sync.message.SyncReply;
+import io.murmur.cluster.ring.Moves;
+import io.murmur.leaderless.antientropy.ExchangeNotice;
+import io.murmur.leaderless.antientropy.FillMachine;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.handoff.HandoffMachine;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.NodeId;
 import java.util.Collections;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;

@@ -1,11 +1,11 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.handoff.HandoffInput;
-import io.murmur.core.handoff.HandoffMachine;
-import io.murmur.core.handoff.HandoffNotice;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.replica.message.ReplicaReply;
-import io.murmur.core.sync.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.handoff.HandoffInput;
+import io.murmur.leaderless.handoff.HandoffMachine;
+import io.murmur.leaderless.handoff.HandoffNotice;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.NodeId;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

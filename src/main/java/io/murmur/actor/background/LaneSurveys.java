@@ -2,9 +2,9 @@ package io.murmur.actor.background;
 
 import io.murmur.actor.Inbox;
 import io.murmur.actor.replica.LaneActor;
-import io.murmur.core.sync.answer.Items;
-import io.murmur.core.sync.answer.Survey;
-import io.murmur.core.sync.answer.SurveyAnswer;
+import io.murmur.leaderless.antientropy.answer.Items;
+import io.murmur.leaderless.antientropy.answer.Survey;
+import io.murmur.leaderless.antientropy.answer.SurveyAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,13 +1,13 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.membership.MemberView;
-import io.murmur.core.membership.MembershipView;
-import io.murmur.core.outage.OutageHistory;
-import io.murmur.core.outage.OutageLog;
-import io.murmur.core.replica.event.RowChange;
-import io.murmur.core.sync.ExchangeNotice;
-import io.murmur.core.value.Sibling;
+import io.murmur.cluster.membership.MemberView;
+import io.murmur.cluster.membership.MembershipView;
+import io.murmur.leaderless.antientropy.ExchangeNotice;
+import io.murmur.leaderless.outage.OutageHistory;
+import io.murmur.leaderless.outage.OutageLog;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.machine.NodeId;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;

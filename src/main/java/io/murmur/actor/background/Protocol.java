@@ -1,10 +1,10 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Outputs;
-import io.murmur.core.ring.ClusterMachine;
-import io.murmur.core.sync.message.SyncMessage;
+import io.murmur.cluster.ring.ClusterMachine;
+import io.murmur.leaderless.antientropy.message.SyncMessage;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Outputs;
 import java.util.function.Consumer;
 
 /// Runs one protocol of a [BackgroundActor]: tells its machine the time and the state of the cluster with each input,

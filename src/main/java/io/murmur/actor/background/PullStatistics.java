@@ -1,6 +1,6 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,13 +1,13 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
-import io.murmur.core.replica.message.ReplicaReply;
-import io.murmur.core.sync.ExchangeNotice;
-import io.murmur.core.sync.message.SyncMessage;
-import io.murmur.core.sync.message.SyncReply;
-import io.murmur.core.sync.pull.PullInput;
-import io.murmur.core.sync.pull.PullMachine;
+import io.murmur.leaderless.antientropy.ExchangeNotice;
+import io.murmur.leaderless.antientropy.message.SyncMessage;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.pull.PullInput;
+import io.murmur.leaderless.antientropy.pull.PullMachine;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import java.util.List;
 
 /// Asynchronous replication: tells other replicas what was written here, and fetches what was written there.

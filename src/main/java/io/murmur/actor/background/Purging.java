@@ -1,12 +1,12 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.purge.PurgeInput;
-import io.murmur.core.purge.PurgeMachine;
-import io.murmur.core.purge.PurgeNotice;
-import io.murmur.core.replica.event.ReplicaNotice;
-import io.murmur.core.replica.message.ReplicaReply;
-import io.murmur.core.sync.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.purge.PurgeInput;
+import io.murmur.leaderless.purge.PurgeMachine;
+import io.murmur.leaderless.purge.PurgeNotice;
+import io.murmur.leaderless.replica.event.ReplicaNotice;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.NodeId;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,12 +1,12 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.repair.restore.RestoreInput;
-import io.murmur.core.repair.restore.RestoreMachine;
-import io.murmur.core.repair.restore.RestoreNotice;
-import io.murmur.core.replica.event.ReplicaNotice;
-import io.murmur.core.replica.message.ReplicaReply;
+import io.murmur.leaderless.repair.restore.RestoreInput;
+import io.murmur.leaderless.repair.restore.RestoreMachine;
+import io.murmur.leaderless.repair.restore.RestoreNotice;
+import io.murmur.leaderless.replica.event.ReplicaNotice;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

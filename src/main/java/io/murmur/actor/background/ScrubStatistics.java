@@ -1,6 +1,6 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.sync.message.Flaw;
+import io.murmur.leaderless.antientropy.message.Flaw;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;

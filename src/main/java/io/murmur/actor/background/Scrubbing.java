@@ -1,10 +1,10 @@
 package io.murmur.actor.background;
 
-import io.murmur.core.repair.scrub.ScrubInput;
-import io.murmur.core.repair.scrub.ScrubMachine;
-import io.murmur.core.repair.scrub.ScrubNotice;
-import io.murmur.core.sync.message.Flaw;
-import io.murmur.core.sync.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.Flaw;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.repair.scrub.ScrubInput;
+import io.murmur.leaderless.repair.scrub.ScrubMachine;
+import io.murmur.leaderless.repair.scrub.ScrubNotice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

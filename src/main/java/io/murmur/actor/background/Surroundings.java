@@ -2,8 +2,8 @@ package io.murmur.actor.background;
 
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.ClusterState;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.machine.NodeId;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;

@@ -2,14 +2,14 @@
 ///
 /// | job | runs |
 /// |---|---|
-/// | [io.murmur.actor.background.Exchanges] | anti-entropy, `core.sync` |
-/// | [io.murmur.actor.background.Pulls] | asynchronous replication, `core.sync.pull` |
-/// | [io.murmur.actor.background.Purging] | forgetting deleted keys, `core.purge` |
-/// | [io.murmur.actor.background.Handoffs] | hinted handoff, `core.handoff` |
-/// | [io.murmur.actor.background.Scrubbing] | looking for damaged rows, `core.repair.scrub` |
-/// | [io.murmur.actor.background.Restoring] | repairing them, `core.repair.restore` |
-/// | [io.murmur.actor.background.Audits] | `bin/murmur verify` and `explain`, `core.audit` |
-/// | [io.murmur.actor.background.Answers] | answers to the same jobs of other nodes, `core.sync.answer` |
+/// | [io.murmur.actor.background.Exchanges] | anti-entropy, `leaderless.antientropy` |
+/// | [io.murmur.actor.background.Pulls] | asynchronous replication, `leaderless.antientropy.pull` |
+/// | [io.murmur.actor.background.Purging] | forgetting deleted keys, `leaderless.purge` |
+/// | [io.murmur.actor.background.Handoffs] | hinted handoff, `leaderless.handoff` |
+/// | [io.murmur.actor.background.Scrubbing] | looking for damaged rows, `leaderless.repair.scrub` |
+/// | [io.murmur.actor.background.Restoring] | repairing them, `leaderless.repair.restore` |
+/// | [io.murmur.actor.background.Audits] | `bin/murmur verify` and `explain`, `leaderless.audit` |
+/// | [io.murmur.actor.background.Answers] | answers to the same jobs of other nodes, `leaderless.antientropy.answer` |
 ///
 /// [io.murmur.actor.background.BackgroundActor] has a dispatcher of its own, since it reads pages of the table. Lanes
 /// store what was fetched (`actor.replica`).

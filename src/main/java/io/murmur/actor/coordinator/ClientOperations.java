@@ -1,7 +1,7 @@
 package io.murmur.actor.coordinator;
 
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.trace.Span;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.machine.trace.Span;
 import java.util.List;
 
 /// Accepts client operations from the servers. Safe to call from any thread.

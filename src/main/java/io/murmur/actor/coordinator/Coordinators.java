@@ -2,11 +2,11 @@ package io.murmur.actor.coordinator;
 
 import io.murmur.actor.Inbox;
 import io.murmur.actor.NodeClock;
-import io.murmur.core.dialogue.DialogueTable;
-import io.murmur.core.operation.CoordinatorInput;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.CoordinatorInput;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.dialogue.DialogueTable;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.murmur.actor.coordinator;
 
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.trace.OperationTrace;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.trace.OperationTrace;
 import org.jspecify.annotations.Nullable;
 
 /// Receives the outcome of an operation.

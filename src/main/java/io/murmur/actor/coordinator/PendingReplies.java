@@ -2,16 +2,16 @@ package io.murmur.actor.coordinator;
 
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
-import io.murmur.core.machine.InvariantViolation;
-import io.murmur.core.machine.LookupTable;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Outputs;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.operation.message.PeerMessage;
-import io.murmur.core.trace.LatencyBreakdown;
-import io.murmur.core.trace.OperationTrace;
-import io.murmur.core.trace.TimeKind;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.PeerMessage;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.LookupTable;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.trace.LatencyBreakdown;
+import io.murmur.machine.trace.OperationTrace;
+import io.murmur.machine.trace.TimeKind;
 import java.util.List;
 
 /// Executes the outputs of a coordinator's state machine: sends its messages, and passes its answers to the clients

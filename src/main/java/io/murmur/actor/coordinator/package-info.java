@@ -1,7 +1,7 @@
 /// The coordinators of a node: actors that execute client operations at the replicas of their keys.
 ///
-/// Each actor wraps one [io.murmur.core.operation.CoordinatorMachine]. The servers submit operations only through
-/// [io.murmur.actor.coordinator.ClientOperations]. Elsewhere: the protocol between nodes (`core.operation`), the
+/// Each actor wraps one [io.murmur.leaderless.operation.CoordinatorMachine]. The servers submit operations only through
+/// [io.murmur.actor.coordinator.ClientOperations]. Elsewhere: the protocol between nodes (`leaderless.operation`), the
 /// protocols of clients (`server`).
 @NullMarked
 package io.murmur.actor.coordinator;

@@ -1,8 +1,8 @@
 package io.murmur.actor.gossip;
 
-import io.murmur.core.gossip.DatedReport;
-import io.murmur.core.gossip.GossipTable;
-import io.murmur.core.machine.NodeId;
+import io.murmur.cluster.gossip.DatedReport;
+import io.murmur.cluster.gossip.GossipTable;
+import io.murmur.machine.NodeId;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.murmur.actor.membership;
 
-import io.murmur.core.machine.Message;
+import io.murmur.machine.Message;
 
 /// Sends messages to an address instead of a node id, before identities are known. Only messages for
 /// [io.murmur.wire.message.Audience#ANYONE] may be sent like this.

@@ -1,8 +1,8 @@
 package io.murmur.actor.membership;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.bootstrap.durable.BootstrapRecord;
-import io.murmur.core.machine.NodeId;
+import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
+import io.murmur.machine.NodeId;
 import io.murmur.storage.DurableFile;
 import io.murmur.storage.failure.Remedy;
 import java.io.IOException;

@@ -1,18 +1,18 @@
 package io.murmur.actor.membership;
 
 import io.murmur.actor.NodeClock;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.plan.Orders;
+import io.murmur.cluster.plan.PlanRefused;
+import io.murmur.cluster.plan.Steps;
+import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.consensus.steward.EpochAgreement;
 import io.murmur.consensus.steward.EpochMessage;
 import io.murmur.consensus.steward.EpochStep;
 import io.murmur.consensus.steward.Promise;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.recovery.Recovery;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
-import io.murmur.core.plan.Orders;
-import io.murmur.core.plan.PlanRefused;
-import io.murmur.core.plan.Steps;
-import io.murmur.core.plan.Viewpoint;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;

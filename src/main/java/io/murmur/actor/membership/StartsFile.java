@@ -3,7 +3,7 @@ package io.murmur.actor.membership;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.bootstrap.heartbeat.DataDirectoryStarts;
+import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
 import io.murmur.storage.DurableFile;
 import java.io.IOException;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package io.murmur.actor.replica;
 
 import io.murmur.actor.Outbox;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

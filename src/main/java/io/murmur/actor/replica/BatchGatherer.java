@@ -1,14 +1,14 @@
 package io.murmur.actor.replica;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.LookupTable;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.replica.Loaded;
-import io.murmur.core.replica.message.ReplicaReply;
-import io.murmur.core.replica.message.ReplicaRequest;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.change.Mutation;
-import io.murmur.core.value.change.Refusal;
+import io.murmur.leaderless.replica.Loaded;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
+import io.murmur.machine.NodeId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,20 +1,20 @@
 package io.murmur.actor.replica;
 
 import io.murmur.actor.Inbox;
-import io.murmur.core.machine.Decision;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
-import io.murmur.core.replica.LaneCommand;
-import io.murmur.core.replica.LaneState;
-import io.murmur.core.replica.Loaded;
-import io.murmur.core.replica.OperationWindow;
-import io.murmur.core.replica.event.Recorded;
-import io.murmur.core.replica.event.ReplicaEvent;
-import io.murmur.core.replica.message.Deadline;
-import io.murmur.core.replica.message.ReplicaReply;
-import io.murmur.core.replica.message.ReplicaRequest;
-import io.murmur.core.ring.ClusterState;
-import io.murmur.core.sync.answer.SurveyAnswer;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.antientropy.answer.SurveyAnswer;
+import io.murmur.leaderless.replica.LaneCommand;
+import io.murmur.leaderless.replica.LaneState;
+import io.murmur.leaderless.replica.Loaded;
+import io.murmur.leaderless.replica.OperationWindow;
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.ReplicaEvent;
+import io.murmur.leaderless.replica.message.Deadline;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.machine.Decision;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         ///
         /// @param answer called on the lane's thread, unless something cannot be read; must neither block nor
         ///     throw
-        record Survey(io.murmur.core.sync.answer.Survey survey, Consumer<SurveyAnswer> answer) implements Command {}
+        record Survey(io.murmur.leaderless.antientropy.answer.Survey survey, Consumer<SurveyAnswer> answer) implements Command {}
 
         /// A segment of a Merkle tree may not match the table. Recompute it.
         record CorrectTree(int partition, int segment) implements Command {}

@@ -1,10 +1,10 @@
 package io.murmur.actor.replica;
 
-import io.murmur.core.replica.event.IndexRow;
-import io.murmur.core.replica.event.JournalRecord;
-import io.murmur.core.replica.event.Recorded;
-import io.murmur.core.replica.event.RowChange;
-import io.murmur.core.version.Dot;
+import io.murmur.leaderless.replica.event.IndexRow;
+import io.murmur.leaderless.replica.event.JournalRecord;
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.storage.RowWriter;
 import io.murmur.storage.StorableEvent;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.murmur.actor.replica;
 
-import io.murmur.core.replica.LaneState;
-import io.murmur.core.replica.ReplicaLimits;
+import io.murmur.leaderless.replica.LaneState;
+import io.murmur.leaderless.replica.ReplicaLimits;
 import java.util.function.Supplier;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 

@@ -1,15 +1,15 @@
 package io.murmur.actor.replica;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.replica.Loaded;
-import io.murmur.core.replica.event.IndexRow;
-import io.murmur.core.replica.event.ReplicaNotice;
-import io.murmur.core.replica.message.ReplicaRequest;
-import io.murmur.core.value.ObjectDigest;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.type.DataTypes;
-import io.murmur.core.version.Dot;
+import io.murmur.leaderless.replica.Loaded;
+import io.murmur.leaderless.replica.event.IndexRow;
+import io.murmur.leaderless.replica.event.ReplicaNotice;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.ObjectDigest;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.type.DataTypes;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
 import io.murmur.storage.ObjectTable;
 import java.io.IOException;
 import java.util.HashSet;

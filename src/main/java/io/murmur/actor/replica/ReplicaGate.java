@@ -1,6 +1,6 @@
 package io.murmur.actor.replica;
 
-import io.murmur.core.value.change.Refusal;
+import io.murmur.leaderless.value.change.Refusal;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

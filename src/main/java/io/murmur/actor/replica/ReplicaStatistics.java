@@ -1,7 +1,7 @@
 package io.murmur.actor.replica;
 
-import io.murmur.core.replica.message.KeyCounts;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.replica.message.KeyCounts;
+import io.murmur.leaderless.version.VersionVector;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;

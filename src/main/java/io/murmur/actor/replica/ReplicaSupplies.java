@@ -2,11 +2,11 @@ package io.murmur.actor.replica;
 
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
-import io.murmur.core.replica.LaneDecider;
-import io.murmur.core.replica.ReplicaLimits;
-import io.murmur.core.replica.event.RowChange;
-import io.murmur.core.ring.ClusterState;
-import io.murmur.core.version.ActorId;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.replica.LaneDecider;
+import io.murmur.leaderless.replica.ReplicaLimits;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.version.ActorId;
 import io.murmur.storage.DataDirectory;
 import io.murmur.wire.FrameLimits;
 import java.util.function.Consumer;

@@ -1,13 +1,13 @@
 package io.murmur.actor.replica;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.merkle.MerkleTree;
-import io.murmur.core.replica.event.IndexRow;
-import io.murmur.core.replica.event.Provenance;
-import io.murmur.core.sync.answer.Holdings;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.type.DataTypes;
+import io.murmur.leaderless.antientropy.answer.Holdings;
+import io.murmur.leaderless.merkle.MerkleTree;
+import io.murmur.leaderless.replica.event.IndexRow;
+import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.type.DataTypes;
+import io.murmur.machine.Key;
 import io.murmur.storage.ObjectTable;
 import java.io.IOException;
 import java.util.ArrayList;

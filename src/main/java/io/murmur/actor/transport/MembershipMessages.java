@@ -1,7 +1,7 @@
 package io.murmur.actor.transport;
 
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
 import io.murmur.wire.FrameHeader;
 import org.jspecify.annotations.Nullable;
 

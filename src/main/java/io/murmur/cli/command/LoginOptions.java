@@ -1,6 +1,6 @@
 package io.murmur.cli.command;
 
-import io.murmur.core.access.User;
+import io.murmur.access.rules.User;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.tls.Certificates;

@@ -1,6 +1,6 @@
 package io.murmur.cli.config;
 
-import io.murmur.core.namespace.ReplicationProtocol;
+import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.node.configuration.EffectiveValue;
 import io.murmur.node.settings.NodeSettings;
 import java.util.List;

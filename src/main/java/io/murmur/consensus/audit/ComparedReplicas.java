@@ -1,8 +1,8 @@
 package io.murmur.consensus.audit;
 
 import io.murmur.consensus.partition.PartitionMessage.HeldRow;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.murmur.consensus.audit;
 
 import io.murmur.consensus.partition.PartitionMessage.ToAuditor;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
-import io.murmur.core.machine.Outputs;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
 
 /// Asks the replicas of one partition. It ends by itself, whether they answer or not. Not thread-safe.
 ///

@@ -1,7 +1,7 @@
 package io.murmur.consensus.audit;
 
 import io.murmur.consensus.partition.PartitionMessage.HeldRow;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -2,7 +2,7 @@ package io.murmur.consensus.partition;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 
 /// A process that sends commands for its clients.
 ///

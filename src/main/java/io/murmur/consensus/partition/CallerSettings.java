@@ -1,6 +1,6 @@
 package io.murmur.consensus.partition;
 
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Safeguards;
 
 /// Times of a [PartitionCaller].
 ///

@@ -1,9 +1,9 @@
 package io.murmur.consensus.partition;
 
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
 
 /// What a [PartitionCaller] sees and does in one step.

@@ -2,10 +2,10 @@ package io.murmur.consensus.partition;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.murmur.consensus.partition;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.LookupTable;
+import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
 
 /// Which keys were deleted lately, for clients that watch a key which does not exist: it may come and go before

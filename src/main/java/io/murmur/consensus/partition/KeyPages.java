@@ -1,8 +1,8 @@
 package io.murmur.consensus.partition;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.murmur.consensus.partition;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.murmur.consensus.partition;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Key;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.Collections;

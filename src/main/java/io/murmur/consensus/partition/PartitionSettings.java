@@ -1,8 +1,8 @@
 package io.murmur.consensus.partition;
 
-import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.engine.keyspace.WorkLimits;
+import io.murmur.machine.Safeguards;
 
 /// Limits of a [PartitionReplica], and what its commands see.
 ///

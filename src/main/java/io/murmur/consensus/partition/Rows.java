@@ -1,6 +1,6 @@
 package io.murmur.consensus.partition;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

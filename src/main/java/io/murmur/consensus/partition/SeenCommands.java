@@ -2,8 +2,8 @@ package io.murmur.consensus.partition;
 
 import io.murmur.consensus.partition.PartitionMessage.Name;
 import io.murmur.consensus.partition.PartitionMessage.Submit;
-import io.murmur.core.machine.LookupTable;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.LookupTable;
+import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;

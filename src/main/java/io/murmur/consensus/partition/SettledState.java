@@ -7,7 +7,7 @@ import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.Membership;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Safeguards;
 
 /// What is stored with the rows of a partition, in the same write: up to where they include the log, and what of
 /// the state is in no row.

@@ -1,15 +1,15 @@
 package io.murmur.consensus.partition;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.LookupTable;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

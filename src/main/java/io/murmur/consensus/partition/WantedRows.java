@@ -1,6 +1,6 @@
 package io.murmur.consensus.partition;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import org.jspecify.annotations.Nullable;
 
 /// Rows that somebody waits for.

@@ -1,7 +1,7 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.dialogue.Quorums;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.dialogue.Quorums;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 
 /// One entry of a log.
 ///

@@ -1,8 +1,8 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import org.jspecify.annotations.Nullable;
 
 /// What a replica keeps on disk: its term and vote, and its entries. It changes by records alone, so that a replay

@@ -3,8 +3,8 @@ package io.murmur.consensus.raft;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
 import java.util.List;
 
 /// Messages and records of a log as bytes.

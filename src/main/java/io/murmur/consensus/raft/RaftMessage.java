@@ -1,6 +1,6 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.machine.Message;
+import io.murmur.machine.Message;
 import java.util.List;
 
 /// What the replicas of a log send each other. Any message may be lost, come late, twice, or in another order.

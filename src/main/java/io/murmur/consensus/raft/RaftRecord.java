@@ -1,6 +1,6 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.machine.Invariant;
-import io.murmur.core.machine.InvariantViolation;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

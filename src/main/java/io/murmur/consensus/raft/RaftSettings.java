@@ -1,6 +1,6 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Safeguards;
 
 /// Limits and times of a replica.
 ///

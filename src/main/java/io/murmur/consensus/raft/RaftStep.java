@@ -1,8 +1,8 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 
 /// What a replica sees and does in one step. Valid for that step only.
 public interface RaftStep {

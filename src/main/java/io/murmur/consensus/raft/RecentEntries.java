@@ -1,7 +1,7 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.machine.Invariant;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

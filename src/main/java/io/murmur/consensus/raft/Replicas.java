@@ -1,9 +1,9 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.dialogue.Quorums;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.Move;
-import io.murmur.core.ring.PartitionMap;
+import io.murmur.cluster.ring.Move;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.dialogue.Quorums;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

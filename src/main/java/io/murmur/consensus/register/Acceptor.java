@@ -5,8 +5,8 @@ import io.murmur.consensus.register.RegisterMessage.Accepted;
 import io.murmur.consensus.register.RegisterMessage.Prepare;
 import io.murmur.consensus.register.RegisterMessage.Promised;
 import io.murmur.consensus.register.RegisterMessage.Refused;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 
 /// What one node keeps of a register on its disk. A node that may have lost it must not answer for this register.
 ///

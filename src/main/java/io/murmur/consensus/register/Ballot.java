@@ -1,6 +1,6 @@
 package io.murmur.consensus.register;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.Comparator;
 
 /// Names one attempt to write a register. No two attempts have the same.

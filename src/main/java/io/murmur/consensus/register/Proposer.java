@@ -5,9 +5,9 @@ import io.murmur.consensus.register.RegisterMessage.Accepted;
 import io.murmur.consensus.register.RegisterMessage.Prepare;
 import io.murmur.consensus.register.RegisterMessage.Promised;
 import io.murmur.consensus.register.RegisterMessage.Refused;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 
 /// One attempt to write a register. Immutable.
 ///

@@ -1,6 +1,6 @@
 package io.murmur.consensus.register;
 
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 
 /// What proposers and acceptors send each other. Any message may be lost, come late, twice, or in another order.
 public sealed interface RegisterMessage {

@@ -3,13 +3,13 @@ package io.murmur.consensus.steward;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Texts;
 import io.murmur.consensus.register.Acceptor;
 import io.murmur.consensus.register.Ballot;
 import io.murmur.consensus.register.RegisterMessage;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.durable.Texts;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
 
 /// Messages about epochs, and promises, as bytes (`src/docs/formats.md`, "Epochs").
 public final class EpochFormat {

@@ -1,8 +1,8 @@
 package io.murmur.consensus.steward;
 
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.consensus.register.RegisterMessage;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.machine.Message;
+import io.murmur.machine.Message;
 
 /// What nodes say about epochs. It is sent to addresses, since the two need not know of each other's membership.
 public sealed interface EpochMessage extends Message {

@@ -1,8 +1,8 @@
 package io.murmur.consensus.steward;
 
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.recovery.Recovery;
-import io.murmur.core.machine.Now;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.machine.Now;
 
 /// What an [EpochAgreement] sees and does in one step.
 public interface EpochStep {

@@ -1,11 +1,11 @@
 package io.murmur.engine.collection;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.machine.Key;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

@@ -1,11 +1,11 @@
 package io.murmur.engine.geo;
 
-import io.murmur.core.machine.Value;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.sortedset.AddCommand;
 import io.murmur.engine.sortedset.Ranking;
+import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

@@ -1,11 +1,11 @@
 package io.murmur.engine.geo;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.sortedset.Ranking;
 import io.murmur.engine.sortedset.Scored;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

@@ -2,12 +2,12 @@ package io.murmur.engine.hash;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Key;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

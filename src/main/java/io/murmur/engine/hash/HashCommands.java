@@ -1,7 +1,6 @@
 package io.murmur.engine.hash;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.RandomElements;
@@ -12,6 +11,7 @@ import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.text.ExtendedReal;
 import io.murmur.engine.text.NumberCommands;
+import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

@@ -1,6 +1,5 @@
 package io.murmur.engine.keys;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Call;
@@ -8,6 +7,7 @@ import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.FlushPermit;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;

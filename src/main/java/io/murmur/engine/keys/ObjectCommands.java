@@ -1,6 +1,5 @@
 package io.murmur.engine.keys;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.hash.Hash;
 import io.murmur.engine.keyspace.Call;
@@ -10,6 +9,7 @@ import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.set.Members;
 import io.murmur.engine.sortedset.Ranking;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.function.Predicate;

@@ -1,12 +1,12 @@
 package io.murmur.engine.keys;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Key;
 import io.murmur.engine.hash.Hash;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 

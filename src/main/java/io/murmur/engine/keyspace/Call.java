@@ -1,8 +1,8 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.murmur.engine.keyspace;
 
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 
 /// What a key holds, by its type.
 public sealed interface Content {

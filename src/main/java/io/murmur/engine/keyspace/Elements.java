@@ -1,8 +1,8 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.BytesReader;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 
 /// Keys of what a partition stores beside the keys of its clients. They are in databases that nobody can select, and
 /// are replicated, compared and expired like all others.

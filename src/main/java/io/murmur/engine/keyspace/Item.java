@@ -3,7 +3,7 @@ package io.murmur.engine.keyspace;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 
 /// A key's content and its end.
 ///

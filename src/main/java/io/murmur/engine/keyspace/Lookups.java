@@ -1,6 +1,6 @@
 package io.murmur.engine.keyspace;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.resp.Request;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

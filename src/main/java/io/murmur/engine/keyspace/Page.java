@@ -2,7 +2,7 @@ package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -2,8 +2,8 @@ package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import java.util.Objects;
 
 /// The rows that hold the pages of large collections.

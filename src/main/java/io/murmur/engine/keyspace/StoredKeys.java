@@ -1,6 +1,6 @@
 package io.murmur.engine.keyspace;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 

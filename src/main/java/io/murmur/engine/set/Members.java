@@ -1,13 +1,13 @@
 package io.murmur.engine.set;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package io.murmur.engine.set;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.machine.Key;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

@@ -1,8 +1,8 @@
 package io.murmur.engine.sortedset;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.Call;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

@@ -1,8 +1,6 @@
 package io.murmur.engine.sortedset;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
@@ -12,6 +10,8 @@ import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.set.Members;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Reply;

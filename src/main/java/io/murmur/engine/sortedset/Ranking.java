@@ -2,14 +2,14 @@ package io.murmur.engine.sortedset;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import java.util.Arrays;
 import java.util.List;

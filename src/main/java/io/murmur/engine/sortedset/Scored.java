@@ -1,8 +1,8 @@
 package io.murmur.engine.sortedset;
 
-import io.murmur.core.machine.Value;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.keyspace.Call;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.Comparator;

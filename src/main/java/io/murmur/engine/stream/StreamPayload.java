@@ -1,10 +1,10 @@
 package io.murmur.engine.stream;
 
-import io.murmur.core.machine.Value;
-import io.murmur.core.value.dump.StreamContent;
+import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package io.murmur.engine.stream;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.Popping;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Element;
+import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

@@ -1,12 +1,12 @@
 package io.murmur.engine.text;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
-import io.murmur.core.value.type.hyperloglog.HyperLogLog;
-import io.murmur.core.value.type.hyperloglog.RedisForm;
+import io.murmur.encoding.hyperloglog.HyperLogLog;
+import io.murmur.encoding.hyperloglog.RedisForm;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.CommandError;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

@@ -1,9 +1,9 @@
 package io.murmur.engine.text;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Expiry;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

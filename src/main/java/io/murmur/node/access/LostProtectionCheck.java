@@ -1,7 +1,7 @@
 package io.murmur.node.access;
 
-import io.murmur.core.access.User;
-import io.murmur.core.access.UserTable;
+import io.murmur.access.rules.User;
+import io.murmur.access.rules.UserTable;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.settings.DataLocation;
 import io.murmur.node.settings.NodeSettings;

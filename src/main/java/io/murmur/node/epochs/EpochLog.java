@@ -1,7 +1,7 @@
 package io.murmur.node.epochs;
 
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.durable.Planning;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Planning;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

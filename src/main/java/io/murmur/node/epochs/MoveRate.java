@@ -1,8 +1,8 @@
 package io.murmur.node.epochs;
 
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.durable.Planning;
-import io.murmur.core.ring.Moves;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.ring.Moves;
 
 /// How fast replicas have moved, as this process has seen it in the running plan or else in the last one. Thread-safe.
 final class MoveRate {

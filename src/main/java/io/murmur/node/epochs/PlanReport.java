@@ -1,14 +1,14 @@
 package io.murmur.node.epochs;
 
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.durable.Planning;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.plan.Orders;
-import io.murmur.core.plan.PlanRefused;
-import io.murmur.core.plan.Steps;
-import io.murmur.core.plan.Viewpoint;
-import io.murmur.core.ring.Moves;
-import io.murmur.core.ring.PartitionMap;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.plan.Orders;
+import io.murmur.cluster.plan.PlanRefused;
+import io.murmur.cluster.plan.Steps;
+import io.murmur.cluster.plan.Viewpoint;
+import io.murmur.cluster.ring.Moves;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.machine.NodeId;
 import io.murmur.node.settings.ClusterRules;
 import io.murmur.server.http.status.PlanDocument;
 import java.util.ArrayList;

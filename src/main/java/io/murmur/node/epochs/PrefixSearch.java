@@ -1,12 +1,12 @@
 package io.murmur.node.epochs;
 
 import io.murmur.actor.coordinator.ClientOperations;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.namespace.NamespaceSource;
-import io.murmur.core.namespace.Namespaces;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.plan.Steps;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.plan.Steps;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.murmur.node.recovery;
 
 import io.murmur.actor.membership.BootstrapFile;
-import io.murmur.core.bootstrap.durable.BootstrapPhase;
-import io.murmur.core.bootstrap.recovery.Recovery;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.Envelope.Peer;
+import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
+import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.NodeId;
 import io.murmur.storage.DataDirectory;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;

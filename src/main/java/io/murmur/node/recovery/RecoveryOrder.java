@@ -1,13 +1,13 @@
 package io.murmur.node.recovery;
 
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.message.Introduction;
-import io.murmur.core.bootstrap.recovery.Recovery;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.membership.MemberView;
-import io.murmur.core.membership.MembershipView;
-import io.murmur.core.operation.message.Envelope.Peer;
-import io.murmur.core.version.HybridTime;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.membership.MemberView;
+import io.murmur.cluster.membership.MembershipView;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.leaderless.version.HybridTime;
+import io.murmur.machine.NodeId;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.http.status.RecoveryDocument;
 import java.security.SecureRandom;

@@ -1,15 +1,15 @@
 package io.murmur.node.recovery;
 
-import io.murmur.core.bootstrap.message.Introduction;
-import io.murmur.core.bootstrap.recovery.Recovery;
-import io.murmur.core.bootstrap.recovery.RecoveryLedger;
-import io.murmur.core.bootstrap.recovery.RecoveryLedger.Finding;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.membership.MemberView;
-import io.murmur.core.membership.MembershipView;
-import io.murmur.core.operation.message.Envelope.Peer;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.bootstrap.recovery.RecoveryLedger;
+import io.murmur.cluster.bootstrap.recovery.RecoveryLedger.Finding;
+import io.murmur.cluster.membership.MemberView;
+import io.murmur.cluster.membership.MembershipView;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
 import io.murmur.storage.DataDirectory;
 import java.io.IOException;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.murmur.node.recovery;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.bootstrap.durable.Texts;
+import io.murmur.cluster.bootstrap.durable.Texts;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.StateFile;
 import java.util.ArrayList;

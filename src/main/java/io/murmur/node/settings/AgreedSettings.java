@@ -1,10 +1,10 @@
 package io.murmur.node.settings;
 
-import io.murmur.core.bootstrap.Founders;
-import io.murmur.core.bootstrap.durable.ClusterTerms;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.durable.TermsDifference;
-import io.murmur.core.namespace.Namespaces;
+import io.murmur.cluster.bootstrap.Founders;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.TermsDifference;
+import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.node.configuration.BadSettings;
 import java.util.ArrayList;
 import java.util.List;

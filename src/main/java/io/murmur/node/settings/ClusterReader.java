@@ -1,7 +1,7 @@
 package io.murmur.node.settings;
 
-import io.murmur.core.bootstrap.durable.ClusterTerms;
-import io.murmur.core.bootstrap.durable.SettingsText;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.SettingsText;
 import io.murmur.node.configuration.Readings;
 import io.murmur.server.redis.RedisServerSettings.SinglePort;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.murmur.node.settings;
 
-import io.murmur.core.bootstrap.durable.ClusterTerms;
-import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package io.murmur.node.settings;
 
 import io.murmur.actor.coordinator.Coordinators;
-import io.murmur.core.bootstrap.BootstrapLimits;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.membership.MembershipLimits;
-import io.murmur.core.operation.CoordinatorSettings;
-import io.murmur.core.operation.ReplicationLimits;
-import io.murmur.core.repair.scrub.ScrubSettings;
-import io.murmur.core.replica.ReplicaLimits;
-import io.murmur.core.sync.ExchangeSettings;
+import io.murmur.cluster.bootstrap.BootstrapLimits;
+import io.murmur.cluster.membership.MembershipLimits;
 import io.murmur.engine.keyspace.WorkLimits;
+import io.murmur.leaderless.antientropy.ExchangeSettings;
+import io.murmur.leaderless.operation.CoordinatorSettings;
+import io.murmur.leaderless.operation.ReplicationLimits;
+import io.murmur.leaderless.repair.scrub.ScrubSettings;
+import io.murmur.leaderless.replica.ReplicaLimits;
+import io.murmur.machine.Safeguards;
 import io.murmur.node.configuration.Readings;
 import io.murmur.server.http.HttpServerSettings;
 import io.murmur.storage.rocks.StorageSettings;

@@ -1,12 +1,12 @@
 package io.murmur.node.settings;
 
 import com.typesafe.config.ConfigUtil;
-import io.murmur.core.dialogue.Quorums;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
-import io.murmur.core.namespace.ReadRepair;
-import io.murmur.core.namespace.ReplicationProtocol;
-import io.murmur.core.value.ConflictRule;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.ReadRepair;
+import io.murmur.cluster.namespace.ReplicationProtocol;
+import io.murmur.machine.dialogue.Quorums;
 import io.murmur.node.configuration.Readings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.murmur.node.settings;
 
 import io.murmur.access.AccessSettings;
-import io.murmur.core.access.User;
+import io.murmur.access.rules.User;
 import io.murmur.node.configuration.Readings;
 import io.murmur.tls.TlsMode;
 import io.murmur.tls.TlsSettings;

@@ -1,6 +1,6 @@
 package io.murmur.node.settings;
 
-import io.murmur.core.transfer.TransferLimits;
+import io.murmur.machine.transfer.TransferLimits;
 import io.murmur.node.configuration.Readings;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.murmur.node.transport;
 
 import io.murmur.actor.membership.Addresses;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.durable.Planning;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.plan.Orders;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.plan.Orders;
+import io.murmur.machine.NodeId;
 import io.murmur.node.settings.ClusterSettings;
 import io.murmur.node.settings.HostName;
 import io.murmur.node.settings.NodeAddress;

@@ -1,12 +1,12 @@
 package io.murmur.node.transport;
 
 import io.murmur.actor.membership.AddressSender;
-import io.murmur.core.bootstrap.heartbeat.DataDirectoryStarts;
-import io.murmur.core.bootstrap.heartbeat.DuplicateNodeDetector;
-import io.murmur.core.bootstrap.heartbeat.DuplicateNodeDetector.Step;
-import io.murmur.core.bootstrap.heartbeat.ObservedAddress;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.Envelope.Peer;
+import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
+import io.murmur.cluster.bootstrap.heartbeat.DuplicateNodeDetector;
+import io.murmur.cluster.bootstrap.heartbeat.DuplicateNodeDetector.Step;
+import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.NodeId;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;

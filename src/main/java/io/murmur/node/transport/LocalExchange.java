@@ -1,8 +1,8 @@
 package io.murmur.node.transport;
 
 import io.murmur.actor.LocalActors;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
 import io.murmur.wire.Timing;
 import org.jspecify.annotations.Nullable;
 

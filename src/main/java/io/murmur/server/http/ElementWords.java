@@ -1,13 +1,13 @@
 package io.murmur.server.http;
 
 import io.murmur.bytes.BytesReader;
-import io.murmur.core.machine.Value;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.value.Element;
-import io.murmur.core.value.KeyType;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.type.collection.CollectionView;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.machine.Value;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.murmur.server.http;
 
 import io.murmur.access.Audit;
 import io.murmur.access.Users;
-import io.murmur.core.access.Refusal;
-import io.murmur.core.access.User;
+import io.murmur.access.rules.Refusal;
+import io.murmur.access.rules.User;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package io.murmur.server.http;
 
-import io.murmur.core.audit.AuditRefused;
-import io.murmur.core.machine.Key;
+import io.murmur.leaderless.audit.AuditRefused;
+import io.murmur.machine.Key;
 import io.murmur.server.http.status.Liveness;
 import io.murmur.server.http.status.StatusJson;
 import java.nio.charset.StandardCharsets;

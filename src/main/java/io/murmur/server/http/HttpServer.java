@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.murmur.access.Audit;
 import io.murmur.access.Users;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import io.murmur.tls.HandshakeFailure;
 import io.murmur.tls.ServerTls;
 import java.io.IOException;

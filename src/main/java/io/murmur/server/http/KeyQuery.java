@@ -1,6 +1,6 @@
 package io.murmur.server.http;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.apache.pekko.http.javadsl.model.Query;

@@ -1,11 +1,11 @@
 package io.murmur.server.http;
 
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.consensus.audit.ShownKey;
 import io.murmur.consensus.partition.PartitionMessage.HeldRow;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.Namespace;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.server.http.status.Explanation;
 import java.time.Instant;
 import java.util.Collections;

@@ -2,7 +2,7 @@ package io.murmur.server.http;
 
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ComparedReplicas.State;
-import io.murmur.core.audit.AuditReport.Verdict;
+import io.murmur.leaderless.audit.AuditReport.Verdict;
 import io.murmur.server.http.status.LedVerification;
 import java.util.Comparator;
 import java.util.HexFormat;

@@ -1,6 +1,6 @@
 package io.murmur.server.http;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

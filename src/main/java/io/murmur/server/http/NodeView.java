@@ -1,17 +1,17 @@
 package io.murmur.server.http;
 
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
-import io.murmur.core.audit.AuditReport;
-import io.murmur.core.audit.KeyReport;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.Namespaces;
-import io.murmur.core.outage.ConflictOutcome;
-import io.murmur.core.outage.Outage;
-import io.murmur.core.outage.OutageHistory;
-import io.murmur.core.ring.ClusterId;
-import io.murmur.core.ring.PartitionMap;
+import io.murmur.leaderless.audit.AuditReport;
+import io.murmur.leaderless.audit.KeyReport;
+import io.murmur.leaderless.outage.ConflictOutcome;
+import io.murmur.leaderless.outage.Outage;
+import io.murmur.leaderless.outage.OutageHistory;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.server.http.status.NodeStatus;
 import java.util.List;
 import java.util.Map;
@@ -124,12 +124,12 @@ public interface NodeView {
     /// @param partitions of this node's cluster
     /// @param reads whether each replica also reads all its rows
     /// @param ticket 0, or a random number with which the same call continues an unfinished comparison
-    /// @return fails with [io.murmur.core.audit.AuditRefused], whose message is for users
+    /// @return fails with [io.murmur.leaderless.audit.AuditRefused], whose message is for users
     CompletionStage<Audited> verify(List<Integer> partitions, boolean reads, long ticket);
 
     /// Asks all replicas of a key what they know of it. Does not block; takes one round trip.
     ///
-    /// @return fails with [io.murmur.core.audit.AuditRefused], whose message is for users
+    /// @return fails with [io.murmur.leaderless.audit.AuditRefused], whose message is for users
     CompletionStage<Explained> explain(Key key);
 
     /// What the replicas know of a key.

@@ -1,7 +1,7 @@
 package io.murmur.server.http;
 
-import io.murmur.core.outage.Outage;
-import io.murmur.core.outage.OutageHistory;
+import io.murmur.leaderless.outage.Outage;
+import io.murmur.leaderless.outage.OutageHistory;
 import io.murmur.server.http.status.OutageDocument;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,6 +1,6 @@
 package io.murmur.server.http;
 
-import io.murmur.core.plan.PlanRefused;
+import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
 import java.util.List;

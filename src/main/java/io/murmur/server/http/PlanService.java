@@ -15,6 +15,6 @@ public interface PlanService {
     /// What a node has to show to be admitted by this one.
     String joinToken();
 
-    /// Carries out an action of `murmur plan`. Fails with [io.murmur.core.plan.PlanRefused] if that is not possible.
+    /// Carries out an action of `murmur plan`. Fails with [io.murmur.cluster.plan.PlanRefused] if that is not possible.
     CompletionStage<PlanDocument> order(String action, List<String> words);
 }

@@ -1,6 +1,6 @@
 package io.murmur.server.http;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import java.util.HexFormat;
 
 /// Bytes as printable text: ASCII as it is, all other bytes as `\xNN`.

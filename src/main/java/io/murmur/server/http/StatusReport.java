@@ -1,8 +1,8 @@
 package io.murmur.server.http;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.ring.PartitionMap;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.machine.NodeId;
 import io.murmur.server.http.status.Health;
 import io.murmur.server.http.status.NodeStatus;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.murmur.server.http;
 
-import io.murmur.core.audit.AuditReport;
-import io.murmur.core.audit.AuditReport.Verdict;
-import io.murmur.core.ring.Partitions;
-import io.murmur.core.sync.message.Flaw;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.leaderless.antientropy.message.Flaw;
+import io.murmur.leaderless.audit.AuditReport;
+import io.murmur.leaderless.audit.AuditReport.Verdict;
 import io.murmur.server.http.status.Verification;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

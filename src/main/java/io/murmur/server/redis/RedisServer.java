@@ -2,7 +2,7 @@ package io.murmur.server.redis;
 
 import io.murmur.access.Users;
 import io.murmur.actor.coordinator.ClientOperations;
-import io.murmur.core.namespace.NamespaceSource;
+import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.link.LinkThread;
 import io.murmur.pubsub.Broker;
 import io.murmur.server.redis.causal.WrittenEvents;

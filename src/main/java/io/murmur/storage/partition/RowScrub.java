@@ -1,6 +1,6 @@
 package io.murmur.storage.partition;
 
-import io.murmur.core.repair.scrub.ScrubSettings;
+import io.murmur.leaderless.repair.scrub.ScrubSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

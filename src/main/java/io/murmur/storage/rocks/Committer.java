@@ -1,7 +1,7 @@
 package io.murmur.storage.rocks;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Safeguard;
+import io.murmur.machine.Safeguard;
 import io.murmur.storage.failure.StorageFailure;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.murmur.storage.rocks;
 
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Safeguards;
 import io.murmur.storage.failure.StorageFailure;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;

@@ -2,9 +2,9 @@ package io.murmur.storage.rocks;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Key;
-import io.murmur.core.version.ActorId;
-import io.murmur.core.version.Dot;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 
 /// The keys of all rows (`src/docs/formats.md`, "Keys of the database").

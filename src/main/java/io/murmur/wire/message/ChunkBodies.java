@@ -3,11 +3,11 @@ package io.murmur.wire.message;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.transfer.message.ChunkMessage.Granted;
-import io.murmur.core.transfer.message.ChunkMessage.Offered;
-import io.murmur.core.transfer.message.ChunkMessage.Sent;
-import io.murmur.core.transfer.message.ChunkMessage.Stopped;
-import io.murmur.core.transfer.message.TransferId;
+import io.murmur.machine.transfer.message.ChunkMessage.Granted;
+import io.murmur.machine.transfer.message.ChunkMessage.Offered;
+import io.murmur.machine.transfer.message.ChunkMessage.Sent;
+import io.murmur.machine.transfer.message.ChunkMessage.Stopped;
+import io.murmur.machine.transfer.message.TransferId;
 
 /// Encodes the messages about transfers in pieces. Each body begins with the transfer id, whose number is the
 /// correlation.

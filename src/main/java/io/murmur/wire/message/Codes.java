@@ -3,13 +3,13 @@ package io.murmur.wire.message;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.replica.message.ListedRow.Shown;
-import io.murmur.core.replica.message.ReplicaReply.Memory;
-import io.murmur.core.sync.message.Flaw;
-import io.murmur.core.trace.Stage;
-import io.murmur.core.transfer.message.StopReason;
-import io.murmur.core.value.change.Refusal;
+import io.murmur.leaderless.antientropy.message.Flaw;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.replica.message.ListedRow.Shown;
+import io.murmur.leaderless.replica.message.ReplicaReply.Memory;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.trace.Stage;
+import io.murmur.machine.transfer.message.StopReason;
 import java.util.function.ToIntFunction;
 
 /// Maps the constants of an enum to bytes. The mapping never changes. Ordinals are not used, because they change

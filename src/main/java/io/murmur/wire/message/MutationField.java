@@ -3,16 +3,16 @@ package io.murmur.wire.message;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Value;
-import io.murmur.core.value.CausalPast;
-import io.murmur.core.value.Totals;
-import io.murmur.core.value.change.Lifetime;
-import io.murmur.core.value.change.Mutation;
-import io.murmur.core.value.change.TypeChange;
-import io.murmur.core.value.type.DataTypes;
-import io.murmur.core.value.type.counter.CounterAdd;
-import io.murmur.core.version.Dot;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.TypeChange;
+import io.murmur.leaderless.value.type.DataTypes;
+import io.murmur.leaderless.value.type.counter.CounterAdd;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
 /// What a write does and what its writer knew, inside of a message: flags that say what there is, and, after the

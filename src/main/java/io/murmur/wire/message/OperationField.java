@@ -3,12 +3,12 @@ package io.murmur.wire.message;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.AttemptCount;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.ClientOperation.Put;
-import io.murmur.core.value.OperationId;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.operation.message.AttemptCount;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.ClientOperation.Put;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
 
 /// Encodes a client operation at the end of a message: a tag, then its fields.
 final class OperationField {

@@ -3,11 +3,11 @@ package io.murmur.wire.message;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.replica.message.KeyCounts;
-import io.murmur.core.value.CausalPast;
-import io.murmur.core.value.Totals;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.replica.message.KeyCounts;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.version.VersionVector;
 
 /// Encodes the outcome of an operation at the end of a message: a tag, then its fields.
 final class OutcomeField {

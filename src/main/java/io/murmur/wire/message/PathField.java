@@ -2,8 +2,8 @@ package io.murmur.wire.message;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.trace.Span;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.Span;
 import java.util.ArrayList;
 import java.util.List;
 

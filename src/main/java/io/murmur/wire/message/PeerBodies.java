@@ -2,10 +2,10 @@ package io.murmur.wire.message;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.operation.message.PeerMessage.Forward;
-import io.murmur.core.operation.message.PeerMessage.Forwarded;
-import io.murmur.core.operation.message.PeerMessage.Serial;
-import io.murmur.core.trace.Span;
+import io.murmur.leaderless.operation.message.PeerMessage.Forward;
+import io.murmur.leaderless.operation.message.PeerMessage.Forwarded;
+import io.murmur.leaderless.operation.message.PeerMessage.Serial;
+import io.murmur.machine.trace.Span;
 import java.util.List;
 
 /// Encodes the messages between coordinators. Each body begins with a correlation.

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.bootstrap.durable.BootstrapPhase;
-import io.murmur.core.bootstrap.durable.BootstrapRecord;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
+import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.machine.NodeId;
 import io.murmur.storage.DurableFile;
 import io.murmur.storage.failure.Remedy;
 import java.io.IOException;

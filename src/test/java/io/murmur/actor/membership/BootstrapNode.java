@@ -1,15 +1,15 @@
 package io.murmur.actor.membership;
 
-import io.murmur.core.bootstrap.BootstrapLimits;
-import io.murmur.core.bootstrap.BootstrapStatus;
-import io.murmur.core.bootstrap.QuestionSender;
-import io.murmur.core.bootstrap.durable.BootstrapPhase;
-import io.murmur.core.bootstrap.durable.BootstrapRecord;
-import io.murmur.core.bootstrap.durable.ClusterTerms;
-import io.murmur.core.bootstrap.message.BootstrapMessage;
-import io.murmur.core.bootstrap.message.Introduction;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
+import io.murmur.cluster.bootstrap.BootstrapLimits;
+import io.murmur.cluster.bootstrap.BootstrapStatus;
+import io.murmur.cluster.bootstrap.QuestionSender;
+import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
+import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.message.BootstrapMessage;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
 import io.murmur.storage.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.Now;
+import io.murmur.machine.Message;
+import io.murmur.machine.Now;
 import io.murmur.wire.message.Audience;
 import io.murmur.wire.message.MessageKind;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.murmur.actor.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.core.bootstrap.heartbeat.DataDirectoryStarts;
-import io.murmur.core.bootstrap.heartbeat.DataDirectoryStarts.Start;
+import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
+import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts.Start;
 import io.murmur.storage.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;

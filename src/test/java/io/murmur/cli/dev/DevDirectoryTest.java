@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.node.settings.NodeSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.ErrorMessages;
-import io.murmur.core.plan.PlanRefused;
+import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.FakePlans;
 import io.murmur.server.http.ServerFixture;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.consensus.partition.PartitionMessage.Submit;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.Arrays;

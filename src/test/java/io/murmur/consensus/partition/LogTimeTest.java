@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.murmur.consensus.partition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.partition.PartitionMessage.AskRows;
 import io.murmur.consensus.partition.PartitionMessage.Page;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;

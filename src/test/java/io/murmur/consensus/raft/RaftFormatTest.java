@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.version.Foreign;
+import io.murmur.leaderless.version.Foreign;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.InvariantViolation;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

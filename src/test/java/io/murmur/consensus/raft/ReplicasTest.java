@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.Move;
-import io.murmur.core.ring.PartitionMap;
+import io.murmur.cluster.ring.Move;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

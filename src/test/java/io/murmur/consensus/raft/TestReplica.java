@@ -1,10 +1,10 @@
 package io.murmur.consensus.raft;
 
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

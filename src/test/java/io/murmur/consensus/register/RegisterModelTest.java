@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.murmur.core.dialogue.Quorums;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
+import io.murmur.machine.dialogue.Quorums;
 import io.murmur.model.StateSearch;
 import java.util.ArrayList;
 import java.util.HashSet;

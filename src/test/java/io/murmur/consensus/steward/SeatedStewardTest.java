@@ -2,18 +2,18 @@ package io.murmur.consensus.steward;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.plan.Orders;
+import io.murmur.cluster.plan.Viewpoint;
+import io.murmur.cluster.ring.ClusterId;
 import io.murmur.consensus.register.Ballot;
 import io.murmur.consensus.register.RegisterMessage;
-import io.murmur.core.bootstrap.durable.ClusterTerms;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.message.Introduction;
-import io.murmur.core.bootstrap.recovery.Recovery;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.plan.Orders;
-import io.murmur.core.plan.Viewpoint;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.murmur.load.delay;
 
 import com.sun.management.ThreadMXBean;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.trace.OperationTrace;
-import io.murmur.core.trace.ServiceTime;
-import io.murmur.core.trace.Span;
-import io.murmur.core.trace.Turn;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.OperationTrace;
+import io.murmur.machine.trace.ServiceTime;
+import io.murmur.machine.trace.Span;
+import io.murmur.machine.trace.Turn;
 import io.murmur.metrics.MeasuredOperations;
 import io.murmur.metrics.NodeMetrics;
 import java.lang.management.ManagementFactory;

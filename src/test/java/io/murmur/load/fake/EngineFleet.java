@@ -1,12 +1,12 @@
 package io.murmur.load.fake;
 
-import io.murmur.core.machine.Key;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.load.target.Fleet;
 import io.murmur.load.target.Ports;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.ReplyEncoder;

@@ -1,6 +1,5 @@
 package io.murmur.load.operator;
 
-import io.murmur.core.machine.Safeguard;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
 import io.murmur.load.drill.Questions;
@@ -10,6 +9,7 @@ import io.murmur.load.scene.Network;
 import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Site;
+import io.murmur.machine.Safeguard;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.murmur.load.operator;
 
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;

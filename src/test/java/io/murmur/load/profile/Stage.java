@@ -32,8 +32,8 @@ enum Stage {
     private List<String> packages() {
         return switch (this) {
             case DOOR -> List.of("io.murmur.server.", "io.murmur.resp.");
-            case COORDINATOR -> List.of("io.murmur.actor.coordinator.", "io.murmur.core.operation.");
-            case REPLICA -> List.of("io.murmur.actor.replica.", "io.murmur.core.replica.", "io.murmur.core.value.");
+            case COORDINATOR -> List.of("io.murmur.actor.coordinator.", "io.murmur.leaderless.operation.");
+            case REPLICA -> List.of("io.murmur.actor.replica.", "io.murmur.leaderless.replica.", "io.murmur.leaderless.value.");
             case STORAGE -> List.of("io.murmur.storage.", "org.rocksdb.");
             case FRAMES -> List.of("io.murmur.wire.", "org.apache.pekko.remote.", "io.aeron.");
             case PEKKO -> List.of("org.apache.pekko.");

@@ -1,7 +1,7 @@
 package io.murmur.load.storage;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.version.Dot;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
 import io.murmur.storage.Opening;

@@ -1,6 +1,6 @@
 package io.murmur.load.storage;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Opening;
 import io.murmur.storage.failure.StorageFailure;

@@ -1,9 +1,9 @@
 package io.murmur.load.storage;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.replica.event.RowChange;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.type.DataTypes;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.type.DataTypes;
+import io.murmur.machine.Key;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
 import io.murmur.storage.SnapshotStore;

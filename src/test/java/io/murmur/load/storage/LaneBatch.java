@@ -1,11 +1,11 @@
 package io.murmur.load.storage;
 
-import io.murmur.core.replica.event.DigestChange;
-import io.murmur.core.replica.event.IndexRow;
-import io.murmur.core.replica.event.JournalRecord;
-import io.murmur.core.replica.event.Recorded;
-import io.murmur.core.replica.event.ReplicaEvent;
-import io.murmur.core.replica.event.RowChange;
+import io.murmur.leaderless.replica.event.DigestChange;
+import io.murmur.leaderless.replica.event.IndexRow;
+import io.murmur.leaderless.replica.event.JournalRecord;
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.ReplicaEvent;
+import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.storage.RowWriter;
 import io.murmur.storage.StorableEvent;
 import java.util.List;

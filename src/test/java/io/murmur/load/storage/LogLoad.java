@@ -1,8 +1,8 @@
 package io.murmur.load.storage;
 
-import io.murmur.core.machine.Safeguards;
 import io.murmur.log.Log;
 import io.murmur.log.LogSettings;
+import io.murmur.machine.Safeguards;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
 package io.murmur.load.storage;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Value;
-import io.murmur.core.ring.Partitions;
-import io.murmur.core.value.OperationId;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.type.DataTypes;
-import io.murmur.core.version.ActorId;
-import io.murmur.core.version.Dot;
-import io.murmur.core.version.VersionVector;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.type.DataTypes;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.murmur.load.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.murmur.load.upgrade;
 
-import io.murmur.core.plan.Steps;
+import io.murmur.cluster.plan.Steps;
 import io.murmur.load.drill.Clients;
 import io.murmur.load.drill.Findings;
 import io.murmur.load.drill.Questions;

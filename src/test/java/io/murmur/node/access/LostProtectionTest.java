@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.murmur.access.rules.UserRecord;
+import io.murmur.access.rules.UserTable;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.access.UserRecord;
-import io.murmur.core.access.UserTable;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.storage.DurableFile;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.access.Store;
-import io.murmur.core.features.CommonFeatures;
+import io.murmur.cluster.features.CommonFeatures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.bootstrap.recovery.Recovery;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.machine.NodeId;
 import io.murmur.storage.DataDirectories;
 import io.murmur.storage.DataDirectory;
 import java.io.IOException;

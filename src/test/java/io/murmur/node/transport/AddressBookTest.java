@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.bootstrap.durable.ClusterTerms;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.plan.Orders;
-import io.murmur.core.plan.Viewpoint;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.plan.Orders;
+import io.murmur.cluster.plan.Viewpoint;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.machine.NodeId;
 import io.murmur.node.settings.ClusterSettings;
 import io.murmur.node.settings.NodeAddress;
 import java.util.List;

@@ -90,7 +90,7 @@ final class ActorRules {
     /// Deciders create outputs. Only runners may inspect one, through an accessor or `instanceof`.
     static ArchRule onlyRunnersMatchOnOutputs(String root) {
         Modules modules = new Modules(root);
-        String output = root + ".core.machine.Output";
+        String output = root + ".machine.Output";
         return classesShould(
                 "leave matching on outputs to the one runner and the simulator",
                 type -> isRunner(modules, root, type)
@@ -105,7 +105,7 @@ final class ActorRules {
     }
 
     private static boolean isRunner(Modules modules, String root, JavaClass type) {
-        return type.getPackageName().equals(root + ".actor") || modules.isIn(type, "core.machine", "sim");
+        return type.getPackageName().equals(root + ".actor") || type.getPackageName().equals(root + ".machine") || modules.isIn(type, "sim");
     }
 
     private static boolean isNamed(JavaClass type, String name) {

@@ -53,6 +53,6 @@ final class ArchitectureTest {
     @Test
     void findsClassesOfTheProgram() {
         assertTrue(
-                PROGRAM.stream().map(JavaClass::getPackageName).anyMatch(name -> name.equals(ROOT + ".core.machine")));
+                PROGRAM.stream().map(JavaClass::getPackageName).anyMatch(name -> name.equals(ROOT + ".machine")));
     }
 }

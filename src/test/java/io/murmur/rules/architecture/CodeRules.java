@@ -93,7 +93,7 @@ final class CodeRules {
 
     static ArchRule onlyTheSimulatorSwitchesSafeguardsOff(String root) {
         Modules modules = new Modules(root);
-        String safeguards = root + ".core.machine.Safeguards";
+        String safeguards = root + ".machine.Safeguards";
         return classesShould(
                 "keep every safeguard on",
                 type -> modules.isIn(type, "sim")

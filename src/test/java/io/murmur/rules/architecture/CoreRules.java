@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The core, the Redis codec and what both read bytes with must depend on their inputs alone, so that a seed gives the
-/// same run on every JVM.
+/// The functional core must depend on its inputs alone, so that a seed gives the same run on every JVM.
 final class CoreRules {
+
+    private static final String[] PURE_MODULES = {
+        "bytes", "machine", "encoding", "resp", "cluster", "leaderless", "consensus", "engine", "access.rules", "access.exchange"
+    };
 
     private static final List<String> PURE_PACKAGES = List.of(
             "java.lang",
@@ -154,8 +157,8 @@ final class CoreRules {
     private static ArchRule inCore(String root, String description, Function<JavaClass, Stream<String>> faults) {
         Modules modules = new Modules(root);
         return classesShould(
-                "in core, engine, consensus, resp and bytes " + description,
-                type -> modules.isIn(type, "core", "engine", "consensus", "resp", "bytes")
+                "in pure packages " + description,
+                type -> modules.isIn(type, PURE_MODULES)
                         ? faults.apply(type)
                         : Stream.of());
     }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The modules of the program and their allowed dependencies: a row for each module, with the modules that it
@@ -15,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// for the fixtures.
 final class Modules {
 
+    /// Stands for the modules that have one of these names or lie below one.
     private static final String ANY_CORE = "core.*";
+
+    private static final List<String> CORE = List.of("bytes", "machine", "encoding", "cluster", "leaderless", "access.rules", "access.exchange");
     private static final String ANY_ACTOR = "actor.*";
     private static final String ANYTHING = "*";
 
@@ -23,112 +27,35 @@ final class Modules {
 
     static {
         module("bytes");
-        module("core.machine", "bytes");
-        module("core.ring", "bytes", "core.machine");
-        module("core.version", "bytes", "core.machine");
-        module("core.trace", "core.machine");
-        module("core.dialogue", "core.machine");
-        module("core.merkle", "bytes", "core.machine");
-        module("core.features", "bytes", "core.machine");
-        module("core.gossip", "bytes", "core.machine");
-        module("core.transfer", "bytes", "core.machine", "core.dialogue");
-        module("core.bootstrap", "bytes", "core.machine", "core.ring");
-        module(
-                "core.membership",
-                "bytes",
-                "core.machine",
-                "core.dialogue",
-                "core.ring",
-                "core.version",
-                "core.bootstrap");
-        module("core.value", "bytes", "core.machine", "core.version");
-        module("core.namespace", "bytes", "core.machine", "core.value");
-        module(
-                "core.replica",
-                "core.namespace",
-                "bytes",
-                "core.machine",
-                "core.ring",
-                "core.version",
-                "core.value",
-                "core.merkle");
-        module(
-                "core.operation",
-                "bytes",
-                "core.machine",
-                "core.dialogue",
-                "core.ring",
-                "core.version",
-                "core.value",
-                "core.merkle",
-                "core.trace",
-                "core.namespace",
-                "core.replica");
-        module(
-                "core.sync",
-                "bytes",
-                "core.machine",
-                "core.dialogue",
-                "core.ring",
-                "core.version",
-                "core.value",
-                "core.merkle",
-                "core.namespace",
-                "core.replica");
-        module(
-                "core.purge",
-                "bytes",
-                "core.machine",
-                "core.dialogue",
-                "core.ring",
-                "core.version",
-                "core.value",
-                "core.merkle",
-                "core.namespace",
-                "core.replica",
-                "core.sync");
-        module(
-                "core.handoff",
-                "bytes",
-                "core.machine",
-                "core.dialogue",
-                "core.ring",
-                "core.version",
-                "core.value",
-                "core.merkle",
-                "core.namespace",
-                "core.replica",
-                "core.sync");
-        module(
-                "core.repair",
-                "bytes",
-                "core.machine",
-                "core.dialogue",
-                "core.ring",
-                "core.version",
-                "core.value",
-                "core.merkle",
-                "core.namespace",
-                "core.replica",
-                "core.sync");
-        module(
-                "core.audit",
-                "bytes",
-                "core.machine",
-                "core.dialogue",
-                "core.ring",
-                "core.version",
-                "core.value",
-                "core.merkle",
-                "core.namespace",
-                "core.replica",
-                "core.sync");
+        module("machine", "bytes");
+        module("machine.dialogue", "machine");
+        module("machine.trace", "machine");
+        module("machine.transfer", "bytes", "machine", "machine.dialogue");
+        module("encoding", "bytes", "machine");
 
-        module("core.outage", "bytes", "core.machine", "core.version", "core.value", "core.replica");
+        protocol("cluster.ring");
+        protocol("cluster.namespace");
+        protocol("cluster.features");
+        protocol("cluster.gossip");
+        protocol("cluster.bootstrap", "cluster.ring");
+        protocol("cluster.membership", "cluster.ring", "cluster.bootstrap");
+        protocol("cluster.plan", "cluster.ring", "cluster.bootstrap");
+
+        protocol("leaderless.version");
+        protocol("leaderless.merkle");
+        protocol("leaderless.value", "encoding", "cluster.namespace", "leaderless.version");
+        leaderless("leaderless.replica");
+        leaderless("leaderless.operation", "machine.trace");
+        leaderless("leaderless.antientropy");
+        leaderless("leaderless.purge", "leaderless.antientropy");
+        leaderless("leaderless.handoff", "leaderless.antientropy");
+        leaderless("leaderless.repair", "leaderless.antientropy");
+        leaderless("leaderless.audit", "leaderless.antientropy");
+        leaderless("leaderless.outage");
 
         module("tls");
         module("storage", ANY_CORE, "engine", "consensus");
-        module("log", "core.machine");
+        module("log", "machine");
         module("wire", ANY_CORE);
         module("link", "wire", "tls");
         module("actor", ANY_CORE, "wire");
@@ -142,27 +69,26 @@ final class Modules {
         module("actor.consensus", ANY_CORE, "wire", ANY_ACTOR);
 
         module("resp", "bytes");
-        // Of core.value it uses the formats of Redis: DUMP and HyperLogLog.
-        module("engine", "bytes", "core.machine", "core.value", "resp");
+        module("engine", "bytes", "machine", "encoding", "resp");
         // Apart from the engine, which uses the JDK only.
-        module("script", "bytes", "core.machine", "core.access", "resp", "engine");
+        module("script", "bytes", "machine", "access.rules", "resp", "engine");
         module("pubsub", ANY_CORE, "resp");
-        module("consensus", "bytes", "core.machine", "core.dialogue", "core.ring", "core.bootstrap", "resp", "engine");
-        module("core.plan", "core.machine", "core.dialogue", "core.ring", "core.bootstrap");
+        module("consensus", "bytes", "machine", "machine.dialogue", "cluster.ring", "cluster.bootstrap", "resp", "engine");
         module(
                 "shard",
                 "bytes",
-                "core.machine",
-                "core.dialogue",
-                "core.ring",
-                "core.namespace",
+                "machine",
+                "machine.dialogue",
+                "cluster.ring",
+                "cluster.namespace",
                 "resp",
                 "engine",
                 "consensus",
                 "log",
                 "storage");
-        module("core.access", "bytes", "core.machine", "resp");
-        module("access", "core.access", "bytes", "core.machine", "resp");
+        module("access.rules", "bytes", "machine", "resp");
+        module("access.exchange", "access.rules", "bytes", "machine");
+        module("access", "access.rules", "bytes", "machine", "resp");
         module(
                 "server.redis",
                 "link",
@@ -187,7 +113,7 @@ final class Modules {
                 "storage",
                 "shard",
                 "server.redis");
-        module("client", "resp", "bytes", "core.machine", "core.ring");
+        module("client", "resp", "bytes", "machine", "cluster.ring");
         module("sim", ANY_CORE);
         module("node", ANYTHING);
         module("cli", ANYTHING, "node");
@@ -201,6 +127,17 @@ final class Modules {
 
     private static void module(String name, String... seen) {
         ALLOWED.put(name, Arrays.asList(seen));
+    }
+
+    /// A pure protocol, which may also use the base.
+    private static void protocol(String name, String... seen) {
+        ALLOWED.put(name, Stream.concat(Stream.of("bytes", "machine", "machine.dialogue"), Stream.of(seen)).toList());
+    }
+
+    /// A leaderless protocol, which may also use replicas and all that they are made of.
+    private static void leaderless(String name, String... seen) {
+        Stream<String> below = Stream.of("encoding", "cluster.ring", "cluster.namespace", "leaderless.version", "leaderless.merkle", "leaderless.value", "leaderless.replica");
+        protocol(name, Stream.concat(below, Stream.of(seen)).toArray(String[]::new));
     }
 
     boolean isOurs(JavaClass type) {
@@ -223,7 +160,7 @@ final class Modules {
     }
 
     /// Whether `type` belongs to one of `modules` or to a package below. Each is a name or a prefix such as
-    /// `core`.
+    /// `cluster`.
     boolean isIn(JavaClass type, String... modules) {
         return Arrays.stream(modules).anyMatch(module -> isUnder(type.getPackageName(), root + "." + module));
     }
@@ -237,7 +174,7 @@ final class Modules {
     private static boolean matches(String seen, String to, JavaClass target) {
         return switch (seen) {
             case ANYTHING -> !to.equals("node") && !to.equals("cli");
-            case ANY_CORE -> to.startsWith("core.") || to.equals("bytes");
+            case ANY_CORE -> CORE.stream().anyMatch(part -> isUnder(to, part));
             case ANY_ACTOR -> to.equals("actor") || (to.startsWith("actor.") && isDialogue(target));
             default -> seen.equals(to);
         };

@@ -36,7 +36,7 @@ final class Documents {
     private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```\\n(murmur[ .].*?)^```$");
     private static final Pattern COMMAND = Pattern.compile("bin/murmur (?!help)([a-z]+)");
     private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+[a-z](?:Test|IT))`");
-    /// A package below the root package, or a class in one, with dots or slashes: `core.ring.Placement`.
+    /// A package below the root package, or a class in one, with dots or slashes: `cluster.ring.Placement`.
     private static final Pattern CODE = Pattern.compile("`([a-z]+(?:\\.\\w+)*|[a-z]+(?:/\\w+)*)`");
     private static final Pattern COMMENT_BREAK = Pattern.compile("\\n\\s*(?:///?|#)\\s*");
     /// A page with its path from the root, and perhaps one of its headings: `src/docs/page.md`, "Heading".

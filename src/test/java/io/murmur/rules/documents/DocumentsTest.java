@@ -2,7 +2,7 @@ package io.murmur.rules.documents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.core.machine.Safeguard;
+import io.murmur.machine.Safeguard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

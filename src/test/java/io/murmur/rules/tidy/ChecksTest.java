@@ -13,8 +13,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class ChecksTest {
 
-    private static final String MAIN = "src/main/java/io/murmur/core/ring/Fixture.java";
-    private static final String TEST = "src/test/java/io/murmur/core/ring/Fixture.java";
+    private static final String MAIN = "src/main/java/io/murmur/cluster/ring/Fixture.java";
+    private static final String TEST = "src/test/java/io/murmur/cluster/ring/Fixture.java";
     private static final String SERVER = "src/main/java/io/murmur/server/redis/Fixture.java";
 
     @Test
@@ -59,7 +59,7 @@ final class ChecksTest {
     void refusesCatchingAllExceptions() {
         String body =
                 method("try { a(); } catch (Exception e) {} try { a(); } catch (Error | java.lang.Throwable e) {}");
-        assertFindings(3, new CatchCheck(), MAIN, "package io.murmur.core.ring; " + body);
+        assertFindings(3, new CatchCheck(), MAIN, "package io.murmur.cluster.ring; " + body);
         assertFindings(0, new CatchCheck(), SERVER, "package io.murmur.server.redis; " + body);
         assertFindings(3, new CatchCheck(), MAIN, "package io.murmur.serverless; " + body);
     }

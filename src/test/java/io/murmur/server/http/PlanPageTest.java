@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.plan.PlanRefused;
+import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.server.http.status.StatusJson;
 import java.io.IOException;
 import java.net.InetAddress;

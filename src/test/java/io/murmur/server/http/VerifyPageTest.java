@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.audit.ComparedReplicas.State;
-import io.murmur.core.audit.AuditReport;
-import io.murmur.core.audit.AuditReport.Verdict;
-import io.murmur.core.machine.Key;
-import io.murmur.core.sync.message.Flaw;
-import io.murmur.core.value.change.Refusal;
+import io.murmur.leaderless.antientropy.message.Flaw;
+import io.murmur.leaderless.audit.AuditReport;
+import io.murmur.leaderless.audit.AuditReport.Verdict;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.Key;
 import io.murmur.server.http.status.LedVerification;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.http.status.Verification;

@@ -3,7 +3,7 @@ package io.murmur.server.redis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.server.redis.session.RefusedSelects;

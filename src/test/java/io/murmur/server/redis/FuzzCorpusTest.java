@@ -3,7 +3,7 @@ package io.murmur.server.redis;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.resp.DecoderFuzz;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.ServerFixture;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.actor.coordinator.ClientOperations;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.trace.OperationTrace;
-import io.murmur.core.trace.ServiceTime;
-import io.murmur.core.trace.Turn;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.OperationTrace;
+import io.murmur.machine.trace.ServiceTime;
+import io.murmur.machine.trace.Turn;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.server.redis.fixture.HeldOperations;
 import io.murmur.server.redis.fixture.MemoryOperations;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.access.TestUsers;
 import io.murmur.actor.coordinator.ClientOperations;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
-import io.murmur.core.namespace.TestNamespace;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.ring.Partitions;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.TestNamespace;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.pubsub.MemoryHost;
 import io.murmur.server.redis.fixture.HeldOperations;

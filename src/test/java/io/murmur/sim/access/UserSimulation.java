@@ -1,16 +1,16 @@
 package io.murmur.sim.access;
 
-import io.murmur.core.access.UserRecord;
-import io.murmur.core.access.UserTable;
-import io.murmur.core.access.exchange.UserExchange;
-import io.murmur.core.access.exchange.UserInput;
-import io.murmur.core.access.exchange.UserMessage;
-import io.murmur.core.access.exchange.UserNotice;
-import io.murmur.core.machine.Message;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
-import io.murmur.core.machine.Outputs;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.access.exchange.UserExchange;
+import io.murmur.access.exchange.UserInput;
+import io.murmur.access.exchange.UserMessage;
+import io.murmur.access.exchange.UserNotice;
+import io.murmur.access.rules.UserRecord;
+import io.murmur.access.rules.UserTable;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguards;
 import io.murmur.sim.World;
 import java.util.ArrayList;
 import java.util.List;

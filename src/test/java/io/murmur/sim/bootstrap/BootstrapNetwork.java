@@ -2,7 +2,7 @@ package io.murmur.sim.bootstrap;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.bootstrap.message.BootstrapMessage;
+import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.sim.World;
 import java.util.Arrays;
 import java.util.SplittableRandom;

@@ -1,6 +1,6 @@
 package io.murmur.sim.bootstrap;
 
-import io.murmur.core.bootstrap.BootstrapLimits;
+import io.murmur.cluster.bootstrap.BootstrapLimits;
 import java.util.SplittableRandom;
 
 /// What one seed draws: which faults are on and how strong, then the cluster.

@@ -1,8 +1,8 @@
 package io.murmur.sim.bootstrap;
 
-import io.murmur.core.bootstrap.BootstrapStatus;
-import io.murmur.core.bootstrap.durable.ClusterTerms;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.cluster.bootstrap.BootstrapStatus;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.machine.Safeguards;
 import io.murmur.sim.World;
 import java.util.ArrayList;
 import java.util.List;

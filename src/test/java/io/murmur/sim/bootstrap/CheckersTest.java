@@ -2,13 +2,13 @@ package io.murmur.sim.bootstrap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.core.bootstrap.BootstrapEvent;
-import io.murmur.core.bootstrap.BootstrapStatus;
-import io.murmur.core.bootstrap.durable.ClusterTerms;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.durable.Proposal;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.ClusterId;
+import io.murmur.cluster.bootstrap.BootstrapEvent;
+import io.murmur.cluster.bootstrap.BootstrapStatus;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Proposal;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.murmur.sim.bootstrap;
 
-import io.murmur.core.bootstrap.BootstrapStatus;
-import io.murmur.core.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.BootstrapStatus;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package io.murmur.sim.bootstrap;
 
-import io.murmur.core.bootstrap.BootstrapEvent;
-import io.murmur.core.bootstrap.BootstrapStatus;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.machine.NodeId;
+import io.murmur.cluster.bootstrap.BootstrapEvent;
+import io.murmur.cluster.bootstrap.BootstrapStatus;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.machine.NodeId;
 
 /// An event of a run. Facts are listed in the order in which they happened.
 sealed interface Fact {

@@ -1,8 +1,8 @@
 package io.murmur.sim.bootstrap;
 
-import io.murmur.core.bootstrap.BootstrapEvent;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.machine.NodeId;
+import io.murmur.cluster.bootstrap.BootstrapEvent;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package io.murmur.sim.check;
 
-import io.murmur.core.value.change.Refusal;
+import io.murmur.leaderless.value.change.Refusal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

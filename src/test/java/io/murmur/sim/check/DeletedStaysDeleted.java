@@ -1,8 +1,8 @@
 package io.murmur.sim.check;
 
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.sim.History;
 import io.murmur.sim.World;
 

@@ -1,9 +1,9 @@
 package io.murmur.sim.check;
 
-import io.murmur.core.value.ConflictRule;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.version.Dot;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.sim.History;
 import java.util.Comparator;
 import java.util.List;

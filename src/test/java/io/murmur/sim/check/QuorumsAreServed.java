@@ -1,7 +1,7 @@
 package io.murmur.sim.check;
 
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 

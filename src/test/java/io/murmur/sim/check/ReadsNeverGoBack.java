@@ -1,7 +1,7 @@
 package io.murmur.sim.check;
 
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.sim.History;
 
 /// With blocking read repair and 2R > N, of two successive reads of a key the second knows everything that the

@@ -1,6 +1,6 @@
 package io.murmur.sim.check;
 
-import io.murmur.core.value.change.Attempt;
+import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.sim.History;
 import java.util.List;
 

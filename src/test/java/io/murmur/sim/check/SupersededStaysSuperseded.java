@@ -1,8 +1,8 @@
 package io.murmur.sim.check;
 
-import io.murmur.core.value.OperationId;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.StoredObject;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.sim.History;
 
 /// At most once, second half: when one read has shown an operation and a later read has shown it superseded, no

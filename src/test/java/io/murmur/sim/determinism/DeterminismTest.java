@@ -3,8 +3,8 @@ package io.murmur.sim.determinism;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.sim.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.murmur.sim.determinism;
 
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.transfer.TransferRun;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.transfer.TransferRun;
 import io.murmur.sim.Simulation;
 import io.murmur.sim.bootstrap.BootstrapSimulation;
 import io.murmur.sim.gossip.GossipSimulation;

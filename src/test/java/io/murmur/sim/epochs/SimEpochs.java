@@ -1,16 +1,16 @@
 package io.murmur.sim.epochs;
 
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.plan.Orders;
+import io.murmur.cluster.plan.PlanRefused;
+import io.murmur.cluster.plan.Steps;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.Move;
 import io.murmur.consensus.steward.EpochMessage;
-import io.murmur.core.bootstrap.durable.ClusterTerms;
-import io.murmur.core.bootstrap.durable.FormedCluster;
-import io.murmur.core.bootstrap.durable.Planning;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.plan.Orders;
-import io.murmur.core.plan.PlanRefused;
-import io.murmur.core.plan.Steps;
-import io.murmur.core.ring.ClusterId;
-import io.murmur.core.ring.Move;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
 import io.murmur.sim.World;
 import java.util.ArrayList;
 import java.util.Collections;

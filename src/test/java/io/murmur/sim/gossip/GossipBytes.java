@@ -2,8 +2,8 @@ package io.murmur.sim.gossip;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.gossip.message.GossipMessage;
-import io.murmur.core.machine.Message;
+import io.murmur.cluster.gossip.message.GossipMessage;
+import io.murmur.machine.Message;
 
 /// Encodes and decodes gossip messages.
 final class GossipBytes {

@@ -1,12 +1,12 @@
 package io.murmur.sim.gossip;
 
-import io.murmur.core.gossip.DatedReport;
-import io.murmur.core.gossip.GossipTable;
-import io.murmur.core.gossip.Members;
-import io.murmur.core.gossip.message.Report;
-import io.murmur.core.gossip.message.Version;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.cluster.gossip.DatedReport;
+import io.murmur.cluster.gossip.GossipTable;
+import io.murmur.cluster.gossip.Members;
+import io.murmur.cluster.gossip.message.Report;
+import io.murmur.cluster.gossip.message.Version;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
 import io.murmur.sim.World;
 import java.util.ArrayList;
 import java.util.List;

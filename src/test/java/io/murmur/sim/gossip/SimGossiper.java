@@ -1,16 +1,16 @@
 package io.murmur.sim.gossip;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.gossip.GossipInput;
-import io.murmur.core.gossip.GossipMachine;
-import io.murmur.core.gossip.GossipSettings;
-import io.murmur.core.gossip.GossipTable;
-import io.murmur.core.gossip.Members;
-import io.murmur.core.gossip.message.NodeCondition;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Now;
-import io.murmur.core.machine.Output;
-import io.murmur.core.machine.RecordedOutputs;
+import io.murmur.cluster.gossip.GossipInput;
+import io.murmur.cluster.gossip.GossipMachine;
+import io.murmur.cluster.gossip.GossipSettings;
+import io.murmur.cluster.gossip.GossipTable;
+import io.murmur.cluster.gossip.Members;
+import io.murmur.cluster.gossip.message.NodeCondition;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Output;
+import io.murmur.machine.RecordedOutputs;
 import io.murmur.sim.World;
 import java.util.ArrayList;
 import java.util.List;

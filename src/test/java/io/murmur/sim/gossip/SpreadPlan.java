@@ -1,7 +1,7 @@
 package io.murmur.sim.gossip;
 
-import io.murmur.core.gossip.GossipSettings;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.cluster.gossip.GossipSettings;
+import io.murmur.machine.Safeguards;
 
 /// What one run of [Spread] measures.
 ///

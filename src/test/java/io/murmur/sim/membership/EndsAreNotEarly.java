@@ -1,7 +1,7 @@
 package io.murmur.sim.membership;
 
-import io.murmur.core.machine.Now;
-import io.murmur.core.membership.TimeOfDay;
+import io.murmur.cluster.membership.TimeOfDay;
+import io.murmur.machine.Now;
 import io.murmur.sim.World;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

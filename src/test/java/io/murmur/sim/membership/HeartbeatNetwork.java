@@ -2,7 +2,7 @@ package io.murmur.sim.membership;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.core.bootstrap.heartbeat.Heartbeat;
+import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.sim.World;
 import java.util.Arrays;
 import java.util.SplittableRandom;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
-import io.murmur.core.membership.TimeOfDay;
+import io.murmur.cluster.membership.TimeOfDay;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.murmur.sim.raft;
 
 import io.murmur.consensus.partition.PartitionCaller;
 import io.murmur.consensus.partition.PartitionMessage.Watched;
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

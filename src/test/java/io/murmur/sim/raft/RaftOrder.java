@@ -4,7 +4,7 @@ import io.murmur.consensus.partition.PartitionCaller;
 import io.murmur.consensus.partition.PartitionMessage.Answered;
 import io.murmur.consensus.partition.PartitionMessage.Name;
 import io.murmur.consensus.partition.PartitionMessage.Submit;
-import io.murmur.core.machine.Message;
+import io.murmur.machine.Message;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

@@ -2,12 +2,12 @@ package io.murmur.sim.raft;
 
 import io.murmur.consensus.partition.PartitionCaller;
 import io.murmur.consensus.partition.Row;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

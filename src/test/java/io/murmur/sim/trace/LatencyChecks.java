@@ -1,10 +1,10 @@
 package io.murmur.sim.trace;
 
-import io.murmur.core.machine.Now;
-import io.murmur.core.trace.LatencyBreakdown;
-import io.murmur.core.trace.OperationTrace;
-import io.murmur.core.trace.ServiceTime;
-import io.murmur.core.trace.Span;
+import io.murmur.machine.Now;
+import io.murmur.machine.trace.LatencyBreakdown;
+import io.murmur.machine.trace.OperationTrace;
+import io.murmur.machine.trace.ServiceTime;
+import io.murmur.machine.trace.Span;
 import io.murmur.sim.History;
 
 /// Even if messages are lost, late or duplicated, or replicas report wrong times, the parts of an operation's

@@ -1,6 +1,6 @@
 package io.murmur.storage.faults;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
 import io.murmur.storage.NumberedEvent;

@@ -1,6 +1,6 @@
 package io.murmur.storage.journal;
 
-import io.murmur.core.value.change.Effect;
+import io.murmur.leaderless.value.change.Effect;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.persistence.typed.PersistenceId;

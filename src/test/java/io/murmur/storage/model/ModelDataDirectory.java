@@ -1,6 +1,6 @@
 package io.murmur.storage.model;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
 import io.murmur.storage.SnapshotStore;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesReader;
-import io.murmur.core.machine.Safeguard;
-import io.murmur.core.machine.Safeguards;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.storage.failure.StorageFailure;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -127,7 +127,7 @@ public record Explanation(
     ///     last entry is the number of the others
     /// @param eventsApplied in the whole partition; in `raft` namespaces the last log entry that it has applied
     /// @param came how the object came to this replica: written, sent, brought, fetched or restored
-    ///     ([io.murmur.core.replica.event.Provenance.Way]); null if not recorded
+    ///     ([io.murmur.leaderless.replica.event.Provenance.Way]); null if not recorded
     /// @param cameAt when, by the clock of the replica, in ISO 8601; null if not recorded
     public record Replica(
             String owner,

@@ -1,6 +1,6 @@
 package io.murmur.server.redis.admin;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

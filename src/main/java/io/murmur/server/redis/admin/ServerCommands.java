@@ -1,7 +1,7 @@
 package io.murmur.server.redis.admin;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.LookupTable;
+import io.murmur.machine.LookupTable;
 import io.murmur.pubsub.EventClasses;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Replies;

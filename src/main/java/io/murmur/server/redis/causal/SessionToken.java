@@ -5,8 +5,8 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.TokenFormat;
 import io.murmur.bytes.XxHash64;
-import io.murmur.core.ring.Partitions;
-import io.murmur.core.version.VersionVector;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.leaderless.version.VersionVector;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 

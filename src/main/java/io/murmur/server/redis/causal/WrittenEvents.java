@@ -1,9 +1,9 @@
 package io.murmur.server.redis.causal;
 
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.ring.Partitions;
-import io.murmur.core.version.VersionVector;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.version.VersionVector;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /// The events written through this server: for each partition the last event of each actor. `WAIT` needs them.

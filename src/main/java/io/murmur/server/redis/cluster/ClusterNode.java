@@ -1,6 +1,6 @@
 package io.murmur.server.redis.cluster;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 
 /// A node as clients see it.
 ///

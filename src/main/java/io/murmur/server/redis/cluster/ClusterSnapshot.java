@@ -1,7 +1,7 @@
 package io.murmur.server.redis.cluster;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.Partitions;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.machine.NodeId;
 import java.util.List;
 
 /// The cluster as a node knows it at one moment. Immutable.

@@ -1,6 +1,6 @@
 package io.murmur.server.redis.cluster;
 
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.murmur.server.redis.cluster;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import org.jspecify.annotations.Nullable;
 
 /// Caches the assignment of slots until the snapshot of the cluster changes. Thread-safe.

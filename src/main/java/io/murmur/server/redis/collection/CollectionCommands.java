@@ -1,6 +1,6 @@
 package io.murmur.server.redis.collection;
 
-import io.murmur.core.value.KeyType;
+import io.murmur.encoding.KeyType;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.data.DataSupplies;
 

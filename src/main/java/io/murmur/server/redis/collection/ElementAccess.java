@@ -1,15 +1,15 @@
 package io.murmur.server.redis.collection;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.KeyType;
-import io.murmur.core.value.change.Mutation;
-import io.murmur.core.value.type.collection.AddToElement;
-import io.murmur.core.value.type.collection.PutElements;
-import io.murmur.core.value.type.collection.RemoveElements;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.type.collection.AddToElement;
+import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.leaderless.value.type.collection.RemoveElements;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
@@ -81,7 +81,7 @@ public record ElementAccess(DataSupplies supplies, KeyType type) {
 
     /// Increments the number in an element of the collection at argument 1.
     ///
-    /// @param answer converts the new value to a reply ([io.murmur.core.value.type.collection.ElementSum#shownAs])
+    /// @param answer converts the new value to a reply ([io.murmur.leaderless.value.type.collection.ElementSum#shownAs])
     public void add(Call call, Value name, long amount, LongFunction<Reply> answer) {
         change(call, new AddToElement(type, name, amount), answer);
     }

@@ -2,7 +2,7 @@ package io.murmur.server.redis.collection;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 
 /// Cursors for scanning a collection, whose elements are sorted by hash. A cursor contains 13 one bits and the upper
 /// 40 bits of a hash, because clients that store numbers as floating point (JavaScript) support only 53 bits.

@@ -1,6 +1,6 @@
 package io.murmur.server.redis.collection;
 
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.collection;
 
-import io.murmur.core.machine.Value;
-import io.murmur.core.value.Sibling;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.RespVersion;

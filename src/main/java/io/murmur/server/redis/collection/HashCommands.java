@@ -1,8 +1,8 @@
 package io.murmur.server.redis.collection;
 
-import io.murmur.core.machine.Value;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.type.collection.PutElements;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

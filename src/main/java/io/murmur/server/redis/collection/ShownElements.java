@@ -1,11 +1,11 @@
 package io.murmur.server.redis.collection;
 
-import io.murmur.core.machine.Value;
-import io.murmur.core.value.Element;
-import io.murmur.core.value.KeyType;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.type.collection.CollectionView;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@
 /// Each element is an event of its own (`src/docs/design-types.md`, "Hashes, sets and sorted sets"). Entry:
 /// [io.murmur.server.redis.collection.CollectionCommands]. What is not here: commands on keys as a whole, whatever
 /// they hold (`server.redis.data`), and what becomes of elements that were written on both sides of a cut
-/// (`core.value`).
+/// (`leaderless.value`).
 @NullMarked
 package io.murmur.server.redis.collection;
 

@@ -1,9 +1,9 @@
 package io.murmur.server.redis.command;
 
 import io.murmur.access.Audit;
+import io.murmur.access.rules.Refusal;
+import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.access.Refusal;
-import io.murmur.core.access.User;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
 import io.murmur.resp.CommandTable;

@@ -1,10 +1,10 @@
 package io.murmur.server.redis.connection;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.trace.Span;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.Span;
 import io.murmur.pubsub.Loop;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.resp.Decoded;

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.connection;
 
 import io.murmur.actor.coordinator.ClientOperations;
-import io.murmur.core.machine.NodeId;
+import io.murmur.machine.NodeId;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ServerStatistics;

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.connection;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.LookupTable;
+import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.function.Consumer;

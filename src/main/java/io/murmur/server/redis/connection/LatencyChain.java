@@ -1,8 +1,8 @@
 package io.murmur.server.redis.connection;
 
-import io.murmur.core.trace.LatencyBreakdown;
-import io.murmur.core.trace.RemoteCallReport;
-import io.murmur.core.trace.Span;
+import io.murmur.machine.trace.LatencyBreakdown;
+import io.murmur.machine.trace.RemoteCallReport;
+import io.murmur.machine.trace.Span;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

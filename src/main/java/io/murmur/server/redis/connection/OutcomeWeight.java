@@ -1,8 +1,8 @@
 package io.murmur.server.redis.connection;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.Sibling;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.machine.Key;
 
 /// Estimates the memory that outcomes hold.
 final class OutcomeWeight {

@@ -1,12 +1,12 @@
 package io.murmur.server.redis.connection;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.trace.Span;
-import io.murmur.core.trace.Stage;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.Span;
+import io.murmur.machine.trace.Stage;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

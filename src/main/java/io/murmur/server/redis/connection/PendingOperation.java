@@ -1,14 +1,14 @@
 package io.murmur.server.redis.connection;
 
 import io.murmur.actor.coordinator.OutcomeReceiver;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.trace.OperationTrace;
-import io.murmur.core.trace.RemoteCallReport;
-import io.murmur.core.trace.Span;
-import io.murmur.core.trace.Stage;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.OperationTrace;
+import io.murmur.machine.trace.RemoteCallReport;
+import io.murmur.machine.trace.Span;
+import io.murmur.machine.trace.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

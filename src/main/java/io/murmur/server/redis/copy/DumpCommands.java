@@ -1,16 +1,16 @@
 package io.murmur.server.redis.copy;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.CausalPast;
-import io.murmur.core.value.change.Lifetime;
-import io.murmur.core.value.change.Mutation;
-import io.murmur.core.value.dump.Content;
-import io.murmur.core.value.dump.DumpLimits;
-import io.murmur.core.value.dump.DumpReader;
-import io.murmur.core.value.dump.DumpWriter;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpLimits;
+import io.murmur.encoding.rdb.DumpReader;
+import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.engine.keys.RestoreOptions;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;

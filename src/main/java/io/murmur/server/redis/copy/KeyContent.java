@@ -1,13 +1,13 @@
 package io.murmur.server.redis.copy;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
-import io.murmur.core.value.Expiry;
-import io.murmur.core.value.KeyType;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.change.Lifetime;
-import io.murmur.core.value.dump.Content;
-import io.murmur.core.value.type.collection.CollectionView;
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.server.redis.data.DataSupplies;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package io.murmur.server.redis.copy;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.CausalPast;
-import io.murmur.core.value.KeyType;
-import io.murmur.core.value.change.Lifetime;
-import io.murmur.core.value.change.Mutation;
-import io.murmur.core.value.dump.Content;
-import io.murmur.core.value.dump.StreamContent;
-import io.murmur.core.value.type.collection.PutElements;
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.DataSupplies;

@@ -1,8 +1,8 @@
 package io.murmur.server.redis.data;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import java.util.Locale;

@@ -4,10 +4,10 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.TokenFormat;
-import io.murmur.core.machine.Key;
-import io.murmur.core.value.CausalPast;
-import io.murmur.core.value.Totals;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
 import org.jspecify.annotations.Nullable;
 
 /// A causal context as text for clients, who return it with their next write. It contains a hash of the key and a

@@ -1,8 +1,8 @@
 package io.murmur.server.redis.data;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.type.counter.CounterAdd;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
 

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.data;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ClusterView;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.resp.Reply;
 
 /// Converts failed operations to error replies. Every error except `UNKNOWN` means that the operation was surely not

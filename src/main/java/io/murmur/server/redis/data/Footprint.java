@@ -1,9 +1,9 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.replica.event.IndexRow;
-import io.murmur.core.replica.event.Provenance;
-import io.murmur.core.value.StoredObject;
+import io.murmur.leaderless.replica.event.IndexRow;
+import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
 
 /// The size of a key in a replica's database (`src/docs/formats.md`, "Keys of the database").
 final class Footprint {

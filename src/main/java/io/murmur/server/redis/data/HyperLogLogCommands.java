@@ -1,12 +1,12 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.type.hyperloglog.HyperLogLog;
-import io.murmur.core.value.type.hyperloglog.HyperLogLogAdd;
-import io.murmur.core.value.type.hyperloglog.HyperLogLogView;
+import io.murmur.encoding.hyperloglog.HyperLogLog;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
+import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogView;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

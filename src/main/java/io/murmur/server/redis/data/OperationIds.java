@@ -1,6 +1,6 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.core.value.OperationId;
+import io.murmur.leaderless.value.OperationId;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 

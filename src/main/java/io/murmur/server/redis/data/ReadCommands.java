@@ -1,11 +1,11 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.KeyType;
-import io.murmur.core.value.StoredObject;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;

@@ -1,9 +1,9 @@
 package io.murmur.server.redis.data;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.NamespaceSource;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.machine.Key;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 
 /// Checks the consistency level that a request asks for. A level that would break a guarantee of the namespace needs

@@ -1,9 +1,9 @@
 package io.murmur.server.redis.data;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.dialogue.Quorums;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.dialogue.Quorums;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ShownClusterCache;

@@ -1,13 +1,13 @@
 package io.murmur.server.redis.data;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.Value;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.change.Lifetime;
-import io.murmur.core.value.change.Mutation;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

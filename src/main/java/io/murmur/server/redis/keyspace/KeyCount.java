@@ -1,7 +1,7 @@
 package io.murmur.server.redis.keyspace;
 
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.command.Call;
 import java.util.List;

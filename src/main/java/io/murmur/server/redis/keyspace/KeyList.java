@@ -1,8 +1,8 @@
 package io.murmur.server.redis.keyspace;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.MatchLimit;
 import io.murmur.resp.Reply;

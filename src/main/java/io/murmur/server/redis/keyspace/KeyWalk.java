@@ -1,10 +1,10 @@
 package io.murmur.server.redis.keyspace;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.namespace.NamespaceSource;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.ring.Partitions;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
 import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.cluster.SlotShare;
 import io.murmur.server.redis.command.Call;

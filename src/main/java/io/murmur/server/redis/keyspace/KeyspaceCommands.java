@@ -1,6 +1,6 @@
 package io.murmur.server.redis.keyspace;
 
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.MapReader;
 import io.murmur.server.redis.cluster.ServerMode;

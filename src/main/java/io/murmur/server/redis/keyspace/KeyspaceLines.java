@@ -1,11 +1,11 @@
 package io.murmur.server.redis.keyspace;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.replica.message.KeyCounts;
-import io.murmur.core.value.Expiry;
-import io.murmur.core.value.change.Lifetime;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.replica.message.KeyCounts;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.machine.Key;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.DataSupplies;

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.keyspace;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ShownCluster;

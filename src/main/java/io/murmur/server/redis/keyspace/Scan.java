@@ -1,12 +1,12 @@
 package io.murmur.server.redis.keyspace;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.KeyType;
-import io.murmur.core.value.StoredObject;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.encoding.KeyType;
 import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.MatchLimit;
 import io.murmur.resp.Reply;

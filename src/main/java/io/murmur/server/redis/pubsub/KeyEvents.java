@@ -1,12 +1,12 @@
 package io.murmur.server.redis.pubsub;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.value.change.Lifetime;
-import io.murmur.core.value.change.Mutation;
-import io.murmur.core.value.change.TypeChange;
-import io.murmur.core.value.type.collection.AddToElement;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.TypeChange;
+import io.murmur.leaderless.value.type.collection.AddToElement;
+import io.murmur.machine.Key;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

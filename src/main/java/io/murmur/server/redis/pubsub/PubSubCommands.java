@@ -1,7 +1,7 @@
 package io.murmur.server.redis.pubsub;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.pubsub.Topic;

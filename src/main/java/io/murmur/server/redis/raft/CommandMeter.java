@@ -1,7 +1,7 @@
 package io.murmur.server.redis.raft;
 
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.trace.Span;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.trace.Span;
 import java.util.List;
 
 /// Counts and times commands on keys of `raft` namespaces. Called on any thread.

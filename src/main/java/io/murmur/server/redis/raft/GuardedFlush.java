@@ -1,9 +1,9 @@
 package io.murmur.server.redis.raft;
 
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.core.machine.Key;
-import io.murmur.core.namespace.Namespace;
 import io.murmur.engine.keyspace.FlushPermit;
+import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownClusterCache;

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.raft;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

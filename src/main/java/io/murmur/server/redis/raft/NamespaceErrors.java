@@ -1,6 +1,6 @@
 package io.murmur.server.redis.raft;
 
-import io.murmur.core.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;

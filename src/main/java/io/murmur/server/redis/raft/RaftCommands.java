@@ -1,19 +1,19 @@
 package io.murmur.server.redis.raft;
 
+import io.murmur.access.rules.Refusal;
+import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.partition.PartitionCaller;
 import io.murmur.consensus.partition.PartitionMessage.Watched;
 import io.murmur.consensus.partition.Served;
-import io.murmur.core.access.Refusal;
-import io.murmur.core.access.User;
-import io.murmur.core.machine.Key;
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.operation.message.Failure;
-import io.murmur.core.operation.message.Outcome;
-import io.murmur.core.trace.Span;
-import io.murmur.core.trace.Stage;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
+import io.murmur.machine.trace.Span;
+import io.murmur.machine.trace.Stage;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
 import io.murmur.resp.Replies;

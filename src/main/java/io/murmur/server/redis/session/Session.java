@@ -1,6 +1,6 @@
 package io.murmur.server.redis.session;
 
-import io.murmur.core.access.User;
+import io.murmur.access.rules.User;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.pubsub.Topic;

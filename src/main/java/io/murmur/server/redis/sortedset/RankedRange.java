@@ -1,7 +1,7 @@
 package io.murmur.server.redis.sortedset;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Request;
 import java.util.Arrays;

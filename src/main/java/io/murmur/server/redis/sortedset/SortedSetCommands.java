@@ -1,8 +1,8 @@
 package io.murmur.server.redis.sortedset;
 
-import io.murmur.core.machine.Value;
-import io.murmur.core.value.KeyType;
-import io.murmur.core.value.type.collection.PutElements;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

@@ -1,9 +1,9 @@
 package io.murmur.server.redis.statistics;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.namespace.NamespaceSource;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.StoredObject;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -1,11 +1,11 @@
 package io.murmur.server.redis.trace;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.trace.LatencyBreakdown;
-import io.murmur.core.trace.RemoteCallReport;
-import io.murmur.core.trace.Span;
-import io.murmur.core.trace.TimeKind;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.LatencyBreakdown;
+import io.murmur.machine.trace.RemoteCallReport;
+import io.murmur.machine.trace.Span;
+import io.murmur.machine.trace.TimeKind;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ClusterNode;
 import io.murmur.server.redis.cluster.ShownClusterCache;

@@ -1,6 +1,6 @@
 package io.murmur.server.redis.trace;
 
-import io.murmur.core.trace.LatencyBreakdown;
+import io.murmur.machine.trace.LatencyBreakdown;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.session.Session;

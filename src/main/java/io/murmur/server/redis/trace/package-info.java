@@ -1,6 +1,6 @@
 /// Commands that show latencies: `KV.DELAYS`, `SLOWLOG` and `LATENCY`.
 ///
-/// Coordinators and connections measure them (`core.trace`, `server.redis.connection`); this package stores and
+/// Coordinators and connections measure them (`machine.trace`, `server.redis.connection`); this package stores and
 /// formats them.
 @NullMarked
 package io.murmur.server.redis.trace;

@@ -2,8 +2,8 @@ package io.murmur.server.redis.users;
 
 import io.murmur.access.Store;
 import io.murmur.access.Users;
+import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.access.User;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

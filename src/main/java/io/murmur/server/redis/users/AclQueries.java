@@ -2,9 +2,9 @@ package io.murmur.server.redis.users;
 
 import io.murmur.access.Audit;
 import io.murmur.access.Users;
+import io.murmur.access.rules.Refusal;
+import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.access.Refusal;
-import io.murmur.core.access.User;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Replies;

@@ -2,7 +2,7 @@ package io.murmur.server.redis.users;
 
 import io.murmur.access.Audit;
 import io.murmur.access.Users;
-import io.murmur.core.access.User;
+import io.murmur.access.rules.User;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.Partitions;
-import io.murmur.core.version.ActorId;
-import io.murmur.core.version.Dot;
-import io.murmur.core.version.VersionVector;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

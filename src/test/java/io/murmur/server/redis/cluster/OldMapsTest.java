@@ -2,8 +2,8 @@ package io.murmur.server.redis.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.Partitions;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.machine.NodeId;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

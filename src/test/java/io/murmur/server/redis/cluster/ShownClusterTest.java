@@ -3,11 +3,11 @@ package io.murmur.server.redis.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.ring.ContactOrder;
-import io.murmur.core.ring.PartitionMap;
-import io.murmur.core.ring.Partitions;
-import io.murmur.core.ring.Planner;
+import io.murmur.cluster.ring.ContactOrder;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.cluster.ring.Planner;
+import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

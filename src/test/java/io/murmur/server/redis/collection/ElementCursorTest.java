@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

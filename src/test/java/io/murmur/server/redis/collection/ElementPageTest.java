@@ -3,7 +3,7 @@ package io.murmur.server.redis.collection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Value;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -3,7 +3,7 @@ package io.murmur.server.redis.connection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,17 +2,17 @@ package io.murmur.server.redis.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.machine.NodeId;
-import io.murmur.core.machine.Value;
-import io.murmur.core.replica.event.IndexRow;
-import io.murmur.core.replica.event.Provenance;
-import io.murmur.core.value.OperationId;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.version.ActorId;
-import io.murmur.core.version.Dot;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.replica.event.IndexRow;
+import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
 import io.murmur.storage.rocks.Keys;
 import java.util.ArrayList;
 import java.util.List;

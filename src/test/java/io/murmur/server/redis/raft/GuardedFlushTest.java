@@ -3,9 +3,9 @@ package io.murmur.server.redis.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.core.namespace.Namespace;
-import io.murmur.core.namespace.Namespaces;
-import io.murmur.core.namespace.TestNamespace;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.engine.keyspace.FlushPermit;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;

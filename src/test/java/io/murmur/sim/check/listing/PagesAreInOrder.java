@@ -1,8 +1,8 @@
 package io.murmur.sim.check.listing;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.operation.message.ClientOperation;
-import io.murmur.core.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;

@@ -1,10 +1,10 @@
 package io.murmur.sim.check.listing;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.value.Expiry;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.version.Dot;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;

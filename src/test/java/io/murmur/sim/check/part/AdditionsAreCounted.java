@@ -1,13 +1,13 @@
 package io.murmur.sim.check.part;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.value.ConflictRule;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.change.Lifetime;
-import io.murmur.core.value.change.Mutation;
-import io.murmur.core.value.type.hyperloglog.HyperLogLog;
-import io.murmur.core.value.type.hyperloglog.HyperLogLogAdd;
-import io.murmur.core.value.type.hyperloglog.HyperLogLogView;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.hyperloglog.HyperLogLog;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
+import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogView;
+import io.murmur.machine.Key;
 import io.murmur.sim.History;
 import io.murmur.sim.World;
 import io.murmur.sim.check.Checker;

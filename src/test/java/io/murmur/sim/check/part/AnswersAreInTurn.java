@@ -1,15 +1,15 @@
 package io.murmur.sim.check.part;
 
-import io.murmur.core.value.Element;
-import io.murmur.core.value.change.Lifetime;
-import io.murmur.core.value.change.Mutation;
-import io.murmur.core.value.change.TypeChange;
-import io.murmur.core.value.type.collection.AddToElement;
-import io.murmur.core.value.type.collection.ElementChange;
-import io.murmur.core.value.type.collection.PutElements;
-import io.murmur.core.value.type.collection.RemoveElements;
-import io.murmur.core.value.type.counter.CounterAdd;
-import io.murmur.core.value.type.hyperloglog.HyperLogLogAdd;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.TypeChange;
+import io.murmur.leaderless.value.type.collection.AddToElement;
+import io.murmur.leaderless.value.type.collection.ElementChange;
+import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.leaderless.value.type.collection.RemoveElements;
+import io.murmur.leaderless.value.type.counter.CounterAdd;
+import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;

@@ -1,12 +1,12 @@
 package io.murmur.sim.check.part;
 
-import io.murmur.core.value.Element;
-import io.murmur.core.value.ElementTotals;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.Totals;
-import io.murmur.core.value.type.collection.CountedElement;
-import io.murmur.core.value.type.counter.Amount;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.ElementTotals;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.type.collection.CountedElement;
+import io.murmur.leaderless.value.type.counter.Amount;
 import io.murmur.sim.History;
 import java.util.ArrayList;
 import java.util.List;

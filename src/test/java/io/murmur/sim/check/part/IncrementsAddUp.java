@@ -1,12 +1,12 @@
 package io.murmur.sim.check.part;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.value.Expiry;
-import io.murmur.core.value.Sibling;
-import io.murmur.core.value.StoredObject;
-import io.murmur.core.value.Totals;
-import io.murmur.core.value.type.counter.CounterView;
-import io.murmur.core.version.Dot;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.type.counter.CounterView;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
 import io.murmur.sim.History;
 import io.murmur.sim.World;
 import io.murmur.sim.check.Checker;

@@ -1,7 +1,7 @@
 package io.murmur.sim.check.replica;
 
-import io.murmur.core.machine.Key;
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;

@@ -1,6 +1,6 @@
 package io.murmur.sim.check.replica;
 
-import io.murmur.core.machine.Key;
+import io.murmur.machine.Key;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;

@@ -1,6 +1,6 @@
 package io.murmur.sim.check.replica;
 
-import io.murmur.core.version.VersionVector;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;

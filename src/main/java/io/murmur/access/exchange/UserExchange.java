@@ -1,0 +1,111 @@
+package io.murmur.access.exchange;
+
+import io.murmur.access.rules.UserTable;
+import io.murmur.bytes.XxHash64;
+import io.murmur.machine.Machine;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/// Compares the users of this node with those of others. Not thread-safe.
+///
+/// An exchange goes one of two ways:
+///
+/// - compare -> tell nothing, if both nodes have the same users;
+/// - compare -> tell all -> tell what the other node lacks, if it lacks anything.
+///
+/// Merging takes no harm from lost, late or repeated messages, and so an exchange leaves no state. The machine holds no
+/// users either: each input brings them.
+public final class UserExchange implements Machine<UserInput, Void> {
+
+    private final Supplier<List<NodeId>> members;
+    private final RandomGenerator random;
+    private final Safeguards safeguards;
+    /// The members that have not answered since [UserInput.Opening].
+    private final TreeSet<NodeId> awaited = new TreeSet<>();
+
+    private long correlation;
+
+    /// @param members all other members of the cluster, as they are at the moment
+    /// @param safeguards all of them, except in tests
+    public UserExchange(Supplier<List<NodeId>> members, RandomGenerator random, Safeguards safeguards) {
+        this.members = members;
+        this.random = random;
+        this.safeguards = safeguards;
+        this.correlation = random.nextLong();
+    }
+
+    /// The same for equal tables.
+    static long hashOf(UserTable users) {
+        byte[] encoded = users.encoded();
+        return XxHash64.hash(encoded, 0, encoded.length, 0);
+    }
+
+    @Override
+    public void on(UserInput input, Now now, Outputs<Void> out) {
+        List<NodeId> others = members.get();
+        awaited.retainAll(others);
+        switch (input) {
+            case UserInput.Ticked(var users) -> {
+                if (!awaited.isEmpty()) {
+                    compare(awaited, users, out);
+                } else if (!others.isEmpty()) {
+                    compare(List.of(others.get(random.nextInt(others.size()))), users, out);
+                }
+            }
+            case UserInput.Opening(var users, var reachable) -> {
+                awaited.addAll(reachable);
+                compare(reachable, users, out);
+                noteCompared(out);
+            }
+            case UserInput.Changed(var users) -> {
+                correlation++;
+                others.forEach(member -> out.send(member, new UserMessage.Tell(correlation, true, users)));
+            }
+            case UserInput.Received(var from, UserMessage.Compare compare, var users) ->
+                out.send(from, answer(compare, users));
+            case UserInput.Received(var from, UserMessage.Tell told, var users) -> learn(from, told, users, out);
+        }
+    }
+
+    private void compare(Iterable<NodeId> asked, UserTable users, Outputs<Void> out) {
+        correlation++;
+        long hash = hashOf(users);
+        asked.forEach(member -> out.send(member, new UserMessage.Compare(correlation, hash)));
+    }
+
+    private static UserMessage answer(UserMessage.Compare compare, UserTable users) {
+        boolean differs = compare.hash() != hashOf(users);
+        return new UserMessage.Tell(compare.correlation(), differs, differs ? users : UserTable.EMPTY);
+    }
+
+    private void learn(NodeId from, UserMessage.Tell told, UserTable users, Outputs<Void> out) {
+        UserTable merged = merge(users, told.users());
+        if (!merged.equals(users)) {
+            out.publish(new UserNotice.Learnt(merged));
+        }
+        if (told.isAll() && !merged.equals(told.users())) {
+            out.send(from, new UserMessage.Tell(told.correlation(), false, merged.beyond(told.users())));
+        }
+        if (awaited.remove(from)) {
+            noteCompared(out);
+        }
+    }
+
+    private void noteCompared(Outputs<Void> out) {
+        if (awaited.isEmpty()) {
+            out.publish(new UserNotice.Compared());
+        }
+    }
+
+    /// Without the safeguard, what was told last replaces what is known.
+    private UserTable merge(UserTable users, UserTable told) {
+        return safeguards.has(Safeguard.MERGE_USERS) ? users.merge(told) : told;
+    }
+}

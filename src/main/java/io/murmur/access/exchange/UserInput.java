@@ -1,0 +1,25 @@
+package io.murmur.access.exchange;
+
+import io.murmur.access.rules.UserTable;
+import io.murmur.machine.NodeId;
+import java.util.List;
+
+/// The inputs of [UserExchange]. Each contains the users that this node has at that moment.
+public sealed interface UserInput {
+
+    /// A round has passed.
+    record Ticked(UserTable users) implements UserInput {}
+
+    /// This node is about to accept clients. Before that, it compares its users with those of `members`.
+    record Opening(UserTable users, List<NodeId> members) implements UserInput {
+        public Opening {
+            members = List.copyOf(members);
+        }
+    }
+
+    /// A command has changed a user on this node.
+    record Changed(UserTable users) implements UserInput {}
+
+    /// A message from another node.
+    record Received(NodeId from, UserMessage message, UserTable users) implements UserInput {}
+}

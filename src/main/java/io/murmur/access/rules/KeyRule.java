@@ -1,0 +1,29 @@
+package io.murmur.access.rules;
+
+import io.murmur.resp.GlobPattern;
+import io.murmur.resp.KeyPositions;
+import java.nio.charset.StandardCharsets;
+
+/// A pattern of keys that a user may read, write, or both.
+record KeyRule(String pattern, boolean mayRead, boolean mayWrite, GlobPattern glob) {
+
+    private static final String BOTH = "~";
+
+    static KeyRule of(String pattern, boolean mayRead, boolean mayWrite) {
+        return new KeyRule(pattern, mayRead, mayWrite, new GlobPattern(pattern.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    boolean isAll() {
+        return mayRead && mayWrite && pattern.equals(User.ANY);
+    }
+
+    boolean allows(byte[] key, KeyPositions.Use use) {
+        return (mayRead || !use.reads()) && (mayWrite || !use.writes()) && glob.matches(key);
+    }
+
+    /// The word that makes this rule.
+    @Override
+    public String toString() {
+        return (mayRead && mayWrite ? BOTH : mayRead ? "%R~" : "%W~") + pattern;
+    }
+}

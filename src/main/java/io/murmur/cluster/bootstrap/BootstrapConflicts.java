@@ -1,0 +1,212 @@
+package io.murmur.cluster.bootstrap;
+
+import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Proposal;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Reasons why a node without a cluster must not take the next step, as sentences that say what is wrong, where, and
+/// what to do. They follow from the answers of this round and the previous one. Used for one decision.
+final class BootstrapConflicts {
+
+    private final Introduction self;
+    private final ClusterTerms terms;
+    private final BootstrapState state;
+    private final boolean remembersVotes;
+    private final List<String> reasons = new ArrayList<>();
+
+    private BootstrapConflicts(Introduction self, ClusterTerms terms, BootstrapState state, Safeguards safeguards) {
+        this.self = self;
+        this.terms = terms;
+        this.state = state;
+        this.remembersVotes = safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED);
+    }
+
+    static List<String> of(Introduction self, ClusterTerms terms, BootstrapState state, Safeguards safeguards) {
+        BootstrapConflicts objections = new BootstrapConflicts(self, terms, state, safeguards);
+        objections.judgeAll();
+        return objections.reasons;
+    }
+
+    private void judgeAll() {
+        judgeOwnVote();
+        judgeIds();
+        state.answers().rivals().forEach(this::judgeRival);
+        state.answers().heard().forEach(this::judge);
+        Proposal own = ownProposal();
+        if (own != null && remembersVotes) {
+            judgeFormer("this node", own);
+        }
+    }
+
+    /// This node may still join the cluster it voted for, whose settings were fixed by then.
+    private void judgeOwnVote() {
+        switch (state.phase()) {
+            case BootstrapPhase.Proposed(_, var agreed) ->
+                add(terms.differenceTo(agreed, "in what this node proposed"));
+            case BootstrapPhase.Voted(_, var agreed) ->
+                add(terms.differenceTo(agreed, "in what this node voted for"));
+            case BootstrapPhase.Blank _, BootstrapPhase.Barred _, BootstrapPhase.Member _ -> {}
+        }
+    }
+
+    private void judgeIds() {
+        TreeMap<NodeId, String> seen = new TreeMap<>();
+        seen.put(self.node(), self.name());
+        for (PeerAnswers.Heard heard : state.answers().heard().values()) {
+            Introduction peer = heard.peer();
+            String other = seen.putIfAbsent(peer.node(), peer.name());
+            if (other != null && !other.equals(peer.name())) {
+                reasons.add("nodes " + other + " and " + peer.name() + " have the same id " + peer.node()
+                        + ": the data directory of one is a copy of the other's; empty the copy");
+            }
+        }
+    }
+
+    private void judgeRival(String name, PeerAnswers.Rival rival) {
+        reasons.add("two nodes say they are " + name + ", one of them with the id " + rival.node()
+                + "; murmur.node.name must be different on every node");
+    }
+
+    private void judge(String name, PeerAnswers.Heard heard) {
+        Introduction peer = heard.peer();
+        if (!peer.name().equals(name)) {
+            reasons.add("the address of node " + name + " in murmur.cluster.nodes leads to node " + peer.name()
+                    + " (id " + peer.node() + "); correct the address, or murmur.node.name there");
+            return;
+        }
+        boolean counts = !terms.leftOut().contains(name);
+        String difference = counts ? terms.differenceTo(heard.terms(), "on node " + name) : null;
+        switch (heard.phase()) {
+            case BootstrapPhase.Blank _ -> add(difference);
+            case BootstrapPhase.Proposed(var proposal, var agreed) ->
+                judgeVote(name, proposal, counts, difference != null ? difference : differenceIn(name, agreed));
+            case BootstrapPhase.Voted(var proposal, var agreed) ->
+                judgeVote(name, proposal, counts, difference != null ? difference : differenceIn(name, agreed));
+            case BootstrapPhase.Barred(var cluster, var missing) -> judgeBarred(name, cluster, missing);
+            case BootstrapPhase.Member(var formed) -> judgeCluster(name, formed);
+        }
+    }
+
+    private @Nullable String differenceIn(String name, ClusterTerms agreed) {
+        return terms.differenceTo(agreed, "in what node " + name + " voted for");
+    }
+
+    private void add(@Nullable String reason) {
+        if (reason != null) {
+            reasons.add(reason);
+        }
+    }
+
+    private void judgeVote(String name, Proposal proposal, boolean counts, @Nullable String difference) {
+        if (counts) {
+            add(difference);
+        }
+        if (counts && difference == null && remembersVotes) {
+            judgeFormer("node " + name, proposal);
+            judgeProposal(name, proposal);
+        }
+    }
+
+    /// The data directory that proposed the cluster must still exist.
+    private void judgeFormer(String voter, Proposal proposal) {
+        NodeId proposerNow = proposal.proposer().equals(self.name()) ? self.node() : heardIdOf(proposal.proposer());
+        if (proposerNow != null && !proposerNow.equals(proposal.proposerId())) {
+            reasons.add(voter + " has voted for " + proposal + ", but the data directory of " + proposal.proposer()
+                    + " now has the id " + proposerNow + ". Bring back the data directory " + proposal.proposerId()
+                    + "; if no data directory of that cluster is left anywhere, empty the data directory of " + voter);
+        }
+    }
+
+    private @Nullable NodeId heardIdOf(String name) {
+        PeerAnswers.Heard heard = state.answers().heard().get(name);
+        return heard == null || !heard.peer().name().equals(name)
+                ? null
+                : heard.peer().node();
+    }
+
+    private void judgeProposal(String name, Proposal proposal) {
+        Proposal own = ownProposal();
+        if (own == null && proposal.proposerId().equals(self.node())) {
+            reasons.add(oldCopy(name, proposal, "nothing"));
+        } else if (own != null && own.proposerId().equals(proposal.proposerId()) && !own.equals(proposal)) {
+            reasons.add(oldCopy(name, proposal, "only cluster " + own.cluster()));
+        }
+    }
+
+    private static String oldCopy(String name, Proposal proposal, String known) {
+        return "node " + name + " has voted for " + proposal + ", of which this data directory knows " + known
+                + ": a data directory was put back to an older state; bring back the newer one";
+    }
+
+    private @Nullable Proposal ownProposal() {
+        return switch (state.phase()) {
+            case BootstrapPhase.Proposed(var proposal, _) -> proposal;
+            case BootstrapPhase.Voted(var proposal, _) -> proposal;
+            case BootstrapPhase.Blank _, BootstrapPhase.Barred _, BootstrapPhase.Member _ -> null;
+        };
+    }
+
+    private void judgeBarred(String name, ClusterId cluster, NodeId missing) {
+        if (remembersVotes) {
+            reasons.add("node " + name + " has a blank data directory but has seen cluster"
+                    + " " + cluster + ", in which " + name
+                    + " has the id " + missing + "; start the nodes of that cluster. If it is gone for good, empty the"
+                    + " data directory of " + name + " again");
+        }
+    }
+
+    private void judgeCluster(String name, FormedCluster formed) {
+        NodeId known = formed.idOf(self.name());
+        if (known == null && formed.lost().stream().anyMatch(lost -> lost.heir().equals(self.name()))) {
+            reasons.add("cluster " + formed.cluster() + " has still to admit node " + self.name()
+                    + " in place of a lost one; it asks by itself");
+        } else if (known == null && !terms.nodes().contains(name)) {
+            reasons.add("node " + self.name() + " was removed from cluster " + formed.cluster() + " as lost. To let it"
+                    + " join again, name a member in murmur.cluster.nodes instead of this node, and set"
+                    + " murmur.cluster.join-token. To start a new cluster, use another murmur.node.name and an empty"
+                    + " data directory");
+        } else if (known == null) {
+            reasons.add("node " + name + " belongs to cluster " + formed.cluster() + ", which does not know node "
+                    + self.name()
+                    + ". To let this node join, give it murmur.cluster.join-token; if it belongs to another cluster,"
+                    + " correct its murmur.cluster.nodes");
+        } else if (!known.equals(self.node())) {
+            reasons.add(missing(self, formed.cluster(), known));
+        } else if (!mayJoin(state.phase(), formed)) {
+            reasons.add("cluster " + formed.cluster() + " of node " + name + " has this data directory as a member,"
+                    + " but the data directory has voted for another cluster: it was put back to an older state; bring"
+                    + " back the newer one");
+        }
+    }
+
+    /// A data directory that has voted can join only the cluster it voted for.
+    static boolean mayJoin(BootstrapPhase phase, FormedCluster formed) {
+        return switch (phase) {
+            case BootstrapPhase.Proposed(var proposal, _) ->
+                proposal.cluster().equals(formed.cluster());
+            case BootstrapPhase.Voted(var proposal, _) -> proposal.cluster().equals(formed.cluster());
+            case BootstrapPhase.Blank _, BootstrapPhase.Barred _ -> true;
+            case BootstrapPhase.Member _ -> false;
+        };
+    }
+
+    /// The message for a new data directory in an existing cluster.
+    static String missing(Introduction self, ClusterId cluster, NodeId missing) {
+        return "this data directory is blank and has the id " + self.node() + ", but in cluster " + cluster + " node "
+                + self.name() + " has the id " + missing + ". It owns nothing there and does not serve: bring back the"
+                + " data directory " + missing
+                + ", or a backup of it. If both are lost for good, murmur plan replace " + self.name()
+                + " gives its places to this one; if most disks are lost, name the nodes that are left in murmur"
+                + " recover";
+    }
+}

@@ -1,0 +1,352 @@
+package io.murmur.cluster.bootstrap;
+
+import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Proposal;
+import io.murmur.cluster.bootstrap.message.BootstrapMessage;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.machine.Decider;
+import io.murmur.machine.Decision;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Decides how a node joins its cluster. The package comment describes the protocol, and why it is safe.
+///
+/// Transitions of the persistent phase, each with an event of its own:
+///
+/// - Blank -> Proposed ([BootstrapEvent.ClusterProposed]): this node has the lowest name, and all others answered
+///   "blank" in this round.
+/// - Blank -> Voted ([BootstrapEvent.VoteCast]): the node with the lowest name answered "proposed" in this round, with
+///   the same terms.
+/// - Proposed -> Member ([BootstrapEvent.ClusterFormed]): all others answered "voted for this" in this round.
+/// - Blank, Voted, Barred -> Member ([BootstrapEvent.ClusterJoined]): a node answered whose cluster contains this data
+///   directory, or has admitted it. So does one that has left a cluster, and is admitted again.
+/// - Blank, Proposed -> Barred ([BootstrapEvent.ClusterSeen]): a node answered whose cluster has another data
+///   directory under this node's name.
+///
+/// A node whose configuration names no other one has nobody to ask. It waits for calls first, and asks each caller
+/// for its cluster ([Founders]). Such an answer counts like that of a configured node. If it comes only after the node
+/// has formed a cluster, [BootstrapStatus.SecondCluster] is published.
+///
+/// Node ids are not known yet. So the receiver of a `Send` is the *position* of a configured name
+/// ([ClusterTerms#placeOf]). Its message is always a [BootstrapMessage.Question], which contains the name, too.
+public final class BootstrapDecider
+        implements Decider<BootstrapState, BootstrapCommand, BootstrapEvent, BootstrapMessage.Answer> {
+
+    /// The name in a question to a caller. No node has it.
+    private static final String CALLER = "";
+
+    private final Introduction self;
+    private final String replyTo;
+    private final ClusterTerms terms;
+    private final BootstrapLimits limits;
+    private final RandomGenerator random;
+    private final Safeguards safeguards;
+
+    /// @param asker this process
+    /// @param terms this node's configuration
+    /// @param random generates cluster ids and round numbers; unpredictable in production
+    public BootstrapDecider(
+            QuestionSender asker,
+            ClusterTerms terms,
+            BootstrapLimits limits,
+            RandomGenerator random,
+            Safeguards safeguards) {
+        this.self = asker.self();
+        this.replyTo = asker.replyTo();
+        this.terms = terms;
+        this.limits = limits;
+        this.random = random;
+        this.safeguards = safeguards;
+    }
+
+    @Override
+    public Decision<BootstrapEvent, BootstrapMessage.Answer> decide(
+            BootstrapState state, BootstrapCommand command, Now now) {
+        BootstrapDraft draft = new BootstrapDraft(this, state);
+        switch (command) {
+            case BootstrapCommand.Start() -> {
+                awaitCallers(draft, now);
+                beginRound(draft, now, true);
+            }
+            case BootstrapCommand.Called(var cluster, var address) -> callBack(draft, cluster, address, now);
+            case BootstrapCommand.CallRefused() -> awaitCallers(draft, now);
+            case BootstrapCommand.Tick() -> {
+                if (state.callers().isAwaited()
+                        && now.hasReached(state.callers().untilNanos())) {
+                    draft.record(
+                            new BootstrapEvent.CallersChanged(state.callers().notAwaited()));
+                }
+                if (now.hasReached(state.answers().endsNanos())) {
+                    beginRound(draft, now, false);
+                }
+            }
+            case BootstrapCommand.Asked(var correlation, var question) -> answer(draft, correlation, question);
+            case BootstrapCommand.Answered(var answer) -> {
+                if (answer.asked().equals(CALLER)) {
+                    hearCaller(draft, answer);
+                } else {
+                    hear(draft, answer);
+                }
+            }
+            case BootstrapCommand.Admitted(var formed) -> {
+                if (outlookOn(state).mayEnter(formed)) {
+                    draft.record(new BootstrapEvent.ClusterJoined(formed));
+                }
+            }
+        }
+        if (draft.hasEvents()) {
+            advance(draft);
+        }
+        publishChange(draft, state, command instanceof BootstrapCommand.Start);
+        return draft.finish();
+    }
+
+    @Override
+    public BootstrapState evolve(BootstrapState state, BootstrapEvent event) {
+        return switch (event) {
+            case BootstrapEvent.ClusterProposed(var proposal, var agreed) ->
+                state.with(new BootstrapPhase.Proposed(proposal, agreed));
+            case BootstrapEvent.VoteCast(var proposal, var agreed) ->
+                state.with(new BootstrapPhase.Voted(proposal, agreed));
+            case BootstrapEvent.ClusterSeen(var cluster, var missing) ->
+                state.with(new BootstrapPhase.Barred(cluster, missing));
+            case BootstrapEvent.ClusterFormed(var formed) -> state.with(new BootstrapPhase.Member(formed));
+            case BootstrapEvent.ClusterJoined(var formed) -> state.with(new BootstrapPhase.Member(formed));
+            case BootstrapEvent.CallersChanged(var callers) -> state.with(callers);
+            case BootstrapEvent.RoundBegun begun -> state.with(state.answers().begin(begun));
+            case BootstrapEvent.PeerHeard(var name, var heard) ->
+                state.with(state.answers().with(name, heard));
+            case BootstrapEvent.RivalHeard(var name, var node) ->
+                state.with(state.answers().withRival(name, node));
+        };
+    }
+
+    /// A description of `state` for people.
+    public BootstrapStatus statusOf(BootstrapState state) {
+        return outlookOn(state).status();
+    }
+
+    private void publishChange(BootstrapDraft draft, BootstrapState before, boolean always) {
+        if (always || draft.hasEvents()) {
+            BootstrapStatus status = statusOf(draft.state());
+            if (always || !status.equals(statusOf(before))) {
+                draft.publishAfterDurable(status);
+            }
+        }
+    }
+
+    private BootstrapView outlookOn(BootstrapState state) {
+        return new BootstrapView(self, terms, state, safeguards);
+    }
+
+    /// Whether the node is still without a cluster, so that it needs ticks.
+    public boolean isForming(BootstrapState state) {
+        return outlookOn(state).isForming();
+    }
+
+    private void beginRound(BootstrapDraft draft, Now now, boolean news) {
+        if (!isForming(draft.state())) {
+            return;
+        }
+        long millis = Math.max(limits.roundMillisMin(), draft.state().answers().nextMillis());
+        draft.record(new BootstrapEvent.RoundBegun(
+                random.nextLong() | 1, now.nanosAfterMillis(millis), Math.min(limits.roundMillisMax(), 2 * millis)));
+        askAll(draft, news);
+    }
+
+    private void askAll(BootstrapDraft draft, boolean news) {
+        for (String name : terms.nodes()) {
+            if (!name.equals(self.name())) {
+                ask(draft, name, news);
+            }
+        }
+    }
+
+    private void ask(BootstrapDraft draft, String name, boolean news) {
+        draft.sendAfterDurable(
+                terms.placeOf(name),
+                new BootstrapMessage.Question(
+                        name, self, draft.state().answers().round(), news, replyTo));
+    }
+
+    /// A data directory that belongs to another name does not answer: it gave its earlier answers under that name.
+    private void answer(BootstrapDraft draft, long correlation, BootstrapMessage.Question question) {
+        BootstrapState state = draft.state();
+        if (!BootstrapView.isOwn(state.record(), self)) {
+            return;
+        }
+        draft.answerNow(
+                correlation, new BootstrapMessage.Answer(question.to(), self, terms, state.phase(), question.round()));
+        if (outlookOn(state).isForming() && state.answers().round() != 0) {
+            noticeRival(draft, question.from());
+            if (question.news() && isOtherDeclared(question.from().name())) {
+                ask(draft, question.from().name(), false);
+            }
+        }
+    }
+
+    private boolean isOtherDeclared(String name) {
+        return !name.equals(self.name()) && terms.nodes().contains(name);
+    }
+
+    private void noticeRival(BootstrapDraft draft, Introduction asker) {
+        PeerAnswers.Heard heard = draft.state().answers().now(asker.name());
+        boolean mine = asker.name().equals(self.name()) && !asker.node().equals(self.node());
+        boolean anothers = heard != null && !heard.peer().node().equals(asker.node());
+        if (mine || anothers) {
+            draft.record(new BootstrapEvent.RivalHeard(asker.name(), asker.node()));
+        }
+    }
+
+    private void hear(BootstrapDraft draft, BootstrapMessage.Answer answer) {
+        long round = draft.state().answers().round();
+        if (outlookOn(draft.state()).isForming() && answer.round() == round && isOtherDeclared(answer.asked())) {
+            var heard = new PeerAnswers.Heard(round, answer.from(), answer.terms(), answer.phase());
+            draft.record(new BootstrapEvent.PeerHeard(answer.asked(), heard));
+        }
+    }
+
+    /// Begins or prolongs the wait of a node that would form a cluster by itself.
+    private void awaitCallers(BootstrapDraft draft, Now now) {
+        if (terms.members().size() == 1
+                && draft.state().phase() instanceof BootstrapPhase.Blank
+                && limits.founderWaitMillis() > 0
+                && safeguards.has(Safeguard.FOUNDER_HEEDS_MEMBERS)) {
+            draft.record(new BootstrapEvent.CallersChanged(
+                    draft.state().callers().awaitedUntil(now.nanosAfterMillis(limits.founderWaitMillis()))));
+        }
+    }
+
+    private void callBack(BootstrapDraft draft, ClusterId cluster, String address, Now now) {
+        BootstrapState state = draft.state();
+        boolean needsAnswer = state.phase() instanceof BootstrapPhase.Member(var own)
+                ? !own.cluster().equals(cluster) && Founders.areAllMembers(own)
+                : isForming(state) && !state.answers().hasHeardOf(cluster);
+        if (needsAnswer
+                && !state.callers().unrelated().contains(cluster)
+                && safeguards.has(Safeguard.FOUNDER_HEEDS_MEMBERS)) {
+            awaitCallers(draft, now);
+            draft.publishAfterDurable(new CallBack(
+                    address,
+                    new BootstrapMessage.Question(CALLER, self, state.answers().round(), false, replyTo)));
+        }
+    }
+
+    private void hearCaller(BootstrapDraft draft, BootstrapMessage.Answer answer) {
+        BootstrapState state = draft.state();
+        if (!(answer.phase() instanceof BootstrapPhase.Member(var other))) {
+            return;
+        }
+        String caller = answer.from().name();
+        boolean hasClaim = !terms.nodes().contains(caller) && Founders.namesake(other, self.name()) != null;
+        if (state.phase() instanceof BootstrapPhase.Member(var own)) {
+            hasClaim &= !own.cluster().equals(other.cluster())
+                    && Founders.areAllMembers(own)
+                    && Founders.isRepetition(own, other, self.name(), replyTo);
+            if (hasClaim) {
+                draft.publishAfterDurable(new BootstrapStatus.SecondCluster("this node has formed the new cluster "
+                        + own.cluster() + " on an empty data directory, but node " + caller + " knows "
+                        + self.name() + " at this address as a founder of cluster " + other.cluster()));
+            }
+        } else if (hasClaim && answer.round() == state.answers().round()) {
+            draft.record(new BootstrapEvent.PeerHeard(
+                    caller, new PeerAnswers.Heard(answer.round(), answer.from(), answer.terms(), answer.phase())));
+        }
+        if (!hasClaim) {
+            draft.record(new BootstrapEvent.CallersChanged(state.callers().withUnrelated(other.cluster())));
+        }
+    }
+
+    /// Takes all steps that are possible now; a cluster of one node takes two at once. After a step, the other nodes
+    /// are told.
+    private void advance(BootstrapDraft draft) {
+        BootstrapEvent.Kept moved = next(draft.state());
+        while (moved != null) {
+            draft.record(moved);
+            switch (moved) {
+                case BootstrapEvent.ClusterProposed _, BootstrapEvent.ClusterFormed _ -> askAll(draft, true);
+                case BootstrapEvent.VoteCast(var proposal, _) -> ask(draft, proposal.proposer(), true);
+                case BootstrapEvent.ClusterJoined _, BootstrapEvent.ClusterSeen _ -> {}
+            }
+            moved = next(draft.state());
+        }
+    }
+
+    private BootstrapEvent.@Nullable Kept next(BootstrapState state) {
+        BootstrapView outlook = outlookOn(state);
+        if (!outlook.isForming() || state.answers().round() == 0) {
+            return null;
+        }
+        FormedCluster cluster = outlook.clusterToJoin();
+        if (cluster != null) {
+            return new BootstrapEvent.ClusterJoined(cluster);
+        }
+        return switch (state.phase()) {
+            case BootstrapPhase.Blank _ -> firstOf(bar(outlook), outlook.isClear() ? proposeOrVote(state) : null);
+            case BootstrapPhase.Proposed(var proposal, _) ->
+                firstOf(bar(outlook), outlook.isClear() ? form(state, proposal) : null);
+            case BootstrapPhase.Voted(var proposal, _) ->
+                safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED) || !outlook.isClear()
+                        ? null
+                        : voteForAnother(state, proposal);
+            case BootstrapPhase.Barred _, BootstrapPhase.Member _ -> null;
+        };
+    }
+
+    private static BootstrapEvent.@Nullable Kept firstOf(
+            BootstrapEvent.@Nullable Kept first, BootstrapEvent.@Nullable Kept second) {
+        return first != null ? first : second;
+    }
+
+    private BootstrapEvent.@Nullable Kept bar(BootstrapView outlook) {
+        FormedCluster cluster = outlook.clusterThatMissesUs();
+        var missing = cluster == null ? null : Founders.namesake(cluster, self.name());
+        return cluster == null || missing == null || !safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED)
+                ? null
+                : new BootstrapEvent.ClusterSeen(cluster.cluster(), missing.node());
+    }
+
+    private BootstrapEvent.@Nullable Kept proposeOrVote(BootstrapState state) {
+        return terms.proposer().equals(self.name()) ? propose(state) : vote(state);
+    }
+
+    private BootstrapEvent.@Nullable Kept propose(BootstrapState state) {
+        boolean strict = safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED);
+        VoteCount ballot = new VoteCount(self, terms, safeguards);
+        return !state.callers().isAwaited() && ballot.hasAll(ballot.blank(state.answers(), strict))
+                ? new BootstrapEvent.ClusterProposed(
+                        new Proposal(new ClusterId(random.nextLong(), random.nextLong() | 1), self.name(), self.node()),
+                        terms)
+                : null;
+    }
+
+    private BootstrapEvent.@Nullable Kept vote(BootstrapState state) {
+        PeerAnswers.Heard proposer = state.answers().now(terms.proposer());
+        return proposer != null
+                        && proposer.phase() instanceof BootstrapPhase.Proposed(var proposal, var agreed)
+                        && agreed.equals(terms)
+                        && proposal.proposerId().equals(proposer.peer().node())
+                ? new BootstrapEvent.VoteCast(proposal, agreed)
+                : null;
+    }
+
+    private BootstrapEvent.@Nullable Kept voteForAnother(BootstrapState state, Proposal given) {
+        BootstrapEvent.Kept vote = vote(state);
+        return vote instanceof BootstrapEvent.VoteCast(var proposal, _) && !proposal.equals(given) ? vote : null;
+    }
+
+    private BootstrapEvent.@Nullable Kept form(BootstrapState state, Proposal proposal) {
+        VoteCount ballot = new VoteCount(self, terms, safeguards);
+        List<FormedCluster.Member> members = ballot.voters(state.answers(), proposal);
+        return ballot.hasAll(members)
+                ? new BootstrapEvent.ClusterFormed(FormedCluster.first(proposal.cluster(), terms, members))
+                : null;
+    }
+}

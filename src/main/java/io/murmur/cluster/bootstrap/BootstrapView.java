@@ -1,0 +1,197 @@
+package io.murmur.cluster.bootstrap;
+
+import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
+import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
+
+/// The conclusions of a node from its record and from the answers of others. Used for one decision.
+final class BootstrapView {
+
+    private final Introduction self;
+    private final ClusterTerms terms;
+    private final BootstrapState state;
+    private final @Nullable String conflict;
+    private final List<String> objections;
+
+    BootstrapView(Introduction self, ClusterTerms terms, BootstrapState state, Safeguards safeguards) {
+        this.self = self;
+        this.terms = terms;
+        this.state = state;
+        this.conflict = conflict();
+        this.objections = BootstrapConflicts.of(self, terms, state, safeguards);
+    }
+
+    /// Whether this node is without a cluster, and nothing is wrong with the node itself.
+    boolean isForming() {
+        return conflict == null && !(state.phase() instanceof BootstrapPhase.Member);
+    }
+
+    /// Whether no answer prevents the next step.
+    boolean isClear() {
+        return conflict == null && objections.isEmpty();
+    }
+
+    /// Whether the record belongs to this data directory and this name. A copied file does not.
+    static boolean isOwn(BootstrapRecord record, Introduction self) {
+        return record.node().equals(self.node()) && record.name().equals(self.name());
+    }
+
+    /// The problem in the node's own data directory or configuration; null if there is none.
+    private @Nullable String conflict() {
+        BootstrapRecord record = state.record();
+        if (!isOwn(record, self)) {
+            return "the bootstrap record of this data directory belongs to node"
+                    + " " + record.name() + " with id " + record.node()
+                    + ", but murmur.node.name is " + self.name() + " and the data directory's id is " + self.node()
+                    + "; give the data directory back to its node, or correct the name";
+        }
+        return switch (record.phase()) {
+            case BootstrapPhase.Member(var formed) -> conflictWith(formed);
+            case BootstrapPhase.Proposed _, BootstrapPhase.Voted _ -> null;
+            case BootstrapPhase.Blank _, BootstrapPhase.Barred _ -> undeclared();
+        };
+    }
+
+    /// A cluster keeps the settings with which it was formed, whatever the configuration says later. But a
+    /// configuration without any of the other members belongs to another cluster.
+    private @Nullable String conflictWith(FormedCluster formed) {
+        if (formed.epoch() > 1) {
+            return formed.nameOf(self.node()) == null ? BootstrapStatus.outside(self.node(), formed) : null;
+        }
+        List<String> others = formed.members().stream()
+                .map(FormedCluster.Member::name)
+                .filter(name -> !name.equals(self.name()))
+                .toList();
+        return others.isEmpty() || others.stream().anyMatch(terms.nodes()::contains)
+                ? null
+                : "murmur.cluster.nodes is " + terms.nodes()
+                        + ", but the data directory of this node belongs to cluster "
+                        + formed.cluster() + ", whose other members are " + others
+                        + "; name them, or give this node the data directory that belongs to its configuration";
+    }
+
+    private @Nullable String undeclared() {
+        if (!terms.nodes().contains(self.name())) {
+            return "murmur.node.name is " + self.name() + ", which is not among murmur.cluster.nodes: " + terms.nodes();
+        } else if (terms.leftOut().contains(self.name())) {
+            return "murmur.cluster.dangerously-form-without names " + self.name()
+                    + " itself; it is for the nodes that are left";
+        }
+        return null;
+    }
+
+    /// Whether this node may become a member of a running cluster that has admitted it.
+    boolean mayEnter(FormedCluster formed) {
+        if (!isOwn(state.record(), self) || !self.node().equals(formed.idOf(self.name()))) {
+            return false;
+        }
+        return state.phase() instanceof BootstrapPhase.Member(var last)
+                ? last.cluster().equals(formed.cluster())
+                        && last.epoch() < formed.epoch()
+                        && last.nameOf(self.node()) == null
+                : BootstrapConflicts.mayJoin(state.phase(), formed);
+    }
+
+    /// A cluster from the answers of this round that contains this data directory and that it may join; null if there
+    /// is none.
+    @Nullable
+    FormedCluster clusterToJoin() {
+        for (PeerAnswers.Heard heard : state.answers().heard().values()) {
+            if (heard.round() == state.answers().round()
+                    && heard.phase() instanceof BootstrapPhase.Member(var formed)
+                    && self.node().equals(formed.idOf(self.name()))
+                    && BootstrapConflicts.mayJoin(state.phase(), formed)) {
+                return formed;
+            }
+        }
+        return null;
+    }
+
+    /// A cluster from the answers of this round in which another data directory has this node's name; null if there is
+    /// none. With a caller it may be a lost one: callers are not asked at each start, so the node must remember.
+    @Nullable
+    FormedCluster clusterThatMissesUs() {
+        for (PeerAnswers.Heard heard : state.answers().heard().values()) {
+            if (heard.round() == state.answers().round()
+                    && heard.phase() instanceof BootstrapPhase.Member(var formed)
+                    && (formed.idOf(self.name()) != null
+                            || !terms.nodes().contains(heard.peer().name()))
+                    && !self.node().equals(formed.idOf(self.name()))) {
+                return formed;
+            }
+        }
+        return null;
+    }
+
+    BootstrapStatus status() {
+        if (conflict != null) {
+            return new BootstrapStatus.Refused(List.of(conflict));
+        }
+        return switch (state.phase()) {
+            case BootstrapPhase.Member(var formed) -> new BootstrapStatus.Member(formed);
+            case BootstrapPhase.Barred(var cluster, var missing) ->
+                refused(isKnownAsLost(missing) ? null : BootstrapConflicts.missing(self, cluster, missing));
+            case BootstrapPhase.Proposed(var proposal, _) ->
+                objections.isEmpty()
+                        ? new BootstrapStatus.Voting(proposal.cluster(), self.name(), withoutVote(proposal))
+                        : refused(null);
+            case BootstrapPhase.Voted(var proposal, _) ->
+                objections.isEmpty()
+                        ? new BootstrapStatus.Voting(
+                                proposal.cluster(), proposal.proposer(), List.of(proposal.proposer()))
+                        : refused(null);
+            case BootstrapPhase.Blank _ ->
+                objections.isEmpty() ? new BootstrapStatus.WaitingFor(silent()) : refused(null);
+        };
+    }
+
+    /// Whether an operator has already given up that data directory. The objections then say what comes next.
+    private boolean isKnownAsLost(NodeId node) {
+        return !objections.isEmpty()
+                && state.answers().heard().values().stream()
+                        .anyMatch(heard -> heard.phase() instanceof BootstrapPhase.Member(var formed)
+                                && formed.lostNodes().contains(node));
+    }
+
+    /// Several nodes may give the same reason, which is told once.
+    private BootstrapStatus refused(@Nullable String first) {
+        SequencedSet<String> reasons = new LinkedHashSet<>(objections);
+        if (first != null) {
+            reasons.addFirst(first);
+        }
+        return new BootstrapStatus.Refused(List.copyOf(reasons));
+    }
+
+    private List<String> withoutVote(Object proposal) {
+        return others().stream()
+                .filter(name -> {
+                    PeerAnswers.Heard heard = state.answers().heard().get(name);
+                    return heard == null
+                            || !(heard.phase() instanceof BootstrapPhase.Voted(var voted, _))
+                            || !voted.equals(proposal);
+                })
+                .toList();
+    }
+
+    /// The nodes that have not answered recently. If all have, the next step is up to the node with the lowest name.
+    private List<String> silent() {
+        List<String> silent = others().stream()
+                .filter(name -> !state.answers().heard().containsKey(name))
+                .toList();
+        return !silent.isEmpty() || terms.proposer().equals(self.name()) ? silent : List.of(terms.proposer());
+    }
+
+    private List<String> others() {
+        return terms.members().stream()
+                .filter(name -> !name.equals(self.name()))
+                .toList();
+    }
+}

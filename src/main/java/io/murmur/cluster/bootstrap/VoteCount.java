@@ -1,0 +1,64 @@
+package io.murmur.cluster.bootstrap;
+
+import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Proposal;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Counts answers for the node that forms the cluster. Only the current round counts: an earlier answer may come from
+/// a data directory that no longer exists.
+final class VoteCount {
+
+    private final Introduction self;
+    private final ClusterTerms terms;
+    private final Safeguards safeguards;
+
+    VoteCount(Introduction self, ClusterTerms terms, Safeguards safeguards) {
+        this.self = self;
+        this.terms = terms;
+        this.safeguards = safeguards;
+    }
+
+    /// This node and those that answered "blank".
+    ///
+    /// @param strict false to count data directories that have voted, too
+    List<FormedCluster.Member> blank(PeerAnswers answers, boolean strict) {
+        return selfAnd(
+                answers,
+                phase -> phase instanceof BootstrapPhase.Blank || (!strict && phase instanceof BootstrapPhase.Voted));
+    }
+
+    /// This node and those that answered that their vote for `proposal` is durable.
+    List<FormedCluster.Member> voters(PeerAnswers answers, Proposal proposal) {
+        return selfAnd(
+                answers, phase -> phase instanceof BootstrapPhase.Voted(var voted, _) && voted.equals(proposal));
+    }
+
+    private List<FormedCluster.Member> selfAnd(PeerAnswers answers, Predicate<BootstrapPhase> counts) {
+        List<FormedCluster.Member> counted = new ArrayList<>();
+        counted.add(new FormedCluster.Member(self.name(), self.node()));
+        for (String name : terms.members()) {
+            PeerAnswers.Heard heard = answers.now(name);
+            if (heard != null && counts.test(heard.phase())) {
+                counted.add(new FormedCluster.Member(name, heard.peer().node()));
+            }
+        }
+        return counted;
+    }
+
+    /// Every node must be counted. With a majority, a second cluster could be formed while other nodes still belong to
+    /// the first.
+    boolean hasAll(List<FormedCluster.Member> counted) {
+        int all = terms.members().size();
+        return counted.size() == all
+                || (!safeguards.has(Safeguard.FORMATION_NEEDS_ALL)
+                        && counted.size() > all / 2
+                        && counted.size() >= terms.replicas());
+    }
+}

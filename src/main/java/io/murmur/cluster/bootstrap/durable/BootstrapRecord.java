@@ -1,0 +1,66 @@
+package io.murmur.cluster.bootstrap.durable;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.NodeId;
+import java.util.zip.CRC32C;
+
+/// What the file `formation` of a data directory holds (`src/docs/formats.md`, "Bootstrap record"). No file means
+/// [#blank].
+///
+/// @param name the node's name when this was written
+/// @param node the data directory this belongs to, so that a file copied elsewhere is noticed
+public record BootstrapRecord(String name, NodeId node, BootstrapPhase phase) {
+
+    private static final byte[] MAGIC = {'M', 'U', 'R', 'M', 'U', 'R', 'F', 'O'};
+    private static final int FORMAT = 1;
+
+    /// The record of a data directory that has none.
+    public static BootstrapRecord blank(String name, NodeId node) {
+        return new BootstrapRecord(name, node, new BootstrapPhase.Blank());
+    }
+
+    public BootstrapRecord with(BootstrapPhase next) {
+        return new BootstrapRecord(name, node, next);
+    }
+
+    public byte[] encode() {
+        BytesWriter out = new BytesWriter(1024).raw(MAGIC).u16(FORMAT);
+        Texts.write(out, name);
+        phase.writeTo(out.i64(node.bits()));
+        return out.i32(checksum(out.buffer(), out.size())).toByteArray();
+    }
+
+    /// Reads the binary form.
+    ///
+    /// @throws MalformedBytes when the bytes are not a record, damaged, or of a format this version does not know
+    public static BootstrapRecord decode(byte[] encoded) {
+        int length = encoded.length - Integer.BYTES;
+        if (length < MAGIC.length) {
+            throw new MalformedBytes("a bootstrap record is longer than " + encoded.length + " bytes");
+        }
+        if (new BytesReader(encoded, length, Integer.BYTES).i32() != checksum(encoded, length)) {
+            throw new MalformedBytes("the checksum of a bootstrap record does not fit its bytes");
+        }
+        BytesReader in = new BytesReader(encoded, 0, length);
+        for (byte expected : MAGIC) {
+            if (in.u8() != expected) {
+                throw new MalformedBytes("the bytes do not begin like a bootstrap record");
+            }
+        }
+        int format = in.u16();
+        if (format != FORMAT) {
+            throw new MalformedBytes("bootstrap records of format " + format + " are not known to this version");
+        }
+        BootstrapRecord record = new BootstrapRecord(Texts.read(in), new NodeId(in.i64()), BootstrapPhase.readFrom(in));
+        in.expectEnd();
+        return record;
+    }
+
+    private static int checksum(byte[] bytes, int length) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes, 0, length);
+        return (int) checksum.getValue();
+    }
+}

@@ -1,0 +1,174 @@
+package io.murmur.cluster.bootstrap.durable;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
+import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/// A [FormedCluster] as bytes (`src/docs/formats.md`, "Epochs"). What the first epoch has stands first, as every
+/// version reads it; later epochs have more behind it.
+
+final class ClusterFormat {
+
+    private static final int LIST_MAX = 1 << 16;
+    private static final List<State> STATES = List.of(State.WAITING, State.ACTIVE, State.LEAVING);
+
+    private ClusterFormat() {}
+
+    static void write(FormedCluster formed, BytesWriter out) {
+        formed.cluster().writeTo(out);
+        formed.terms().writeTo(out);
+        writeAll(formed.members(), ClusterFormat::writeName, out);
+        out.bytes(formed.partitionMap().encode()).varint(formed.epoch());
+        if (formed.epoch() == 1) {
+            return;
+        }
+        formed.members().forEach(member -> writeRest(member, out));
+        write(formed.rules(), out);
+        writeNodes(formed.stewards().nodes(), out);
+        out.i64(formed.stewards().mark()).varint(formed.stewards().recovery());
+        writeAll(formed.lost(), ClusterFormat::write, out);
+        write(formed.planning(), out);
+    }
+
+    static FormedCluster read(BytesReader in) {
+        ClusterId cluster = ClusterId.readFrom(in);
+        ClusterTerms terms = ClusterTerms.readFrom(in);
+        List<Member> names = readAll(in, ClusterFormat::readName);
+        PartitionMap map = PartitionMap.decode(in.bytes());
+        if (in.varint() != map.epoch()) {
+            throw new MalformedBytes("a cluster and its partition map are of different epochs");
+        }
+        try {
+            if (map.epoch() == 1) {
+                return new FormedCluster(cluster, terms, names, map);
+            }
+            List<Member> members = new ArrayList<>();
+            names.forEach(member -> members.add(readRest(member, in)));
+            return new FormedCluster(
+                    cluster,
+                    terms,
+                    members,
+                    map,
+                    readRules(in),
+                    new FormedCluster.Stewards(readNodes(in), in.i64(), in.varint()),
+                    readAll(in, _ -> new FormedCluster.Lost(readRest(readName(in), in), Texts.read(in))),
+                    readPlanning(in));
+        } catch (InvariantViolation impossible) {
+            throw new MalformedBytes(String.valueOf(impossible.getMessage()));
+        }
+    }
+
+    private static void writeName(Member member, BytesWriter out) {
+        Texts.write(out, member.name());
+        out.i64(member.node().bits());
+    }
+
+    private static Member readName(BytesReader in) {
+        return new Member(Texts.read(in), new NodeId(in.i64()));
+    }
+
+    private static void writeRest(Member member, BytesWriter out) {
+        Texts.write(out, member.address());
+        Texts.write(out.u8(member.isAddressFixed() ? 1 : 0), member.zone());
+        out.varint(member.weight()).u8(STATES.indexOf(member.state()));
+    }
+
+    private static Member readRest(Member named, BytesReader in) {
+        return named.at(Texts.read(in), in.count(1) == 1)
+                .placed(Texts.read(in), in.count(Integer.MAX_VALUE))
+                .in(STATES.get(in.count(STATES.size() - 1)));
+    }
+
+    private static void write(FormedCluster.Lost lost, BytesWriter out) {
+        writeName(lost.was(), out);
+        writeRest(lost.was(), out);
+        Texts.write(out, lost.heir());
+    }
+
+    private static void write(FormedCluster.Rules rules, BytesWriter out) {
+        Texts.write(out.varint(rules.replicas()), rules.settings());
+    }
+
+    private static FormedCluster.Rules readRules(BytesReader in) {
+        return new FormedCluster.Rules(in.count(ClusterTerms.NODES_MAX), Texts.read(in));
+    }
+
+    private static void write(Planning planning, BytesWriter out) {
+        writeAll(planning.draft(), ClusterFormat::write, out);
+        Planning.Plan plan = planning.plan();
+        out.u8(plan == null ? 0 : 1);
+        if (plan != null) {
+            writeAll(plan.changes(), ClusterFormat::write, out);
+            write(plan.rules(), out.bytes(plan.target().encode()));
+            writeNodes(plan.awaited(), out);
+            out.varint(plan.moves()).i64(plan.begunMillis()).u8(plan.isPaused() ? 1 : 0);
+        }
+        Texts.write(out, planning.outcome());
+    }
+
+    private static Planning readPlanning(BytesReader in) {
+        return new Planning(
+                readAll(in, ClusterFormat::readChange), in.count(1) == 0 ? null : readPlan(in), Texts.read(in));
+    }
+
+    private static Planning.Plan readPlan(BytesReader in) {
+        return new Planning.Plan(
+                readAll(in, ClusterFormat::readChange),
+                PartitionMap.decode(in.bytes()),
+                readRules(in),
+                readNodes(in),
+                in.count(Integer.MAX_VALUE),
+                in.i64(),
+                in.count(1) == 1);
+    }
+
+    private static void write(Planning.Change change, BytesWriter out) {
+        Texts.write(out, change.kind().word());
+        Texts.write(out, change.name());
+        Texts.write(out, change.value());
+        FormedCluster.Rules rules = change.rules();
+        out.u8(rules == null ? 0 : 1);
+        if (rules != null) {
+            write(rules, out);
+        }
+    }
+
+    private static Planning.Change readChange(BytesReader in) {
+        Planning.Kind kind = Planning.Kind.of(Texts.read(in));
+        if (kind == null) {
+            throw new MalformedBytes("a plan has a change that is not known to this version");
+        }
+        return new Planning.Change(kind, Texts.read(in), Texts.read(in), in.count(1) == 0 ? null : readRules(in));
+    }
+
+    private static void writeNodes(List<NodeId> nodes, BytesWriter out) {
+        writeAll(nodes, (node, _) -> out.i64(node.bits()), out);
+    }
+
+    private static List<NodeId> readNodes(BytesReader in) {
+        return readAll(in, _ -> new NodeId(in.i64()));
+    }
+
+    private static <T> void writeAll(List<T> all, BiConsumer<T, BytesWriter> writer, BytesWriter out) {
+        out.varint(all.size());
+        all.forEach(one -> writer.accept(one, out));
+    }
+
+    private static <T> List<T> readAll(BytesReader in, Function<BytesReader, T> reader) {
+        List<T> all = new ArrayList<>();
+        for (int left = in.count(LIST_MAX); left > 0; left--) {
+            all.add(reader.apply(in));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,30 @@
+package io.murmur.cluster.bootstrap.durable;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.machine.NodeId;
+
+/// A data directory's proposal to form a cluster. Each vote is for one proposal. So a vote for a data directory that
+/// was lost later does not count for another one.
+///
+/// @param cluster id of the proposed cluster
+/// @param proposer name of the node that proposes it
+/// @param proposerId data directory of that node, which can propose only one cluster
+public record Proposal(ClusterId cluster, String proposer, NodeId proposerId) {
+
+    void writeTo(BytesWriter out) {
+        cluster.writeTo(out);
+        Texts.write(out, proposer);
+        out.i64(proposerId.bits());
+    }
+
+    static Proposal readFrom(BytesReader in) {
+        return new Proposal(ClusterId.readFrom(in), Texts.read(in), new NodeId(in.i64()));
+    }
+
+    @Override
+    public String toString() {
+        return "cluster " + cluster + " proposed by node " + proposer + " with id " + proposerId;
+    }
+}

@@ -1,0 +1,62 @@
+package io.murmur.cluster.bootstrap.heartbeat;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.bootstrap.durable.Texts;
+import org.jspecify.annotations.Nullable;
+
+/// The addresses of a node for clients. Other nodes pass them on to their own clients.
+///
+/// @param host the advertised name or address, usable by clients
+/// @param redisPort 1 to 65535
+/// @param httpPort 1 to 65535
+public record ClientEndpoints(String host, int redisPort, int httpPort) {
+
+    private static final int HOST_MAX = 253;
+    private static final int PORT_MAX = 65_535;
+
+    /// Throws `IllegalArgumentException` if clients could not use the addresses; the message says what is allowed.
+    public ClientEndpoints {
+        String flaw = flaw(host, redisPort, httpPort);
+        if (flaw != null) {
+            throw new IllegalArgumentException(flaw);
+        }
+    }
+
+    private static @Nullable String flaw(String host, int redisPort, int httpPort) {
+        if (host.isEmpty() || host.length() > HOST_MAX || !host.chars().allMatch(ClientEndpoints::mayBeInHosts)) {
+            return "the advertised host is \"" + host.replaceAll("\\p{Cntrl}", "?") + "\"; it must have 1 to "
+                    + HOST_MAX + " printable ASCII characters without spaces";
+        } else if (!isPort(redisPort) || !isPort(httpPort)) {
+            return "the advertised ports are " + redisPort + " and " + httpPort + "; ports are from 1 to " + PORT_MAX;
+        }
+        return null;
+    }
+
+    /// Redis clients receive hosts in text with several lines, so a host must not contain line breaks or similar
+    /// characters.
+    private static boolean mayBeInHosts(int character) {
+        return character > ' ' && character < 0x7F;
+    }
+
+    private static boolean isPort(int port) {
+        return port > 0 && port <= PORT_MAX;
+    }
+
+    void writeTo(BytesWriter out) {
+        Texts.write(out, host);
+        out.u16(redisPort).u16(httpPort);
+    }
+
+    static ClientEndpoints readFrom(BytesReader in) {
+        String host = Texts.read(in);
+        int redisPort = in.u16();
+        int httpPort = in.u16();
+        String flaw = flaw(host, redisPort, httpPort);
+        if (flaw != null) {
+            throw new MalformedBytes(flaw);
+        }
+        return new ClientEndpoints(host, redisPort, httpPort);
+    }
+}

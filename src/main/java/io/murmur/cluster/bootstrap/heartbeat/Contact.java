@@ -1,0 +1,37 @@
+package io.murmur.cluster.bootstrap.heartbeat;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+
+/// The state of the connection between the sender of a heartbeat and its receiver. All of it are hints, except
+/// `remembers`.
+///
+/// @param answer whether the receiver should reply at once, because the sender does not know its process yet
+/// @param joined whether the sender has joined the Pekko cluster
+/// @param hears the boot number of the receiver's process if the sender has heard of it recently, else [#NOBODY]. It
+///     proves that messages arrive in both directions. Since boot numbers are random, it also proves that the
+///     heartbeat was sent after the receiver started
+/// @param remembers what the sender knows of the receiver's data directory
+public record Contact(boolean answer, boolean joined, long hears, PeerProgress remembers) {
+
+    /// No process has this boot number.
+    public static final long NOBODY = 0;
+
+    private static final int FLAG_ANSWER = 1;
+    private static final int FLAG_JOINED = 2;
+    private static final int FLAGS_KNOWN = FLAG_ANSWER | FLAG_JOINED;
+
+    void writeTo(BytesWriter out) {
+        out.u8((answer ? FLAG_ANSWER : 0) | (joined ? FLAG_JOINED : 0)).i64(hears);
+        remembers.writeTo(out);
+    }
+
+    static Contact readFrom(BytesReader in) {
+        int flags = in.u8();
+        if ((flags & ~FLAGS_KNOWN) != 0) {
+            throw new MalformedBytes("a heartbeat has flags " + flags + " that are not known to this version");
+        }
+        return new Contact((flags & FLAG_ANSWER) != 0, (flags & FLAG_JOINED) != 0, in.i64(), PeerProgress.readFrom(in));
+    }
+}

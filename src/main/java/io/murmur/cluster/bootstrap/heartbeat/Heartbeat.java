@@ -1,0 +1,46 @@
+package io.murmur.cluster.bootstrap.heartbeat;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.machine.Message;
+
+/// The regular message by which a member tells another one who it is, and that it is alive.
+///
+/// @param self name, data directory, incarnation and boot number of the sender
+/// @param epoch the last one of its cluster that it knows
+/// @param endpoints its addresses for clients
+/// @param dataDirectory progress of its data directory
+/// @param contact state of the connection to the receiver
+public record Heartbeat(
+        ClusterId cluster,
+        Introduction self,
+        long epoch,
+        ClientEndpoints endpoints,
+        OwnProgress dataDirectory,
+        Contact contact)
+        implements Message {
+
+    public void writeTo(BytesWriter out) {
+        cluster.writeTo(out);
+        self.writeTo(out);
+        out.i64(epoch);
+        endpoints.writeTo(out);
+        dataDirectory.writeTo(out);
+        contact.writeTo(out);
+    }
+
+    /// Decodes a heartbeat.
+    ///
+    /// @throws io.murmur.bytes.MalformedBytes when the bytes are not a heartbeat
+    public static Heartbeat readFrom(BytesReader in) {
+        return new Heartbeat(
+                ClusterId.readFrom(in),
+                Introduction.readFrom(in),
+                in.i64(),
+                ClientEndpoints.readFrom(in),
+                OwnProgress.readFrom(in),
+                Contact.readFrom(in));
+    }
+}

@@ -1,0 +1,85 @@
+package io.murmur.cluster.bootstrap.heartbeat;
+
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.machine.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/// Checks the identity of the sender of a heartbeat. It must belong to the same cluster, with a member's name and data
+/// directory, and no other process may use that data directory. Immutable.
+public final class HeartbeatCheck {
+
+    private final Introduction self;
+    private final FormedCluster formed;
+
+    public HeartbeatCheck(Introduction self, FormedCluster formed) {
+        this.self = self;
+        this.formed = formed;
+    }
+
+    /// What is known of the sender's data directory.
+    ///
+    /// @param last identity in its last accepted heartbeat
+    /// @param connected whether that process was heard of recently
+    public record Known(Introduction last, boolean connected) {}
+
+    /// Checks `heartbeat`.
+    ///
+    /// @param known state of its data directory; null if no process on it was accepted yet
+    /// @param remembered progress of that data directory, possibly stored by an earlier process of this node
+    public HeartbeatVerdict judge(Heartbeat heartbeat, @Nullable Known known, PeerProgress remembered) {
+        Introduction peer = heartbeat.self();
+        NodeId expected = formed.idOf(peer.name());
+        String member = formed.nameOf(peer.node());
+        if (!heartbeat.cluster().equals(formed.cluster())) {
+            return refused(
+                    HeartbeatVerdict.Reason.FOREIGN_CLUSTER,
+                    peer,
+                    "belongs to cluster " + heartbeat.cluster() + ", this node to cluster " + formed.cluster()
+                            + "; correct murmur.cluster.nodes on one of them");
+        } else if (expected != null && formed.lostNodes().contains(peer.node())) {
+            return refused(
+                    HeartbeatVerdict.Reason.UNKNOWN_VOLUME,
+                    peer,
+                    "has the data directory that was replaced (murmur plan); stop it");
+        } else if (member == null) {
+            return refused(
+                    expected == null ? HeartbeatVerdict.Reason.NOT_A_MEMBER : HeartbeatVerdict.Reason.UNKNOWN_VOLUME,
+                    peer,
+                    expected == null
+                            ? "is not in cluster " + formed.cluster() + ", or has left it;"
+                                    + " murmur plan lists the members"
+                            : "is in cluster " + formed.cluster() + " with the id " + expected
+                                    + "; bring back that data directory, or a backup of it, or name the nodes that are"
+                                    + " left in murmur recover");
+        } else if (!member.equals(peer.name())) {
+            return refused(
+                    HeartbeatVerdict.Reason.WRONG_NAME,
+                    peer,
+                    "has the data directory of node " + member + "; give it back, or correct murmur.node.name");
+        } else if (isCopy(peer, known)) {
+            return refused(
+                    HeartbeatVerdict.Reason.COPIED_VOLUME,
+                    peer,
+                    "runs twice, or a copy of its data directory does; stop one of the two processes");
+        } else if (remembered.contradicts(peer, heartbeat.dataDirectory())) {
+            return refused(
+                    HeartbeatVerdict.Reason.PUT_BACK_VOLUME,
+                    peer,
+                    "lacks writes up to " + remembered.synced() + " that its data directory had: it was put back to an"
+                            + " older state; bring back the newer one, or start it with --accept-loss");
+        }
+        return new HeartbeatVerdict.Accepted(
+                known != null && known.last().boot() != peer.boot(),
+                known != null && known.last().incarnation() != peer.incarnation());
+    }
+
+    private boolean isCopy(Introduction peer, @Nullable Known known) {
+        boolean mine = peer.node().equals(self.node()) && peer.boot() != self.boot();
+        return mine || (known != null && known.connected() && known.last().boot() != peer.boot());
+    }
+
+    private static HeartbeatVerdict refused(HeartbeatVerdict.Reason reason, Introduction peer, String what) {
+        return new HeartbeatVerdict.Refused(reason, "node " + peer.name() + " with id " + peer.node() + " " + what);
+    }
+}

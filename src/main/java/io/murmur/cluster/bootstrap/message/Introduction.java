@@ -1,0 +1,27 @@
+package io.murmur.cluster.bootstrap.message;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.bootstrap.durable.Texts;
+import io.murmur.machine.NodeId;
+
+/// The identity of a process.
+///
+/// @param name as configured (`murmur.node.name`)
+/// @param node id of its data directory
+/// @param incarnation as in `leaderless.version.ActorId`
+/// @param boot random for each start of the process
+public record Introduction(String name, NodeId node, long incarnation, long boot) {
+
+    public void writeTo(BytesWriter out) {
+        Texts.write(out, name);
+        out.i64(node.bits()).i64(incarnation).i64(boot);
+    }
+
+    /// Decodes it.
+    ///
+    /// @throws io.murmur.bytes.MalformedBytes when the bytes end too early
+    public static Introduction readFrom(BytesReader in) {
+        return new Introduction(Texts.read(in), new NodeId(in.i64()), in.i64(), in.i64());
+    }
+}

@@ -1,0 +1,42 @@
+package io.murmur.cluster.features;
+
+/// Features that can be used only if every member supports them.
+public enum Feature {
+    /// All slots of a consecutive range have the same first replica.
+    SLOTS_IN_RUNS(1),
+    /// Values, and so messages between nodes, may be larger than in the first release.
+    LARGE_VALUES(1),
+    /// Commands can set users, which are the same on all nodes.
+    SHARED_USERS(1),
+    /// Keys can be in numbered databases. An operator switches them on in clusters that existed before.
+    DATABASES(2),
+
+    /// Members, the places of replicas and the namespaces can change.
+    EPOCHS(3),
+
+    /// A namespace without keys can get or lose `protocol = raft`.
+    PROTOCOL_CHANGES(4),
+
+    /// The time of a `raft` partition goes back after the clocks were ahead. A leader of an earlier version would go on
+    /// from the greatest time, and expire the keys that were written since.
+    TIME_GOES_BACK(4);
+
+    /// The highest level of this version. The first release does not send a level, which counts as 0.
+    static final int OWN_LEVEL = 4;
+
+    private final int level;
+
+    Feature(int level) {
+        this.level = level;
+    }
+
+    /// The level that a cluster has reached if it uses the feature.
+    public int level() {
+        return level;
+    }
+
+    /// Whether all members of a cluster at `commonLevel` support the feature.
+    public boolean isIn(int commonLevel) {
+        return level <= commonLevel;
+    }
+}

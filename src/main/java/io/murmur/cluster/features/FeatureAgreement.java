@@ -1,0 +1,87 @@
+package io.murmur.cluster.features;
+
+import io.murmur.machine.NodeId;
+import java.util.Collection;
+import java.util.TreeMap;
+
+/// Determines the feature level that all members of the cluster support.
+///
+/// The common level rises when every member has reported a higher one, or when one member reports that it has risen.
+public final class FeatureAgreement {
+
+    private record Told(long boot, int level) {}
+
+    private final TreeMap<NodeId, Told> others = new TreeMap<>();
+    private int common;
+    private boolean databases;
+
+    /// @param others all other members
+    /// @param common the common level stored by an earlier process of this node; 0 if there is none
+    /// @param databases whether that one knew that numbered databases are switched on
+    public FeatureAgreement(Collection<NodeId> others, int common, boolean databases) {
+        this.common = common;
+        this.databases = databases;
+        others.forEach(node -> this.others.put(node, new Told(0, 0)));
+        raise();
+    }
+
+    /// The other members are these now.
+    public void follow(Collection<NodeId> nodes) {
+        others.keySet().retainAll(nodes);
+        nodes.forEach(node -> others.putIfAbsent(node, new Told(0, 0)));
+        raise();
+    }
+
+    /// A heartbeat of a member's process arrived. Until the process reports its level, it counts as the first release.
+    public void greeted(NodeId node, long boot) {
+        Told told = others.get(node);
+        if (told != null && told.boot() != boot) {
+            others.put(node, new Told(boot, 0));
+        }
+    }
+
+    /// A process has reported its level.
+    public void told(NodeId node, long boot, LevelTold level) {
+        if (others.containsKey(node)) {
+            others.put(node, new Told(boot, level.own()));
+            common = Math.max(common, level.common());
+            databases |= level.databases();
+            raise();
+        }
+    }
+
+    /// Switches numbered databases on, here and soon at all members. They stay on.
+    ///
+    /// @return whether all members support them, and they are on
+    public boolean switchDatabasesOn() {
+        databases |= has(Feature.DATABASES);
+        return databases;
+    }
+
+    /// Whether numbered databases were switched on.
+    public boolean hasDatabases() {
+        return databases;
+    }
+
+    private void raise() {
+        int lowest = Feature.OWN_LEVEL;
+        for (Told told : others.values()) {
+            lowest = Math.min(lowest, told.level());
+        }
+        common = Math.max(common, lowest);
+    }
+
+    /// The levels that this node reports.
+    public LevelTold own() {
+        return new LevelTold(Feature.OWN_LEVEL, common, databases);
+    }
+
+    public int common() {
+        return common;
+    }
+
+    /// Whether all members support the feature. [Feature#DATABASES] is in use only if [#hasDatabases] says so.
+    public boolean has(Feature feature) {
+        return feature.isIn(common);
+    }
+}

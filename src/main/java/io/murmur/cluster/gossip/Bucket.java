@@ -1,0 +1,77 @@
+package io.murmur.cluster.gossip;
+
+import io.murmur.cluster.gossip.message.Version;
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The reports about some of the nodes, sorted by node, and their hash. Immutable. Buckets are small, since each
+/// change copies one.
+///
+/// @param hash sum of the hashes of all versions, so that every change of one changes it
+record Bucket(List<DatedReport> reports, long hash) {
+
+    static final Bucket EMPTY = new Bucket(List.of(), 0);
+
+    private static final long GOLDEN = 0x9E3779B97F4A7C15L;
+
+    @Nullable
+    DatedReport of(NodeId origin) {
+        int place = placeOf(origin);
+        return place < 0 ? null : reports.get(place);
+    }
+
+    /// The bucket with `known` in place of an earlier report about the same node.
+    Bucket put(DatedReport known) {
+        int place = placeOf(known.origin());
+        List<DatedReport> next = new ArrayList<>(reports.size() + 1);
+        next.addAll(reports);
+        long sum = hash + hashOf(known);
+        if (place < 0) {
+            next.add(-place - 1, known);
+        } else {
+            sum -= hashOf(next.set(place, known));
+        }
+        return new Bucket(List.copyOf(next), sum);
+    }
+
+    private int placeOf(NodeId origin) {
+        int low = 0;
+        int high = reports.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            int order = reports.get(middle).origin().compareTo(origin);
+            if (order == 0) {
+                return middle;
+            }
+            if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return -low - 1;
+    }
+
+    /// The bucket of a node among `count` buckets, a power of two.
+    static int indexOf(NodeId origin, int count) {
+        return (int) mix(origin.bits()) & (count - 1);
+    }
+
+    static long hashOf(DatedReport known) {
+        Version version = known.report().version();
+        long hash = mix(known.origin().bits());
+        hash = mix(hash ^ version.generation());
+        hash = mix(hash ^ version.boot());
+        return mix(hash ^ version.number());
+    }
+
+    /// Source: Stafford's variant 13 of MurmurHash3's finaliser, as in SplitMix64 (Steele, Lea, Flood, 2014).
+    private static long mix(long value) {
+        long mixed = value + GOLDEN;
+        mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
+        mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
+        return mixed ^ (mixed >>> 31);
+    }
+}

@@ -1,0 +1,248 @@
+package io.murmur.cluster.gossip;
+
+import io.murmur.cluster.gossip.message.AgedReport;
+import io.murmur.cluster.gossip.message.BucketHashes;
+import io.murmur.cluster.gossip.message.GossipMessage;
+import io.murmur.cluster.gossip.message.GossipMessage.Delta;
+import io.murmur.cluster.gossip.message.GossipMessage.Digest;
+import io.murmur.cluster.gossip.message.GossipMessage.Summary;
+import io.murmur.cluster.gossip.message.NodeCondition;
+import io.murmur.cluster.gossip.message.Report;
+import io.murmur.cluster.gossip.message.ReportVersion;
+import io.murmur.cluster.gossip.message.Version;
+import io.murmur.machine.Machine;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/// The gossip of a node: spreads reports about this node, and collects those about others. Not thread-safe.
+///
+/// Each round it opens an exchange with random other nodes. The first message contains a hash of all known reports,
+/// and the newest reports. The exchange continues in one of three ways:
+///
+/// - summary -> empty delta, if both nodes know the same reports;
+/// - summary -> summary with the other node's newest reports and hashes of buckets, if both know the same reports
+///   after that;
+/// - summary -> summary -> digest of the differing buckets -> delta with a list of wanted reports -> delta.
+///
+/// So new reports travel in the first two messages. Buckets find the reports that were missed because of lost messages
+/// or absences. An exchange leaves no state except its start time, so lost, late or duplicate messages do no harm.
+public final class GossipMachine implements Machine<GossipInput, Void> {
+
+    private final NodeId self;
+    private final GossipSettings settings;
+    private final RandomGenerator random;
+    private final OwnReports own;
+    private final RoundTrips trips = new RoundTrips();
+    private final ReportSelection pages;
+    private final RecentReports news = new RecentReports();
+    private Members members;
+    private GossipTable table;
+    private long correlation;
+
+    /// The identity of the process.
+    ///
+    /// @param boot random for each start of the process
+    public record Identity(NodeId node, long boot) {}
+
+    /// @param known reports from before: those of this process are continued, those of earlier processes of this node
+    ///     are superseded
+    public GossipMachine(
+            Identity identity, Members members, GossipTable known, GossipSettings settings, RandomGenerator random) {
+        this.self = identity.node();
+        this.members = members;
+        this.table = known;
+        this.settings = settings;
+        this.random = random;
+        DatedReport past = known.of(self);
+        this.own = new OwnReports(identity, past == null ? null : past.report(), settings);
+        this.pages = new ReportSelection(settings.reportBytesMax(), random);
+        this.correlation = random.nextLong();
+    }
+
+    /// All known reports, including the one about this node. Immutable, and so usable by any thread.
+    public GossipTable table() {
+        return table;
+    }
+
+    @Override
+    public void on(GossipInput input, Now now, Outputs<Void> out) {
+        switch (input) {
+            case GossipInput.Ticked(var condition) -> tick(condition, now, out);
+            case GossipInput.Told(var from, var message) -> told(from, message, now, out);
+            case GossipInput.MembersChanged(var next) -> {
+                members = next;
+                trips.keep(next);
+                table = table.keeping(next);
+            }
+        }
+    }
+
+    private void tick(NodeCondition condition, Now now, Outputs<Void> out) {
+        news.tick();
+        Report report = own.tick(condition, trips, members.count());
+        if (report != null) {
+            change(table.with(new DatedReport(report, now.nanos())), self);
+        }
+        for (NodeId peer : drawPeers()) {
+            correlation++;
+            trips.opened(correlation, peer, now);
+            out.send(peer, summary(correlation, BucketHashes.NONE, List.of(), now));
+        }
+    }
+
+    private Set<NodeId> drawPeers() {
+        Set<NodeId> peers = new TreeSet<>();
+        int others = members.count() - (members.contains(self) ? 1 : 0);
+        while (peers.size() < Math.min(settings.fanout(), others)) {
+            NodeId peer = members.at(random.nextInt(members.count()));
+            if (!peer.equals(self)) {
+                peers.add(peer);
+            }
+        }
+        return peers;
+    }
+
+    /// @param heard reports that the other node has just sent, and does not need
+    private Summary summary(long exchange, BucketHashes buckets, List<AgedReport> heard, Now now) {
+        return new Summary(exchange, table.hash(), buckets, news.toTell(table, heard, now));
+    }
+
+    private static List<ReportVersion> headings(List<DatedReport> reports) {
+        return reports.stream()
+                .map(known -> new ReportVersion(known.origin(), known.report().version()))
+                .toList();
+    }
+
+    private void told(NodeId from, GossipMessage message, Now now, Outputs<Void> out) {
+        if (!members.contains(from) || from.equals(self)) {
+            return;
+        }
+        trips.answered(message.correlation(), from, now);
+        switch (message) {
+            case Summary summary -> {
+                summary.fresh().forEach(report -> learn(report, now));
+                answer(from, summary, now, out);
+            }
+            case Digest digest -> out.send(from, answer(digest, now));
+            case Delta delta -> {
+                delta.reports().forEach(report -> learn(report, now));
+                if (!delta.wanted().isEmpty()) {
+                    out.send(from, new Delta(delta.correlation(), wanted(delta, now), List.of()));
+                }
+            }
+        }
+        Report again = own.again();
+        if (again != null) {
+            change(table.with(new DatedReport(again, now.nanos())), self);
+        }
+    }
+
+    private void answer(NodeId to, Summary summary, Now now, Outputs<Void> out) {
+        boolean differs = summary.hash() != table.hash();
+        if (!summary.isOpening()) {
+            if (differs) {
+                out.send(to, differing(summary, summary.buckets().count()));
+            }
+        } else if (differs) {
+            BucketHashes buckets = table.hashes(table.bucketCount());
+            out.send(to, summary(summary.correlation(), buckets, summary.fresh(), now));
+        } else {
+            out.send(to, new Delta(summary.correlation(), List.of(), List.of()));
+        }
+    }
+
+    private Digest differing(Summary summary, int count) {
+        BucketHashes mine = table.hashes(count);
+        List<Integer> differing = new ArrayList<>();
+        for (int bucket = 0; bucket < count; bucket++) {
+            if (!mine.agreesWith(summary.buckets(), bucket)) {
+                differing.add(bucket);
+            }
+        }
+        if (differing.isEmpty()) {
+            // Two hashes of 32 bits may be equal by chance. Adding a random bucket finds such a difference in some
+            // later round.
+            differing.add(random.nextInt(count));
+        }
+        TreeSet<Integer> chosen = new TreeSet<>();
+        List<ReportVersion> headings = new ArrayList<>();
+        for (Integer bucket : pages.shuffled(differing)) {
+            List<DatedReport> reports = table.bucket(bucket, count);
+            int bytes = (headings.size() + reports.size()) * ReportVersion.BYTES_MAX;
+            if (chosen.isEmpty() || bytes <= settings.messageBytesMax()) {
+                chosen.add(bucket);
+                headings.addAll(headings(reports));
+            }
+        }
+        return new Digest(summary.correlation(), count, List.copyOf(chosen), headings);
+    }
+
+    private Delta answer(Digest digest, Now now) {
+        TreeMap<NodeId, Version> theirs = new TreeMap<>();
+        digest.headings().forEach(heading -> theirs.put(heading.origin(), heading.version()));
+        List<DatedReport> newer = new ArrayList<>();
+        for (Integer bucket : digest.buckets()) {
+            for (DatedReport known : table.bucket(bucket, digest.count())) {
+                Version version = theirs.get(known.origin());
+                if (version == null || known.report().version().compareTo(version) > 0) {
+                    newer.add(known);
+                }
+            }
+        }
+        List<NodeId> wanted = new ArrayList<>();
+        theirs.forEach((origin, version) -> {
+            if (isMissing(origin, version)) {
+                wanted.add(origin);
+            }
+        });
+        int wantedMax = settings.wantedBytesMax() / Long.BYTES;
+        return new Delta(digest.correlation(), pages.of(newer, now), pages.draw(wanted, wantedMax));
+    }
+
+    private boolean isMissing(NodeId origin, Version version) {
+        if (origin.equals(self)) {
+            own.heard(version);
+            return false;
+        }
+        DatedReport mine = table.of(origin);
+        return members.contains(origin)
+                && (mine == null || version.compareTo(mine.report().version()) > 0);
+    }
+
+    private List<AgedReport> wanted(Delta delta, Now now) {
+        List<DatedReport> reports = new ArrayList<>();
+        for (NodeId origin : delta.wanted()) {
+            DatedReport known = table.of(origin);
+            if (known != null) {
+                reports.add(known);
+            }
+        }
+        return pages.of(reports, now);
+    }
+
+    private void learn(AgedReport told, Now now) {
+        DatedReport known = DatedReport.of(told, now);
+        if (known.origin().equals(self)) {
+            own.heard(told.report().version());
+        } else if (members.contains(known.origin())) {
+            boolean compares = settings.safeguards().has(Safeguard.NEWEST_REPORT_WINS);
+            change(compares ? table.with(known) : table.put(known), known.origin());
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A table that learns nothing stays the same object.
+    private void change(GossipTable next, NodeId origin) {
+        if (next != table) {
+            table = next;
+            news.learnt(origin);
+        }
+    }
+}

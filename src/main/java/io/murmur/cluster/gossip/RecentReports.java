@@ -1,0 +1,56 @@
+package io.murmur.cluster.gossip;
+
+import io.murmur.cluster.gossip.message.AgedReport;
+import io.murmur.cluster.gossip.message.Version;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The nodes about which something was learnt recently. Other nodes probably lack these reports. Mutable, owned by one
+/// [GossipMachine].
+final class RecentReports {
+
+    /// After this number of rounds almost every node has a report. The others find it by comparing hashes.
+    private static final int ROUNDS = 8;
+
+    /// Maximum size of reports sent without a request.
+    private static final int BYTES_MAX = 1_024;
+
+    private final LinkedHashMap<NodeId, Long> learntInRound = new LinkedHashMap<>();
+    private long round;
+
+    void tick() {
+        round++;
+        while (!learntInRound.isEmpty() && learntInRound.firstEntry().getValue() < round - ROUNDS) {
+            learntInRound.pollFirstEntry();
+        }
+    }
+
+    void learnt(NodeId origin) {
+        learntInRound.putLast(origin, round);
+    }
+
+    /// The reports, the most recent first, without those that the other node has just sent.
+    List<AgedReport> toTell(GossipTable table, List<AgedReport> heard, Now now) {
+        TreeMap<NodeId, Version> known = new TreeMap<>();
+        heard.forEach(told -> known.put(told.report().origin(), told.report().version()));
+        List<AgedReport> telling = new ArrayList<>();
+        int bytes = 0;
+        for (Map.Entry<NodeId, Long> each : learntInRound.sequencedEntrySet().reversed()) {
+            DatedReport mine = table.of(each.getKey());
+            if (mine != null && !mine.report().version().equals(known.get(each.getKey()))) {
+                AgedReport report = mine.toTell(now);
+                bytes += report.bytesMax();
+                if (bytes > BYTES_MAX) {
+                    break;
+                }
+                telling.add(report);
+            }
+        }
+        return telling;
+    }
+}

@@ -1,0 +1,119 @@
+package io.murmur.cluster.gossip.message;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/// The messages of a gossip exchange. The node that opens it with a summary chooses the `correlation` of all its
+/// messages.
+public sealed interface GossipMessage extends Message {
+
+    /// Identifies the exchange.
+    long correlation();
+
+    /// Describes all reports that the sender knows.
+    ///
+    /// @param hash of all reports, including `fresh`
+    /// @param buckets hashes of buckets in an answer; [BucketHashes#NONE] in the first message
+    /// @param fresh recent reports that the receiver probably lacks
+    record Summary(long correlation, long hash, BucketHashes buckets, List<AgedReport> fresh) implements GossipMessage {
+        public Summary {
+            fresh = List.copyOf(fresh);
+        }
+
+        /// Whether this message opens an exchange.
+        public boolean isOpening() {
+            return buckets.count() == 0;
+        }
+
+        public void writeTo(BytesWriter out) {
+            buckets.writeTo(out.i64(correlation).i64(hash));
+            out.varint(fresh.size());
+            fresh.forEach(report -> report.writeTo(out));
+        }
+
+        /// Decodes it.
+        ///
+        /// @throws MalformedBytes when the bytes are not a summary
+        public static Summary readFrom(BytesReader in) {
+            return new Summary(
+                    in.i64(),
+                    in.i64(),
+                    BucketHashes.readFrom(in),
+                    list(in, AgedReport.BYTES_MIN, AgedReport::readFrom));
+        }
+    }
+
+    /// Lists the versions of all reports in some buckets.
+    ///
+    /// @param count number of buckets, a power of two
+    /// @param buckets the listed buckets, sorted
+    record Digest(long correlation, int count, List<Integer> buckets, List<ReportVersion> headings)
+            implements GossipMessage {
+        public Digest {
+            buckets = List.copyOf(buckets);
+            headings = List.copyOf(headings);
+        }
+
+        public void writeTo(BytesWriter out) {
+            out.i64(correlation).varint(count).varint(buckets.size());
+            buckets.forEach(out::varint);
+            out.varint(headings.size());
+            headings.forEach(heading -> heading.writeTo(out));
+        }
+
+        /// Decodes it.
+        ///
+        /// @throws MalformedBytes when the bytes are not a digest
+        public static Digest readFrom(BytesReader in) {
+            long correlation = in.i64();
+            int count = in.count(BucketHashes.BUCKETS_MAX);
+            BucketHashes.checkCount(count);
+            List<Integer> buckets = list(in, 1, from -> from.count(BucketHashes.BUCKETS_MAX));
+            for (int i = 0; i < buckets.size(); i++) {
+                if (buckets.get(i) >= count || (i > 0 && buckets.get(i) <= buckets.get(i - 1))) {
+                    throw new MalformedBytes("the buckets of a digest are not ascending numbers below " + count);
+                }
+            }
+            return new Digest(correlation, count, buckets, list(in, ReportVersion.BYTES_MIN, ReportVersion::readFrom));
+        }
+    }
+
+    /// Contains reports that the receiver lacks, and names the nodes whose reports the sender wants.
+    record Delta(long correlation, List<AgedReport> reports, List<NodeId> wanted) implements GossipMessage {
+        public Delta {
+            reports = List.copyOf(reports);
+            wanted = List.copyOf(wanted);
+        }
+
+        public void writeTo(BytesWriter out) {
+            out.i64(correlation).varint(reports.size());
+            reports.forEach(report -> report.writeTo(out));
+            out.varint(wanted.size());
+            wanted.forEach(node -> out.i64(node.bits()));
+        }
+
+        /// Decodes it.
+        ///
+        /// @throws MalformedBytes when the bytes are not a delta
+        public static Delta readFrom(BytesReader in) {
+            long correlation = in.i64();
+            List<AgedReport> reports = list(in, AgedReport.BYTES_MIN, AgedReport::readFrom);
+            return new Delta(correlation, reports, list(in, Long.BYTES, from -> new NodeId(from.i64())));
+        }
+    }
+
+    private static <T> List<T> list(BytesReader in, int bytesMin, Function<BytesReader, T> reader) {
+        int count = in.count(in.remaining() / bytesMin);
+        List<T> all = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            all.add(reader.apply(in));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,23 @@
+package io.murmur.cluster.gossip.message;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.NodeId;
+
+/// Which report of `origin` somebody has.
+public record ReportVersion(NodeId origin, Version version) {
+
+    /// So many bytes it takes at most.
+    public static final int BYTES_MAX = Long.BYTES + Version.BYTES_MAX;
+
+    static final int BYTES_MIN = Long.BYTES + Version.BYTES_MIN;
+
+    void writeTo(BytesWriter out) {
+        out.i64(origin.bits());
+        version.writeTo(out);
+    }
+
+    static ReportVersion readFrom(BytesReader in) {
+        return new ReportVersion(new NodeId(in.i64()), Version.readFrom(in));
+    }
+}

@@ -1,0 +1,5 @@
+/// The messages of gossip and their encoding (`src/docs/formats.md`, "Gossip").
+@NullMarked
+package io.murmur.cluster.gossip.message;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,322 @@
+package io.murmur.cluster.membership;
+
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
+import io.murmur.cluster.bootstrap.heartbeat.Contact;
+import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
+import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
+import io.murmur.cluster.bootstrap.heartbeat.HeartbeatCheck;
+import io.murmur.cluster.bootstrap.heartbeat.HeartbeatVerdict;
+import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
+import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
+import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.Machine;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The membership of a node in a formed cluster, during the life of one process.
+///
+/// It sends a heartbeat to every other member after each [MembershipLimits#heartbeatMillis], and at once if a
+/// heartbeat asks for an answer or comes from an unknown process. Two processes know each other after two
+/// heartbeats, and know that both directions work after three. Results are published as [MembershipNotice]s.
+///
+/// Unsettled -> settled, once: every other member hears this process, or at least one does and
+/// [MembershipLimits#unreachableMillis] have passed ([StartConfirmation]). Until then this node's replicas neither
+/// answer nor acknowledge: another member may know that this data directory is an old copy, or the copy of a node that
+/// still runs.
+public final class MembershipMachine implements Machine<MembershipInput, Void> {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long MEMORIES_MILLIS = 5_000;
+
+    private final Introduction self;
+
+    private final ClientEndpoints endpoints;
+    private final MembershipLimits limits;
+
+    private final ClockGuard clockGuard;
+    private final MedianClock middleClock;
+    private final StartConfirmation confirmation;
+    private final RefusalLog refusals = new RefusalLog();
+    /// All other members.
+    private final Map<NodeId, PeerState> peers = new LinkedHashMap<>();
+
+    private FormedCluster formed;
+    private HeartbeatCheck check;
+    private boolean joined;
+    private boolean mayForm;
+    private long heartbeatDueAt;
+    private long inputAt;
+    private long clocksCountFrom;
+    private OwnProgress dataDirectory;
+    private boolean settled;
+    private boolean wasHeard;
+    private boolean mayBeAlone;
+    private long settledAt;
+    private PeerProgressTable saved;
+    private long savedAt;
+    private @Nullable MembershipView published;
+
+    /// @param self this process
+    /// @param formed its cluster
+    /// @param endpoints addresses of this node for clients
+    /// @param memories what an earlier process of this node stored about the others
+    /// @param safeguards all of them, except in tests
+    public MembershipMachine(
+            Introduction self,
+            FormedCluster formed,
+            ClientEndpoints endpoints,
+            PeerProgressTable memories,
+            MembershipLimits limits,
+            Safeguards safeguards) {
+        Invariant.check(
+                self.name().equals(formed.nameOf(self.node())),
+                () -> "node " + self.name() + " with id " + self.node() + " is not in its cluster");
+        Invariant.check(self.boot() != Contact.NOBODY, "no process has the boot that means nobody");
+        this.self = self;
+        this.formed = formed;
+        this.endpoints = endpoints;
+        this.limits = limits;
+        this.dataDirectory = new OwnProgress(DataDirectoryStarts.NONE, 0, false);
+        this.saved = memories;
+        this.check = new HeartbeatCheck(self, formed);
+        this.clockGuard = new ClockGuard(limits.guardMillis());
+        this.middleClock = new MedianClock(limits);
+        this.confirmation = new StartConfirmation(safeguards);
+        for (FormedCluster.Member member : formed.members()) {
+            if (!member.node().equals(self.node())) {
+                peers.put(member.node(), new PeerState(member, self.boot(), memories.of(member.node()), limits));
+            }
+        }
+    }
+
+    @Override
+    public void on(MembershipInput input, Now now, Outputs<Void> out) {
+        Invariant.check(
+                (published == null) == input instanceof MembershipInput.Started, "membership starts first, and once");
+        noticeStall(now);
+        switch (input) {
+            case MembershipInput.Started(var own) -> start(own, now, out);
+            case MembershipInput.HeartbeatHeard(var heartbeat, var senderWallMillis) ->
+                hear(heartbeat, senderWallMillis, now, out);
+            case MembershipInput.FramesHeard(var senders) -> senders.forEach(sender -> frameHeard(sender, now));
+            case MembershipInput.ProcessEnded(var node, var boot) -> end(node, boot);
+            case MembershipInput.EpochChanged(var later) -> follow(later, now, out);
+            case MembershipInput.TransportChanged(var isJoined) -> joined = isJoined;
+            case MembershipInput.Ticked(var own, var isAllowed) -> {
+                mayBeAlone = isAllowed;
+                tick(own, now, out);
+            }
+        }
+        settle(now, out);
+        judgeTransport(now, out);
+        publishChange(now, out);
+    }
+
+    private void start(OwnProgress own, Now now, Outputs<Void> out) {
+        dataDirectory = own;
+        settledAt = now.nanosAfterMillis(limits.unreachableMillis());
+        savedAt = now.nanos();
+        clocksCountFrom = now.nanos();
+        middleClock.begin(now);
+        greetAll(now, out);
+        if (!peers.isEmpty()) {
+            List<String> names =
+                    peers.values().stream().map(peer -> peer.member().name()).toList();
+            out.publish(new TransportNotice.JoinTransport(names));
+        }
+    }
+
+    /// If this process was stopped for a while, messages have been waiting, and are older than they look. The
+    /// others were not silent, and their clocks are not behind. So nothing is judged before the waiting messages
+    /// are handled.
+    private void noticeStall(Now now) {
+        long nanos = now.nanos() - inputAt;
+        if (published != null && nanos > limits.stallMillis() * NANOS_PER_MILLI) {
+            peers.values().forEach(peer -> peer.forgiveSilence(nanos));
+            settledAt += nanos;
+            clocksCountFrom = now.nanosAfterMillis(limits.heartbeatMillis());
+        }
+        inputAt = now.nanos();
+    }
+
+    private void follow(FormedCluster later, Now now, Outputs<Void> out) {
+        formed = later;
+        check = new HeartbeatCheck(self, later);
+        peers.keySet().retainAll(later.nodes());
+        for (FormedCluster.Member member : later.members()) {
+            if (!member.node().equals(self.node()) && !peers.containsKey(member.node())) {
+                PeerState peer = new PeerState(member, self.boot(), saved.of(member.node()), limits);
+                peers.put(member.node(), peer);
+                greet(peer, now, out);
+            }
+        }
+    }
+
+    private void hear(Heartbeat heartbeat, long senderWallMillis, Now now, Outputs<Void> out) {
+        NodeId sender = heartbeat.self().node();
+        PeerState peer = peers.get(sender);
+        switch (judge(heartbeat, peer, now)) {
+            case HeartbeatVerdict.Accepted _ -> {
+                // A heartbeat of this process itself, from an address that leads back to this node, is ignored.
+                if (peer != null) {
+                    accept(peer, heartbeat, senderWallMillis, now, out);
+                }
+            }
+            case HeartbeatVerdict.Refused refused -> {
+                if (peer != null && refused.reason() == HeartbeatVerdict.Reason.COPIED_VOLUME) {
+                    peer.suspect(refused);
+                } else if (heartbeat.epoch() <= formed.epoch()
+                        || !heartbeat.cluster().equals(formed.cluster())) {
+                    // Else the sender may be a member in an epoch that this node is about to learn.
+                    report(sender, refused, now, out);
+                }
+            }
+        }
+    }
+
+    private HeartbeatVerdict judge(Heartbeat heartbeat, @Nullable PeerState peer, Now now) {
+        return peer == null
+                ? check.judge(heartbeat, null, PeerProgress.NOTHING)
+                : check.judge(heartbeat, peer.known(now), peer.remembered());
+    }
+
+    private void accept(PeerState peer, Heartbeat heartbeat, long senderWallMillis, Now now, Outputs<Void> out) {
+        boolean fresh = peer.accept(heartbeat, senderWallMillis, now);
+        HeartbeatVerdict.Refused copied = peer.takeSuspicion();
+        if (copied != null) {
+            report(heartbeat.self().node(), copied, now, out);
+        }
+        PeerProgress ours = heartbeat.contact().remembers();
+        if (ours.contradicts(self, dataDirectory)) {
+            out.publish(new OldCopyRestored("node " + heartbeat.self().name() + " remembers writes up to "
+                    + ours.synced() + " that this node's data directory lacks: it was put back to an older state"));
+        }
+        if (fresh) {
+            // The clock must be compared before the member counts as reachable, since expiry depends on it.
+            middleClock.compare(peers.values(), now);
+        }
+        if (fresh || heartbeat.contact().answer()) {
+            greet(peer, now, out);
+        }
+    }
+
+    private void report(NodeId sender, HeartbeatVerdict.Refused refused, Now now, Outputs<Void> out) {
+        if (refusals.isWorthSaying(sender, refused.reason(), now)) {
+            out.publish(new HeartbeatRefused(sender, refused.reason(), refused.sentence()));
+        }
+    }
+
+    private void frameHeard(NodeId sender, Now now) {
+        PeerState peer = peers.get(sender);
+        if (peer != null) {
+            peer.frameHeard(now);
+        }
+    }
+
+    private void end(NodeId node, long boot) {
+        PeerState peer = peers.get(node);
+        if (peer != null) {
+            peer.end(boot);
+        }
+    }
+
+    private void tick(OwnProgress own, Now now, Outputs<Void> out) {
+        dataDirectory = own;
+        if (now.hasReached(heartbeatDueAt)) {
+            greetAll(now, out);
+        }
+        if (now.hasReached(clocksCountFrom)) {
+            clockGuard.judge(peers.values(), now);
+        }
+        middleClock.judge(peers.values(), now);
+        if (now.nanos() - savedAt >= MEMORIES_MILLIS * NANOS_PER_MILLI) {
+            saveMemories(now, out);
+        }
+    }
+
+    private void saveMemories(Now now, Outputs<Void> out) {
+        savedAt = now.nanos();
+        TreeMap<NodeId, PeerProgress> remembered = new TreeMap<>();
+        peers.forEach((node, peer) -> remembered.put(node, peer.remembered()));
+        PeerProgressTable memories = new PeerProgressTable(remembered);
+        if (!memories.equals(saved)) {
+            saved = memories;
+            out.publish(memories);
+        }
+    }
+
+    private void settle(Now now, Outputs<Void> out) {
+        if (settled) {
+            return;
+        }
+        // Who knows a later epoch confirms nothing: this node may have more replicas than it knows, or none.
+        Predicate<PeerState> confirms = peer -> peer.hasHeardUs() && peer.epoch() <= formed.epoch();
+        boolean byAll = peers.values().stream().allMatch(confirms);
+        wasHeard |= peers.values().stream().anyMatch(confirms);
+        if (confirmation.isGiven(byAll, wasHeard, now.hasReached(settledAt), mayBeAlone)) {
+            settled = true;
+            // From now on other members count this node's replicas.
+            greetAll(now, out);
+        }
+    }
+
+    private void greetAll(Now now, Outputs<Void> out) {
+        heartbeatDueAt = now.nanosAfterMillis(limits.pauseMillis());
+        peers.values().forEach(peer -> greet(peer, now, out));
+    }
+
+    private void greet(PeerState peer, Now now, Outputs<Void> out) {
+        Contact contact = new Contact(!peer.isKnown(), joined, peer.heardBoot(now), peer.remembered());
+        OwnProgress report = dataDirectory.answeringIf(settled);
+        out.send(
+                peer.member().node(),
+                new Heartbeat(formed.cluster(), self, formed.epoch(), endpoints, report, contact));
+    }
+
+    /// Only the node with the lowest name may found the Pekko cluster, and only while no other member is in one. So
+    /// there is never a second Pekko cluster.
+    private void judgeTransport(Now now, Outputs<Void> out) {
+        boolean lowest = formed.members().getFirst().node().equals(self.node());
+        boolean may = lowest && !joined && peers.values().stream().allMatch(peer -> peer.isSurelyOutside(now));
+        if (may && !mayForm) {
+            out.publish(new TransportNotice.MayFormTransport());
+        }
+        mayForm = may;
+    }
+
+    private void publishChange(Now now, Outputs<Void> out) {
+        List<MemberView> members = new ArrayList<>(peers.size() + 1);
+        for (FormedCluster.Member member : formed.members()) {
+            PeerState peer = peers.get(member.node());
+            members.add(
+                    peer == null
+                            ? new MemberView(
+                                    self.node(),
+                                    self.name(),
+                                    self,
+                                    true,
+                                    endpoints,
+                                    joined,
+                                    dataDirectory.answeringIf(settled).answers())
+                            : peer.view(now));
+        }
+        MembershipView last = published;
+        MembershipView next = new MembershipView(
+                last == null ? 1 : last.version() + 1, members, clockGuard.verdict(), middleClock.time(), settled);
+        if (last == null || !last.saysTheSameAs(next)) {
+            published = next;
+            out.publish(next);
+        }
+    }
+}

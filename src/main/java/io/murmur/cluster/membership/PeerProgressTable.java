@@ -1,0 +1,56 @@
+package io.murmur.cluster.membership;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
+import io.murmur.machine.NodeId;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// What this node knows of the progress of other data directories. It is stored, because after a restart of all nodes
+/// it may be the only proof that a data directory is an old copy. Entries may be outdated, but are never too high.
+public record PeerProgressTable(SortedMap<NodeId, PeerProgress> byNode) implements MembershipNotice {
+
+    public static final PeerProgressTable NONE = new PeerProgressTable(new TreeMap<>());
+
+    private static final int FORMAT = 1;
+
+    public PeerProgressTable {
+        byNode = Collections.unmodifiableSortedMap(new TreeMap<>(byNode));
+    }
+
+    PeerProgress of(NodeId node) {
+        return byNode.getOrDefault(node, PeerProgress.NOTHING);
+    }
+
+    public byte[] encode() {
+        BytesWriter out = new BytesWriter(128);
+        out.u8(FORMAT).varint(byNode.size());
+        for (Map.Entry<NodeId, PeerProgress> each : byNode.entrySet()) {
+            out.i64(each.getKey().bits());
+            each.getValue().writeTo(out);
+        }
+        return out.toByteArray();
+    }
+
+    /// Decodes a table.
+    ///
+    /// @throws MalformedBytes when the bytes are not a table
+    public static PeerProgressTable decode(byte[] bytes) {
+        BytesReader in = new BytesReader(bytes);
+        int format = in.u8();
+        if (format != FORMAT) {
+            throw new MalformedBytes(
+                    "memories of data directories of format " + format + " are not known to this version");
+        }
+        SortedMap<NodeId, PeerProgress> read = new TreeMap<>();
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            read.put(new NodeId(in.i64()), PeerProgress.readFrom(in));
+        }
+        in.expectEnd();
+        return new PeerProgressTable(read);
+    }
+}

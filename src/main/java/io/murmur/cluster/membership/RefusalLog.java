@@ -1,0 +1,30 @@
+package io.murmur.cluster.membership;
+
+import io.murmur.cluster.bootstrap.heartbeat.HeartbeatVerdict;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// Decides which refusals are logged: one for each process and reason within [#PAUSE_MILLIS], and at most [#PLACES] in
+/// total, so that invented ids cannot fill the log.
+final class RefusalLog {
+
+    static final long PAUSE_MILLIS = 10_000;
+    static final int PLACES = 128;
+
+    private record Entry(NodeId node, HeartbeatVerdict.Reason reason) {}
+
+    /// When each refusal may be logged again, the earliest first.
+    private final Map<Entry, Long> silentUntil = new LinkedHashMap<>();
+
+    boolean isWorthSaying(NodeId node, HeartbeatVerdict.Reason reason, Now now) {
+        Iterator<Long> oldest = silentUntil.values().iterator();
+        while (oldest.hasNext() && now.hasReached(oldest.next())) {
+            oldest.remove();
+        }
+        return silentUntil.size() < PLACES
+                && silentUntil.putIfAbsent(new Entry(node, reason), now.nanosAfterMillis(PAUSE_MILLIS)) == null;
+    }
+}

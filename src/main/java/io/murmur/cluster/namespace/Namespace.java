@@ -1,0 +1,99 @@
+package io.murmur.cluster.namespace;
+
+import io.murmur.machine.Invariant;
+import java.util.Locale;
+
+/// The settings of a namespace. They are the same on every node of the cluster.
+///
+/// @param name the prefix of its keys, before the first `:`
+/// @param writeQuorum W, the number of replicas that must hold a write durably before it is acknowledged
+/// @param readQuorum R, the number of replicas that a read asks
+/// @param conflict how concurrent writes are shown
+/// @param synced whether "durable" means synced to the disk (`fsync`) or written to the kernel (`os`)
+/// @param protocol synchronous or asynchronous replication
+/// @param repair how reads repair replicas that are behind
+/// @param sloppy whether other nodes take the place of unreachable replicas (sloppy quorum)
+/// @param together with [ReplicationProtocol#RAFT], whether one leader has all keys, so that a command or
+///     transaction may use any of them. Else they are spread over the cluster, and those of one command must share
+///     a slot
+public record Namespace(
+        String name,
+        int writeQuorum,
+        int readQuorum,
+        ConflictRule conflict,
+        boolean synced,
+        ReplicationProtocol protocol,
+        ReadRepair repair,
+        boolean sloppy,
+        boolean together) {
+
+    /// A namespace in which replicas merge what they hold.
+    public Namespace(
+            String name,
+            int writeQuorum,
+            int readQuorum,
+            ConflictRule conflict,
+            boolean synced,
+            ReplicationProtocol protocol,
+            ReadRepair repair,
+            boolean sloppy) {
+        this(name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy, false);
+        Invariant.check(protocol != ReplicationProtocol.RAFT, "replicas of raft namespaces do not merge");
+    }
+
+    /// A namespace in which one replica leads.
+    ///
+    /// @param majority of the replicas
+    public static Namespace led(String name, int majority, boolean together) {
+        return new Namespace(
+                name,
+                majority,
+                majority,
+                ConflictRule.SIBLINGS,
+                true,
+                ReplicationProtocol.RAFT,
+                ReadRepair.BLOCKING,
+                false,
+                together);
+    }
+
+    /// Whether one replica leads, and decides the order of commands.
+    public boolean isLed() {
+        return protocol == ReplicationProtocol.RAFT;
+    }
+
+    /// The name with the protocol, for messages.
+    public String described() {
+        return name + " (protocol = " + protocol.name().toLowerCase(Locale.ROOT) + ")";
+    }
+
+    /// How an error ends that a command gets because its key is in this namespace.
+    public String sentenceForErrors() {
+        return "The key is in the namespace " + described() + ".";
+    }
+
+    /// Whether a write is sent to other replicas before it is acknowledged. With asynchronous replication that is
+    /// the case only if W is greater than 1.
+    ///
+    /// @param replicas W of the write
+    public boolean pushes(int replicas) {
+        return switch (protocol) {
+            // A write may still be under way when its namespace gets a leader. Replicas refuse it then.
+            case ACTIVE, RAFT -> true;
+            case PASSIVE -> replicas > 1;
+        };
+    }
+
+    /// As [#asksAllOfTries(int)], with the write quorum of the namespace.
+    public boolean asksAllOfTries() {
+        return asksAllOfTries(writeQuorum);
+    }
+
+    /// Whether a retried write first looks for an earlier attempt at all replicas. With a small quorum, a single
+    /// replica may have executed it, or may be the only one that a reader asked.
+    ///
+    /// @param replicas W of the write
+    public boolean asksAllOfTries(int replicas) {
+        return Math.min(readQuorum, replicas) == 1;
+    }
+}

@@ -1,0 +1,171 @@
+package io.murmur.cluster.namespace;
+
+import io.murmur.machine.Key;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the namespace of a key by its prefix up to the first `:`. Keys without a configured prefix belong to the
+/// default namespace. A namespace holds in all numbered databases. Immutable.
+public final class Namespaces implements NamespaceSource {
+
+    private static final byte SEPARATOR = ':';
+
+    private final Namespace fallback;
+    private final List<Namespace> named;
+    private final List<Namespace> all;
+    private final List<byte[]> prefixes;
+    private final boolean isChanging;
+    private final List<Integer> groupRanges;
+    private final byte @Nullable [] reservedPrefix;
+    private final int reservedPlace;
+    private final String reserved;
+
+    /// @param fallback the default namespace
+    /// @param named the other namespaces, with distinct names
+    public Namespaces(Namespace fallback, List<Namespace> named) {
+        this(fallback, named, IntStream.rangeClosed(0, named.size()).boxed().toList(), false, null);
+    }
+
+    private Namespaces(
+            Namespace fallback,
+            List<Namespace> named,
+            List<Integer> groupRanges,
+            boolean isChanging,
+            @Nullable String reserved) {
+        this.isChanging = isChanging;
+        this.groupRanges = List.copyOf(groupRanges);
+        this.reserved = reserved == null ? "" : reserved;
+        this.fallback = fallback;
+        this.named = List.copyOf(named);
+        this.all = Stream.concat(Stream.of(fallback), this.named.stream()).toList();
+        this.reservedPlace = all.stream().map(Namespace::name).toList().indexOf(reserved);
+        this.reservedPrefix = reserved == null || reservedPlace >= 0 ? null : prefixOf(reserved);
+        this.prefixes = new ArrayList<>(named.size());
+        for (Namespace namespace : this.named) {
+            prefixes.add(prefixOf(namespace.name()));
+        }
+    }
+
+    private static byte[] prefixOf(String name) {
+        return (name + (char) SEPARATOR).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// The same namespaces while their quorums, or the number of replicas, change.
+    ///
+    /// @param reserved a namespace that is being added or changes its protocol, so that its keys must not be
+    ///     used; null if there is none
+    public Namespaces changing(@Nullable String reserved) {
+        return new Namespaces(fallback, named, groupRanges, true, reserved);
+    }
+
+    /// The same namespaces with other numbers for their Raft groups.
+    ///
+    /// @param ranges see [#groupRangeAt], in the order of [#all]
+    public Namespaces withGroupRanges(List<Integer> ranges) {
+        return new Namespaces(fallback, named, ranges, false, null);
+    }
+
+    /// Which range of numbers the Raft groups of a namespace have. It is the namespace's place in [#all] until a
+    /// protocol changes. A range is never used twice, so new groups cannot meet the logs and rows of earlier ones.
+    public int groupRangeAt(int place) {
+        return groupRanges.get(place);
+    }
+
+    @Override
+    public Namespaces current() {
+        return this;
+    }
+
+    /// Whether some keys must not be used at the moment.
+    public boolean hasReserved() {
+        return !reserved.isEmpty();
+    }
+
+    /// The name of the namespace whose keys must not be used; empty if there is none.
+    public String reserved() {
+        return reserved;
+    }
+
+    /// Whether a key belongs to a namespace that is being added or changes its protocol.
+    public boolean isReserved(Key key) {
+        return reservedPrefix != null
+                ? hasPrefix(key, reservedPrefix)
+                : reservedPlace >= 0 && placeOf(key) == reservedPlace;
+    }
+
+    /// The least W at which a write may have been acknowledged, unless its client asked for less.
+    public int writeQuorumMin() {
+        return isChanging
+                ? 1
+                : all.stream().mapToInt(Namespace::writeQuorum).min().orElse(1);
+    }
+
+    /// The same of W and R.
+    public int quorumMin() {
+        return Math.min(
+                writeQuorumMin(),
+                all.stream().mapToInt(Namespace::readQuorum).min().orElse(1));
+    }
+
+    public Namespace fallback() {
+        return fallback;
+    }
+
+    public List<Namespace> named() {
+        return named;
+    }
+
+    /// Whether any namespace uses sloppy quorums.
+    public boolean anySloppy() {
+        return fallback.sloppy() || named.stream().anyMatch(Namespace::sloppy);
+    }
+
+    /// The greatest write quorum of all sloppy namespaces; 0 if there is none.
+    public int sloppyWriteQuorumMax() {
+        int most = fallback.sloppy() ? fallback.writeQuorum() : 0;
+        for (Namespace namespace : named) {
+            most = Math.max(most, namespace.sloppy() ? namespace.writeQuorum() : 0);
+        }
+        return most;
+    }
+
+    /// The greatest read quorum of all namespaces.
+    public int readQuorumMax() {
+        int most = fallback.readQuorum();
+        for (Namespace namespace : named) {
+            most = Math.max(most, namespace.readQuorum());
+        }
+        return most;
+    }
+
+    /// All namespaces in a fixed order, the default one first.
+    public List<Namespace> all() {
+        return all;
+    }
+
+    @Override
+    public Namespace of(Key key) {
+        return all.get(placeOf(key));
+    }
+
+    /// The place of the key's namespace in [#all].
+    public int placeOf(Key key) {
+        for (int i = 0; i < prefixes.size(); i++) {
+            if (hasPrefix(key, prefixes.get(i))) {
+                return i + 1;
+            }
+        }
+        return 0;
+    }
+
+    private static boolean hasPrefix(Key key, byte[] prefix) {
+        byte[] bytes = key.bytes();
+        int to = key.nameAt() + prefix.length;
+        return bytes.length >= to && Arrays.equals(bytes, key.nameAt(), to, prefix, 0, prefix.length);
+    }
+}

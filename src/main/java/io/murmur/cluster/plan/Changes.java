@@ -1,0 +1,169 @@
+package io.murmur.cluster.plan;
+
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.FormedCluster.Lost;
+import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
+import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
+import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.dialogue.Quorums;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Applies the changes of a draft to the next epoch.
+
+final class Changes {
+
+    private static final int WEIGHT_MAX = 10_000;
+    private static final String ZONE = "[A-Za-z0-9._-]{0,63}";
+
+    private final NextEpoch next;
+
+    private Changes(NextEpoch next) {
+        this.next = next;
+    }
+
+    /// Commits the draft.
+    ///
+    /// @throws PlanRefused when a change is not possible
+    static void commit(NextEpoch next) {
+        Planning.Plan running = next.plan;
+        FormedCluster.Rules wanted = running == null ? next.rules : running.rules();
+        Changes changes = new Changes(next);
+        for (Planning.Change change : next.draft) {
+            FormedCluster.Rules rules = change.rules();
+            if (rules != null && (running != null || !wanted.equals(next.rules))) {
+                throw new PlanRefused("replicas and namespaces change one at a time, and while no other plan runs");
+            }
+            wanted = rules == null ? wanted : rules;
+            changes.apply(change);
+        }
+        if (running == null && !wanted.equals(next.rules)) {
+            // Nothing that was begun with the old quorums alone succeeds from now on.
+            next.sets.replaceAll(set -> new PartitionMap.ReplicaSet(next.last.epoch() + 1, set.nodes(), set.move()));
+        }
+        next.aim(next.draft, wanted);
+        next.draft.clear();
+    }
+
+    private void apply(Planning.Change change) {
+        String name = change.name();
+        switch (change.kind()) {
+            case JOIN -> next.put(waiting(name).in(State.ACTIVE));
+            case LEAVE -> leave(next.member(name));
+            case LOSE -> lose(name, "");
+            case REPLACE -> replace(name, change.value().isEmpty() ? name : change.value());
+            case WEIGHT -> next.put(next.member(name).placed(next.member(name).zone(), weightIn(change.value())));
+            case ZONE ->
+                next.put(next.member(name)
+                        .placed(zoneIn(change.value()), next.member(name).weight()));
+            case ADDRESS -> {
+                Orders.requireFree(change.value(), name, next);
+                next.put(next.member(name).at(change.value(), true));
+            }
+            case REPLICAS, NAMESPACE, BALANCE -> {}
+        }
+    }
+
+    private Member waiting(String name) {
+        Member member = next.members.get(name);
+        if (member == null) {
+            throw new PlanRefused(name + " has not asked to join yet; start it with the address of a member in"
+                    + " murmur.cluster.nodes, and with murmur.cluster.join-token");
+        } else if (member.state() == State.ACTIVE) {
+            throw new PlanRefused(name + activeBecause(name));
+        } else if (!isReachable(member)) {
+            throw new PlanRefused(name + " cannot be reached, so it could not fetch its replicas");
+        }
+        return member;
+    }
+
+    /// A member is active from the commit on, before it has any data.
+    private String activeBecause(String name) {
+        Member before = next.last.member(name);
+        Planning.Plan running = next.last.planning().plan();
+        if (before == null || before.state() != State.ACTIVE) {
+            return " gets its replicas by another change of the draft; murmur plan shows it";
+        }
+        return running != null && running.target().names(before.node())
+                ? " gets its share by the plan that runs; murmur plan watch shows how far that is"
+                : " holds data already; if it lacks its share, plan balance";
+    }
+
+    private boolean isReachable(Member member) {
+        return next.viewpoint.isReachable().test(member.node());
+    }
+
+    private void leave(Member member) {
+        // After an abort a node may wait, and still have rows to hand over.
+        boolean holdsNothing =
+                member.state() == State.WAITING && !next.last.partitionMap().names(member.node());
+        if (holdsNothing && !isReachable(member)) {
+            next.remove(member.name());
+        } else if (isReachable(member)) {
+            next.put(member.in(State.LEAVING));
+        } else {
+            throw new PlanRefused(member.name() + " cannot be reached, so it cannot hand over its data; start it, or"
+                    + " say --lost if its data is gone for good");
+        }
+    }
+
+    private void replace(String name, String heirName) {
+        Member was = lose(name, heirName);
+        if (next.members.containsKey(heirName)) {
+            next.put(waiting(heirName).placed(was.zone(), was.weight()).in(State.ACTIVE));
+        }
+    }
+
+    /// A node that is lost already may get another heir.
+    private Member lose(String name, String heir) {
+        Lost known = next.members.containsKey(name)
+                ? null
+                : next.unclaimed().stream()
+                        .filter(one -> one.was().name().equals(name))
+                        .findFirst()
+                        .orElse(null);
+        Member member = known == null ? next.member(name) : known.was();
+        if (known == null && isReachable(member)) {
+            throw new PlanRefused(name + " is there and holds its data; plan that it leaves, or stop it first");
+        }
+        next.remove(name);
+        next.lost.remove(known);
+        next.lost.add(new Lost(member, heir));
+        requireMajorities(name);
+        return member;
+    }
+
+    /// Without a majority a partition may lack what was acknowledged, and its log can elect nobody.
+    private void requireMajorities(String name) {
+        Set<NodeId> gone = new TreeSet<>();
+        next.lost.forEach(one -> gone.add(one.was().node()));
+        for (PartitionMap.ReplicaSet set : next.sets) {
+            long left =
+                    set.nodes().stream().filter(node -> !gone.contains(node)).count();
+            if (left < set.nodes().size()
+                    && left < Quorums.majorityOf(set.nodes().size())) {
+                throw new PlanRefused("without " + name + " some partitions have " + left + " of "
+                        + set.nodes().size() + " replicas left, which may lack what was acknowledged; bring back its"
+                        + " data directory or a backup, or go on with what is left by murmur recover");
+            }
+        }
+    }
+
+    private static int weightIn(String text) {
+        int weight = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
+        if (weight < 1 || weight > WEIGHT_MAX) {
+            throw new PlanRefused(
+                    "a weight is a whole number from 1 to " + WEIGHT_MAX + "; the usual one is " + Member.USUAL_WEIGHT);
+        }
+        return weight;
+    }
+
+    private static String zoneIn(String text) {
+        if (!text.matches(ZONE)) {
+            throw new PlanRefused("the name of a zone has at most 63 letters, digits, dots, dashes and underscores");
+        }
+        return text;
+    }
+}

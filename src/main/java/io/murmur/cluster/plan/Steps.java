@@ -1,0 +1,151 @@
+package io.murmur.cluster.plan;
+
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
+import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
+import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.ring.Moves;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// What a node proposes by itself to carry out a plan, once it has done its part.
+///
+/// A plan moves replicas first. If it changes the rules, each member then catches up in all its partitions, and a
+/// namespace that is added or changes its protocol is searched for keys. Nodes that were to leave take themselves out,
+/// and the plan ends.
+public final class Steps {
+
+    /// How the outcome of a plan begins that was carried out to its end.
+    public static final String DONE = "The last plan is done: ";
+
+    /// Whether the namespace that is being added, or changes its protocol, has keys.
+    public enum Prefix {
+        UNKNOWN,
+        FREE,
+        USED
+    }
+
+    /// What a node has done.
+    ///
+    /// @param emptyEpoch the last epoch in which it kept nothing for others
+    /// @param prefix as far as it has searched, see [#searches]
+    public record Facts(Moves.Done done, long emptyEpoch, Prefix prefix) {}
+
+    private Steps() {}
+
+    /// Whether a node has to catch up in all its partitions now.
+    public static boolean catchesUpAll(FormedCluster formed, NodeId node) {
+        Planning.Plan plan = formed.planning().plan();
+        return plan != null && plan.awaited().contains(node) && Moves.left(formed.partitionMap(), plan.target()) == 0;
+    }
+
+    /// Whether a node has to search for keys of the reserved namespace. All members refuse them by now.
+    public static boolean searches(FormedCluster formed, NodeId node) {
+        Planning.Plan plan = formed.planning().plan();
+        return plan != null
+                && plan.awaited().isEmpty()
+                && formed.reservedNamespace() != null
+                && formed.nodes().getFirst().equals(node);
+    }
+
+    /// Whether there is anything to do: a plan, or moves that an aborted one has left.
+    public static boolean isDue(FormedCluster formed) {
+        return formed.planning().plan() != null
+                || formed.partitionMap().replicaSets().stream().anyMatch(set -> set.move() != null);
+    }
+
+    /// Whether `self` will be able to take more steps in a moment, which one epoch could carry together: it has not
+    /// caught up in all partitions that come to it, or has none of those while other nodes do.
+    public static boolean awaitsMore(FormedCluster formed, NodeId self, Moves.Done done) {
+        boolean catchesUp = false;
+        boolean othersDo = false;
+        List<PartitionMap.ReplicaSet> sets = formed.partitionMap().replicaSets();
+        for (int partition = 0; partition < sets.size(); partition++) {
+            NodeId node = sets.get(partition).catchingUp();
+            if (self.equals(node)
+                    && !Objects.equals(
+                            sets.get(partition).epoch(), done.caughtUp().get(partition))) {
+                return true;
+            }
+            catchesUp |= self.equals(node);
+            othersDo |= node != null;
+        }
+        return othersDo && !catchesUp;
+    }
+
+    /// The next epoch; null if `self` has nothing to propose.
+    public static @Nullable FormedCluster next(FormedCluster last, Viewpoint viewpoint, NodeId self, Facts facts) {
+        Planning.Plan plan = last.planning().plan();
+        PartitionMap map = last.partitionMap();
+        if (!isDue(last)) {
+            return null;
+        }
+        NextEpoch next = new NextEpoch(last, viewpoint);
+        next.sets = new Moves(map, plan == null ? map : plan.target(), last.lostNodes())
+                .stepsOf(self, facts.done(), plan != null && !plan.isPaused());
+        if (plan != null) {
+            leaveIfEmpty(next, self, facts);
+            List<NodeId> awaited = new ArrayList<>(plan.awaited());
+            awaited.retainAll(last.nodes());
+            // The search for keys asks replicas only. The epoch of each partition is that of the commit, or a later
+            // one.
+            boolean mayHideKeys = last.reservedNamespace() != null && facts.emptyEpoch() < map.epochOf(0);
+            if (catchesUpAll(last, self) && hasCaughtUpAll(map, self, facts) && !mayHideKeys) {
+                awaited.remove(self);
+            }
+            next.plan = plan.awaiting(awaited);
+            endIfDone(next, plan, facts.prefix());
+        }
+        boolean isSame = next.sets.equals(map.replicaSets())
+                && next.members.size() == last.members().size()
+                && Objects.equals(next.plan, plan);
+        return isSame ? null : next.finish();
+    }
+
+    private static void leaveIfEmpty(NextEpoch next, NodeId self, Facts facts) {
+        Member own = next.last.member(self);
+        if (own != null
+                && own.state() == State.LEAVING
+                && facts.emptyEpoch() == next.last.epoch()
+                && !next.last.partitionMap().names(self)) {
+            next.remove(own.name());
+        }
+    }
+
+    private static boolean hasCaughtUpAll(PartitionMap map, NodeId self, Facts facts) {
+        return map.partitionsOf(self).stream()
+                .allMatch(partition -> Long.valueOf(map.epochOf(partition))
+                        .equals(facts.done().caughtUp().get(partition)));
+    }
+
+    private static void endIfDone(NextEpoch next, Planning.Plan plan, Prefix prefix) {
+        boolean waits = Moves.left(next.map(), plan.target()) > 0
+                || !plan.awaited().isEmpty()
+                || !next.unclaimed().isEmpty()
+                || next.members.values().stream().anyMatch(member -> member.state() == State.LEAVING);
+        String reserved = next.last.reservedNamespace();
+        if (waits || (reserved != null && prefix == Prefix.UNKNOWN)) {
+            return;
+        }
+        if (reserved != null && prefix == Prefix.USED) {
+            next.end(
+                    next.rules.has(reserved)
+                            ? "The last plan has failed: the namespace " + reserved
+                                    + " has keys, so it was not changed."
+                            : "The last plan has failed: keys begin with \"" + reserved
+                                    + ":\", so that namespace was not added.");
+        } else {
+            next.rules = plan.rules();
+            next.end(DONE + wordsOf(plan) + ".");
+        }
+    }
+
+    static String wordsOf(Planning.Plan plan) {
+        return plan.changes().stream().map(Planning.Change::toString).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,131 @@
+package io.murmur.cluster.ring;
+
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Determines the order in which clients are sent to the replicas of each partition. It depends on the partition map
+/// alone, so all nodes have the same order.
+///
+/// Clients learn the first replicas as ranges of slots, and some do work for each range, so there should be few ranges.
+/// Consecutive partitions therefore have the same first replica as long as they share one; taking the longest such
+/// range each time gives the fewest ranges. No node is first for more than its share of partitions, as far as the map
+/// allows, which costs a few more ranges.
+///
+/// If a node is unreachable, its partitions go to their second replicas, which are chosen by the same rules. All other
+/// partitions stay where they are.
+public final class ContactOrder {
+
+    private static final int NONE = -1;
+
+    private final List<NodeId> nodes;
+    /// The replicas of each partition, as indexes into the list of nodes.
+    private final int[][] replicas;
+    private final int[] first;
+    private final int[] second;
+
+    private ContactOrder(PartitionMap partitionMap) {
+        this.nodes = partitionMap.nodes();
+        this.replicas = partitionMap.replicaSets().stream()
+                .map(replicas ->
+                        replicas.nodes().stream().mapToInt(nodes::indexOf).toArray())
+                .toArray(int[][]::new);
+        this.first = new int[replicas.length];
+        this.second = new int[replicas.length];
+        Arrays.fill(first, NONE);
+        Arrays.fill(second, NONE);
+        deal(NONE, first);
+        for (int node = 0; node < nodes.size(); node++) {
+            deal(node, second);
+        }
+    }
+
+    /// The ordered replicas of each partition. After the first epoch it is the order of the map itself, so that a move
+    /// changes nothing for other partitions.
+    public static List<List<NodeId>> of(PartitionMap partitionMap) {
+        if (partitionMap.epoch() > 1) {
+            return partitionMap.replicaSets().stream()
+                    .map(PartitionMap.ReplicaSet::nodes)
+                    .toList();
+        }
+        ContactOrder order = new ContactOrder(partitionMap);
+        return IntStream.range(0, order.replicas.length)
+                .mapToObj(order::contactsOf)
+                .toList();
+    }
+
+    private List<NodeId> contactsOf(int partition) {
+        List<NodeId> contacts = new ArrayList<>();
+        contacts.add(nodes.get(first[partition]));
+        if (second[partition] != NONE) {
+            contacts.add(nodes.get(second[partition]));
+        }
+        for (int replica : replicas[partition]) {
+            if (!contacts.contains(nodes.get(replica))) {
+                contacts.add(nodes.get(replica));
+            }
+        }
+        return List.copyOf(contacts);
+    }
+
+    /// Distributes the partitions whose first replica is `lost` among their other replicas.
+    private void deal(int lost, int[] chosen) {
+        int[] partitions = IntStream.range(0, first.length)
+                .filter(partition -> first[partition] == lost)
+                .toArray();
+        int[][] stretches = stretches(partitions);
+        int[] left = shares(partitions.length, lost);
+        for (int i = 0; i < partitions.length; i++) {
+            int partition = partitions[i];
+            int neighbour = firstBefore(partition, lost);
+            long highest = Long.MIN_VALUE;
+            for (int node : replicas[partition]) {
+                long stretch = Math.min(left[node], stretches[i][node]);
+                // If ranges are equally long, the node with the most partitions left to take wins.
+                long rank = node == neighbour && stretch > 0 ? Long.MAX_VALUE : stretch * first.length + left[node];
+                if (node != lost && rank > highest) {
+                    highest = rank;
+                    chosen[partition] = node;
+                }
+            }
+            if (chosen[partition] != NONE) {
+                left[chosen[partition]]--;
+            }
+        }
+    }
+
+    /// The node to which clients of the preceding partition are sent while `lost` is unreachable.
+    private int firstBefore(int partition, int lost) {
+        if (partition == 0) {
+            return NONE;
+        }
+        return first[partition - 1] == lost ? second[partition - 1] : first[partition - 1];
+    }
+
+    /// For each of these partitions and each node: the number of consecutive ones, from this one on, of which the node
+    /// is a replica.
+    private int[][] stretches(int[] partitions) {
+        int[][] stretches = new int[partitions.length][nodes.size()];
+        for (int i = partitions.length - 1; i >= 0; i--) {
+            for (int node : replicas[partitions[i]]) {
+                stretches[i][node] = 1 + (i + 1 < partitions.length ? stretches[i + 1][node] : 0);
+            }
+        }
+        return stretches;
+    }
+
+    private int[] shares(int partitions, int lost) {
+        int[] shares = new int[nodes.size()];
+        int living = lost == NONE ? shares.length : shares.length - 1;
+        int given = 0;
+        for (int node = 0; node < shares.length; node++) {
+            if (node != lost) {
+                shares[node] = partitions / living + (given < partitions % living ? 1 : 0);
+                given++;
+            }
+        }
+        return shares;
+    }
+}

@@ -1,0 +1,156 @@
+package io.murmur.cluster.ring;
+
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The steps by which a partition map becomes another one, a replica of each partition at a time. Pure functions.
+///
+/// Each step is that of one node, which knows that it has done its part: see [Done].
+public final class Moves {
+
+    /// So many partitions come to one node at a time.
+    public static final int AT_ONCE = 16;
+
+    /// What a node has done. Each map has partitions, and the epoch of the partition in which that was done.
+    ///
+    /// @param caughtUp as [PartitionMap.ReplicaSet#catchingUp]
+    /// @param emptied as the leaving node
+    public record Done(Map<Integer, Long> caughtUp, Map<Integer, Long> emptied) {}
+
+    private final PartitionMap map;
+    private final PartitionMap target;
+    private final Set<NodeId> lost;
+    private final long epoch;
+
+    /// @param target where the replicas should be in the end
+    /// @param lost nodes whose data is gone for good
+    public Moves(PartitionMap map, PartitionMap target, Set<NodeId> lost) {
+        this.map = map;
+        this.target = target;
+        this.lost = lost;
+        this.epoch = map.epoch() + 1;
+    }
+
+    /// The lists of the next epoch, after all steps that `self` can take.
+    ///
+    /// @param mayBegin whether further moves begin
+    public List<PartitionMap.ReplicaSet> stepsOf(NodeId self, Done done, boolean mayBegin) {
+        List<PartitionMap.ReplicaSet> sets = new ArrayList<>(map.replicaSets());
+        int room = mayBegin ? AT_ONCE : 0;
+        for (int partition = 0; partition < sets.size(); partition++) {
+            PartitionMap.ReplicaSet next = advanced(partition, self, done);
+            sets.set(partition, next);
+            room -= self.equals(next.catchingUp()) ? 1 : 0;
+        }
+        for (int partition = 0; partition < sets.size(); partition++) {
+            PartitionMap.ReplicaSet before = map.replicaSets().get(partition);
+            PartitionMap.ReplicaSet begun = before.move() == null ? begun(before, target.replicasOf(partition)) : null;
+            if (begun != null && begun.move() == null) {
+                sets.set(partition, begun);
+            } else if (begun != null && room > 0 && self.equals(begun.catchingUp())) {
+                sets.set(partition, begun);
+                room--;
+            }
+        }
+        return sets;
+    }
+
+    private PartitionMap.ReplicaSet advanced(int partition, NodeId self, Done done) {
+        PartitionMap.ReplicaSet set = map.replicaSets().get(partition);
+        Move move = set.move();
+        if (move == null) {
+            return set;
+        }
+        Long current = set.epoch();
+        if (move.stage() == Move.Stage.LEAVING) {
+            boolean isEmpty =
+                    self.equals(move.leaving()) && current.equals(done.emptied().get(partition));
+            // With a lost replica the others may be too few to take the rows, and the next move must not wait.
+            boolean cannotWait = isLost(move.leaving()) || !Collections.disjoint(set.nodes(), lost);
+            return isEmpty || cannotWait ? new PartitionMap.ReplicaSet(epoch, set.nodes()) : set;
+        } else if (isLost(set.catchingUp())) {
+            return new PartitionMap.ReplicaSet(epoch, set.nodes());
+        } else if (!self.equals(set.catchingUp())
+                || !current.equals(done.caughtUp().get(partition))) {
+            return set;
+        }
+        return move.stage() == Move.Stage.COPYING
+                ? joint(set, move)
+                : switched(set, move, target.replicasOf(partition));
+    }
+
+    private boolean isLost(@Nullable NodeId node) {
+        return node != null && lost.contains(node);
+    }
+
+    /// The leaving node goes to the end of the list, so that clients and leaders turn to the others.
+    private PartitionMap.ReplicaSet joint(PartitionMap.ReplicaSet set, Move move) {
+        List<NodeId> nodes = new ArrayList<>(set.nodes());
+        NodeId leaving = move.leaving();
+        if (leaving != null) {
+            nodes.remove(leaving);
+            nodes.add(leaving);
+        }
+        return new PartitionMap.ReplicaSet(
+                epoch, nodes, new Move(Move.Stage.JOINT, move.since(), move.joining(), leaving));
+    }
+
+    private PartitionMap.ReplicaSet switched(PartitionMap.ReplicaSet set, Move move, List<NodeId> wanted) {
+        List<NodeId> nodes = set.after();
+        nodes.sort(Comparator.comparingInt(node -> wanted.contains(node) ? wanted.indexOf(node) : wanted.size()));
+        boolean hasRows = move.leaving() != null && !isLost(move.leaving());
+        return new PartitionMap.ReplicaSet(
+                epoch, nodes, hasRows ? new Move(Move.Stage.LEAVING, move.since(), null, move.leaving()) : null);
+    }
+
+    /// The first stage of the next move. Lost nodes are replaced first. If only the order differs nothing moves, and
+    /// the epoch of the partition stays.
+    private PartitionMap.ReplicaSet begun(PartitionMap.ReplicaSet set, List<NodeId> wanted) {
+        if (wanted.equals(set.nodes())) {
+            return set;
+        }
+        NodeId joining = wanted.stream()
+                .filter(node -> !set.nodes().contains(node))
+                .findFirst()
+                .orElse(null);
+        NodeId leaving = set.nodes().stream()
+                .filter(node -> !wanted.contains(node))
+                .min(Comparator.comparing(node -> !lost.contains(node)))
+                .orElse(null);
+        if (joining == null && leaving == null) {
+            return new PartitionMap.ReplicaSet(set.epoch(), wanted);
+        }
+        // If nobody joins, the first node that stays takes the steps. It must not be a lost one.
+        List<NodeId> nodes = new ArrayList<>(set.nodes());
+        nodes.sort(Comparator.comparing(node -> joining == null && lost.contains(node)));
+        return new PartitionMap.ReplicaSet(epoch, nodes, new Move(Move.Stage.COPYING, epoch, joining, leaving));
+    }
+
+    /// The lists of the next epoch without the moves that can be taken back: those whose old list still holds.
+    public static List<PartitionMap.ReplicaSet> aborted(PartitionMap map) {
+        return map.replicaSets().stream()
+                .map(set -> set.catchingUp() == null ? set : new PartitionMap.ReplicaSet(map.epoch() + 1, set.nodes()))
+                .toList();
+    }
+
+    /// How many replicas are still to be copied or dropped, those on their way included.
+    public static int left(PartitionMap map, PartitionMap target) {
+        int left = 0;
+        for (int partition = 0; partition < map.partitions().count(); partition++) {
+            List<NodeId> wanted = target.replicasOf(partition);
+            PartitionMap.ReplicaSet set = map.replicaSets().get(partition);
+            List<NodeId> after = set.after();
+            long stay = after.equals(wanted)
+                    ? after.size()
+                    : after.stream().filter(wanted::contains).count();
+            left += (set.move() == null ? 0 : 1) + (int) (Math.max(after.size(), wanted.size()) - stay);
+        }
+        return left;
+    }
+}

@@ -1,0 +1,167 @@
+package io.murmur.cluster.ring;
+
+import io.murmur.machine.Invariant;
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// The partition map: an ordered list of N replicas for each partition. Immutable; its constructor checks its
+/// invariants.
+///
+/// @param epoch rises with every change of the table, 1 for the first
+/// @param partitions how slots are divided into partitions
+/// @param replicaSets the replicas of each partition, preferred first
+public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> replicaSets) {
+
+    /// The replicas of one partition.
+    ///
+    /// @param epoch the table's epoch at which its replicas, the stage of its move or its quorums last changed
+    /// @param nodes the replicas that have all data, preferred first. A joining node is not among them
+    /// @param move null if no replica is on its way
+    public record ReplicaSet(
+            long epoch, List<NodeId> nodes, @Nullable Move move) {
+
+        public ReplicaSet {
+            nodes = List.copyOf(nodes);
+            Invariant.check(epoch > 0, "epochs start at 1");
+            Invariant.check(
+                    !nodes.isEmpty() && new TreeSet<>(nodes).size() == nodes.size(),
+                    "a partition has at least one replica, all different");
+            NodeId joining = move == null ? null : move.joining();
+            Invariant.check(joining == null || !nodes.contains(joining), "a joining node is no replica yet");
+        }
+
+        public ReplicaSet(long epoch, List<NodeId> nodes) {
+            this(epoch, nodes, null);
+        }
+
+        public boolean isIn(Move.Stage stage) {
+            return move != null && move.stage() == stage;
+        }
+
+        public @Nullable NodeId joining() {
+            return move == null ? null : move.joining();
+        }
+
+        public @Nullable NodeId leaving() {
+            return move == null ? null : move.leaving();
+        }
+
+        /// Whether a node is a replica, or takes part in the move.
+        public boolean names(NodeId node) {
+            return nodes.contains(node) || node.equals(joining()) || node.equals(leaving());
+        }
+
+        /// The node that has to catch up before the move goes to its next stage: the joining one, or else the first
+        /// one that stays. Null if nobody has to.
+        public @Nullable NodeId catchingUp() {
+            if (move == null || move.stage() == Move.Stage.LEAVING) {
+                return null;
+            }
+            return move.joining() != null
+                    ? move.joining()
+                    : nodes.get(nodes.getFirst().equals(leaving()) ? 1 : 0);
+        }
+
+        /// The replicas after the move.
+        public List<NodeId> after() {
+            List<NodeId> after = new ArrayList<>(nodes);
+            after.remove(leaving());
+            NodeId joining = joining();
+            if (joining != null) {
+                after.add(joining);
+            }
+            return after;
+        }
+    }
+
+    public PartitionMap {
+        replicaSets = List.copyOf(replicaSets);
+        Invariant.check(replicaSets.size() == partitions.count(), "the table has one entry per partition");
+        for (ReplicaSet entry : replicaSets) {
+            Invariant.check(entry.epoch() <= epoch, "no partition is newer than its table");
+        }
+    }
+
+    public List<NodeId> replicasOf(int partition) {
+        return replicaSets.get(partition).nodes();
+    }
+
+    public long epochOf(int partition) {
+        return replicaSets.get(partition).epoch();
+    }
+
+    /// Whether `node` is a replica of `partition`. False if the partition does not exist: input from other nodes may
+    /// contain any number.
+    public boolean isReplica(NodeId node, int partition) {
+        return partition >= 0
+                && partition < partitions.count()
+                && replicasOf(partition).contains(node);
+    }
+
+    /// The partitions of which `node` is a replica, ascending.
+    public List<Integer> partitionsOf(NodeId node) {
+        List<Integer> owned = new ArrayList<>();
+        for (int partition = 0; partition < replicaSets.size(); partition++) {
+            if (isReplica(node, partition)) {
+                owned.add(partition);
+            }
+        }
+        return owned;
+    }
+
+    /// The partitions of which `node` is no replica, ascending.
+    public List<Integer> foreignTo(NodeId node) {
+        List<Integer> foreign = new ArrayList<>();
+        for (int partition = 0; partition < replicaSets.size(); partition++) {
+            if (!isReplica(node, partition)) {
+                foreign.add(partition);
+            }
+        }
+        return foreign;
+    }
+
+    /// All nodes that are a replica of some partition, ascending.
+    public List<NodeId> nodes() {
+        TreeSet<NodeId> nodes = new TreeSet<>();
+        replicaSets.forEach(entry -> nodes.addAll(entry.nodes()));
+        return List.copyOf(nodes);
+    }
+
+    /// N, the number of replicas of each partition; while that changes, the greatest one.
+    public int replicationFactor() {
+        int most = 0;
+        for (ReplicaSet entry : replicaSets) {
+            most = Math.max(most, entry.nodes().size());
+        }
+        return most;
+    }
+
+    /// Whether a node is a replica of some partition, or takes part in a move.
+    public boolean names(NodeId node) {
+        return replicaSets.stream().anyMatch(entry -> entry.names(node));
+    }
+
+    /// The binary form (`src/docs/formats.md`, "Partition map").
+    public byte[] encode() {
+        return MapFormat.encode(this);
+    }
+
+    /// Reads the binary form.
+    ///
+    /// @throws io.murmur.bytes.MalformedBytes when the bytes are not a partition map, or damaged
+    public static PartitionMap decode(byte[] encoded) {
+        return MapFormat.decode(encoded);
+    }
+
+    /// How many partitions have a replica on a node that is none of these members: one that was declared lost, and
+    /// whose place no other node has filled yet.
+    public int partitionsWithLostReplica(Collection<NodeId> members) {
+        return (int) replicaSets().stream()
+                .filter(set -> !members.containsAll(set.nodes()))
+                .count();
+    }
+}

@@ -1,0 +1,224 @@
+package io.murmur.cluster.ring;
+
+import io.murmur.machine.Invariant;
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.IntStream;
+
+/// Plans the partition map that follows another one, when nodes, their weights or zones, or the number of replicas
+/// change. A pure function. Its goals, the most important one first:
+///
+/// 1. No zone has more replicas of a partition than it must: one, where there are enough zones.
+/// 2. Each node has its share of all replicas, rounded up or down. Shares follow the weights, as far as zones allow.
+/// 3. As few replicas as possible are copied.
+/// 4. A node gets consecutive partitions, so that clients are told few ranges of slots.
+///
+/// The first three are the cheapest flow from partitions through zones to nodes. Another flow makes each node first in
+/// its share of the lists, which copies nothing.
+public final class Placement {
+
+    /// A node that may have replicas.
+    ///
+    /// @param zone what may fail as a whole; empty if nothing is known of it, and then the node is one by itself
+    /// @param weight how much it should hold beside the others, from 1 on
+    public record Member(NodeId node, String zone, int weight) {
+
+        public Member {
+            if (weight < 1) {
+                throw new IllegalArgumentException("the weight of a node is at least 1, not " + weight);
+            }
+        }
+    }
+
+    /// Shares are exact but for this.
+    private static final double ERROR = 1e-6;
+
+    private static final int HALVINGS = 100;
+    private static final int SOURCE = 0;
+    private static final int SINK = 1;
+
+    private final PartitionMap old;
+    private final int partitions;
+    private final List<Member> members;
+    private final int replicas;
+    /// The places in `members` of the nodes of each zone.
+    private final List<List<Integer>> zones = new ArrayList<>();
+
+    private final int perZoneMax;
+
+    private Placement(PartitionMap old, List<Member> members, int replicas) {
+        this.old = old;
+        this.partitions = old.partitions().count();
+        this.members = members.stream()
+                .sorted(Comparator.comparing(Member::zone).thenComparing(Member::node))
+                .toList();
+        this.replicas = replicas;
+        for (int place = 0; place < members.size(); place++) {
+            String zone = this.members.get(place).zone();
+            if (place == 0
+                    || zone.isEmpty()
+                    || !zone.equals(this.members.get(place - 1).zone())) {
+                zones.add(new ArrayList<>());
+            }
+            zones.getLast().add(place);
+        }
+        this.perZoneMax = IntStream.rangeClosed(1, replicas)
+                .filter(most -> zones.stream()
+                                .mapToInt(zone -> Math.min(most, zone.size()))
+                                .sum()
+                        >= replicas)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// The map of the next epoch.
+    ///
+    /// @param members in any order
+    /// @param replicas N, at most the number of members
+    public static PartitionMap after(PartitionMap old, List<Member> members, int replicas) {
+        Planner.requireEnough(members.size(), replicas);
+        Invariant.check(
+                new TreeSet<>(members.stream().map(Member::node).toList()).size() == members.size(),
+                "a node is a member once");
+        Placement placement = new Placement(old, members, replicas);
+        return placement.ordered(placement.chosen());
+    }
+
+    /// How many replicas each node should have. What a node or a zone has no room for goes to the others.
+    private double[] shares() {
+        double level = levelOf(
+                (double) partitions * replicas,
+                one -> zones.stream().mapToDouble(zone -> heldBy(zone, one)).sum());
+        double[] shares = new double[members.size()];
+        for (List<Integer> zone : zones) {
+            double own = levelOf(heldBy(zone, level), one -> heldBy(zone, one));
+            zone.forEach(place -> shares[place] = heldBy(place, own));
+        }
+        return shares;
+    }
+
+    /// @param level replicas for each unit of weight
+    private double heldBy(int place, double level) {
+        return Math.min(partitions, level * members.get(place).weight());
+    }
+
+    private double heldBy(List<Integer> zone, double level) {
+        double held = 0;
+        for (int place : zone) {
+            held += heldBy(place, level);
+        }
+        return Math.min(held, (double) partitions * perZoneMax);
+    }
+
+    /// The lowest level at which `held` reaches `wanted`.
+    private double levelOf(double wanted, DoubleUnaryOperator held) {
+        double low = 0;
+        double high = partitions;
+        for (int i = 0; i < HALVINGS; i++) {
+            double middle = (low + high) / 2;
+            if (held.applyAsDouble(middle) >= wanted) {
+                high = middle;
+            } else {
+                low = middle;
+            }
+        }
+        return high;
+    }
+
+    /// The places of the replicas of each partition.
+    private List<List<Integer>> chosen() {
+        int count = members.size();
+        // A zone needs a vertex of its own only if it has more nodes than it may have replicas.
+        int limited =
+                (int) zones.stream().filter(zone -> zone.size() > perZoneMax).count();
+        CheapestFlow flow = network(shares(), partitions * (1 + limited), partitions * (1 + limited + count));
+        int vertex = vertexOf(count);
+        int[][] edges = new int[partitions][count];
+        for (int partition = partitions - 1; partition >= 0; partition--) {
+            int own = vertex++;
+            flow.add(SOURCE, own, replicas, 0);
+            for (List<Integer> zone : zones) {
+                int from = zone.size() > perZoneMax ? vertex++ : own;
+                if (from != own) {
+                    flow.add(own, from, perZoneMax, 0);
+                }
+                for (int place : zone) {
+                    int cost = old.isReplica(members.get(place).node(), partition) ? 0 : 1;
+                    edges[partition][place] = flow.add(from, vertexOf(place), 1, cost);
+                }
+            }
+        }
+        Invariant.check(flow.fill(SOURCE, SINK) == partitions * replicas, "the shares have room for all replicas");
+        return Arrays.stream(edges)
+                .map(row -> IntStream.range(0, count)
+                        .filter(place -> flow.carries(row[place]))
+                        .boxed()
+                        .toList())
+                .toList();
+    }
+
+    private static int vertexOf(int place) {
+        return SINK + 1 + place;
+    }
+
+    /// A network in which each node takes its share rounded down, before any takes one more.
+    private CheapestFlow network(double[] shares, int moreVertices, int moreEdges) {
+        CheapestFlow flow = new CheapestFlow(vertexOf(shares.length) + moreVertices, 2 * shares.length + moreEdges);
+        for (int place = 0; place < shares.length; place++) {
+            int least = (int) (shares[place] + ERROR);
+            flow.add(vertexOf(place), SINK, least, 0);
+            // Dearer than any chain of copies, which passes each node once.
+            flow.add(vertexOf(place), SINK, shares[place] - least > ERROR ? 1 : 0, shares.length + 1);
+        }
+        return flow;
+    }
+
+    private PartitionMap ordered(List<List<Integer>> chosen) {
+        int[] loads = new int[members.size()];
+        chosen.forEach(places -> places.forEach(place -> loads[place]++));
+        double[] shares = Arrays.stream(loads)
+                .mapToDouble(load -> (double) load / replicas)
+                .toArray();
+        CheapestFlow flow = network(shares, partitions, partitions * (1 + replicas));
+        int[][] edges = new int[partitions][replicas];
+        for (int partition = partitions - 1; partition >= 0; partition--) {
+            int own = vertexOf(members.size()) + partition;
+            flow.add(SOURCE, own, 1, 0);
+            for (int i = 0; i < replicas; i++) {
+                int place = chosen.get(partition).get(i);
+                boolean wasFirst = old.replicasOf(partition)
+                        .getFirst()
+                        .equals(members.get(place).node());
+                edges[partition][i] = flow.add(own, vertexOf(place), 1, wasFirst ? 0 : 1);
+            }
+        }
+        Invariant.check(flow.fill(SOURCE, SINK) == partitions, "each partition has a first replica");
+        List<PartitionMap.ReplicaSet> sets = new ArrayList<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            List<NodeId> nodes = new ArrayList<>();
+            int first = 0;
+            for (int i = 0; i < replicas; i++) {
+                nodes.add(members.get(chosen.get(partition).get(i)).node());
+                first = flow.carries(edges[partition][i]) ? i : first;
+            }
+            Collections.swap(nodes, 0, first);
+            sets.add(setOf(partition, nodes));
+        }
+        return new PartitionMap(old.epoch() + 1, old.partitions(), sets);
+    }
+
+    /// A list that need not change keeps its order and its epoch.
+    private PartitionMap.ReplicaSet setOf(int partition, List<NodeId> nodes) {
+        PartitionMap.ReplicaSet before = old.replicaSets().get(partition);
+        boolean isSame = before.nodes().size() == nodes.size()
+                && before.nodes().containsAll(nodes)
+                && before.nodes().getFirst().equals(nodes.getFirst());
+        return isSame ? before : new PartitionMap.ReplicaSet(old.epoch() + 1, nodes);
+    }
+}

@@ -1,9 +1,0 @@
-package io.murmur.core.bootstrap;
-
-import io.murmur.core.bootstrap.message.Introduction;
-
-/// This process as the sender of questions.
-///
-/// @param self contains the id of the data directory
-/// @param replyTo address for answers, as in [io.murmur.core.bootstrap.message.BootstrapMessage.Question#replyTo]
-public record QuestionSender(Introduction self, String replyTo) {}

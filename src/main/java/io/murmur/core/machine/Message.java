@@ -1,4 +1,0 @@
-package io.murmur.core.machine;
-
-/// Marks messages between nodes or actors: immutable values without references to actors, sockets or threads.
-public interface Message {}

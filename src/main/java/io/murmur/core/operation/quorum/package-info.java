@@ -1,5 +1,0 @@
-/// Quorums: how many replicas a request needs, which have answered, and what to send to the others.
-@NullMarked
-package io.murmur.core.operation.quorum;
-
-import org.jspecify.annotations.NullMarked;

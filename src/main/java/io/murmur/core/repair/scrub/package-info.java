@@ -1,8 +1,0 @@
-/// Scrub: reads every row of this node in the background, again and again, and reports damage.
-///
-/// Invariants: scrub changes no data. It respects its rate limit. A segment that was just written to does not count as
-/// damaged. `core.sync.answer` reads the rows, and `core.repair.restore` repairs them.
-@NullMarked
-package io.murmur.core.repair.scrub;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The events of a replica, and their encoding in the journal and in table rows.
-@NullMarked
-package io.murmur.core.replica.event;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Requests to replicas, and their replies. Immutable values that nodes send to each other.
-@NullMarked
-package io.murmur.core.replica.message;
-
-import org.jspecify.annotations.NullMarked;

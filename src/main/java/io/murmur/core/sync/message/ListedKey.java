@@ -1,8 +1,0 @@
-package io.murmur.core.sync.message;
-
-import io.murmur.core.machine.Key;
-
-/// A key that a replica has.
-///
-/// @param digest of the whole object, according to the index
-public record ListedKey(int partition, Key key, long digest) {}

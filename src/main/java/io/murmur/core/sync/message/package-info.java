@@ -1,5 +1,0 @@
-/// The messages by which nodes find and fetch the differences of their replicas. Immutable values.
-@NullMarked
-package io.murmur.core.sync.message;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The messages for transferring a large message in pieces. Entry: [ChunkMessage]. `io.murmur.wire.message`
-/// encodes them.
-@NullMarked
-package io.murmur.core.transfer.message;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,13 @@
+package io.murmur.encoding;
+
+/// The data type of a key as its readers see it.
+public enum KeyType {
+    /// A single value, or a counter.
+    STRING,
+    /// Members without an order. If a member is added and removed concurrently, the addition wins.
+    SET,
+    /// Fields, each with its own value.
+    HASH,
+    /// Members ordered by their scores.
+    SORTED_SET
+}

@@ -1,0 +1,202 @@
+package io.murmur.encoding.hyperloglog;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import java.util.Arrays;
+import java.util.Collection;
+
+/// A HyperLogLog sketch: estimates how many distinct elements were added. Immutable; equal registers have equal
+/// bytes.
+///
+/// If few registers are not zero, they are stored as pairs of index and value. Otherwise all are stored with 6
+/// bits each (12 KiB).
+public final class HyperLogLog {
+
+    /// The number of registers.
+    static final int REGISTERS = 1 << 14;
+
+    /// The greatest value of a register. 14 of the 64 hash bits select the register. The value is the position
+    /// of the first 1 bit among the other 50, or 51 if they are all zero.
+    static final int VALUE_MAX = 51;
+
+    /// The size of the dense encoding.
+    static final int PACKED_BYTES = REGISTERS * 6 / 8;
+
+    private static final int SPARSE = 0;
+    private static final int DENSE = 1;
+    /// The most registers that are stored as pairs. A pair takes two bytes in most cases and at most four.
+    private static final int PAIRS_MAX = 4_096;
+
+    private static final long SEED = 0xadc83b19L;
+
+    /// The sketch without elements.
+    public static final HyperLogLog EMPTY = of(new byte[REGISTERS]);
+
+    private final byte[] encoded;
+
+    private HyperLogLog(byte[] encoded) {
+        this.encoded = encoded;
+    }
+
+    /// The sketch of these elements.
+    public static HyperLogLog ofElements(Collection<byte[]> elements) {
+        byte[] registers = new byte[REGISTERS];
+        for (byte[] element : elements) {
+            Register.of(element).raise(registers);
+        }
+        return of(registers);
+    }
+
+    /// The register that an element selects, and the value that it has at least from then on.
+    record Register(int index, int value) {
+        static Register of(byte[] element) {
+            long hash = MurmurHash64.hash(element, SEED);
+            long rest = (hash >>> 14) | (1L << 50);
+            return new Register((int) hash & (REGISTERS - 1), Long.numberOfTrailingZeros(rest) + 1);
+        }
+
+        /// Returns whether that was a change.
+        boolean raise(byte[] registers) {
+            boolean rises = registers[index] < value;
+            if (rises) {
+                registers[index] = (byte) value;
+            }
+            return rises;
+        }
+    }
+
+    /// The union of these sketches.
+    public static HyperLogLog union(Collection<HyperLogLog> all) {
+        if (all.size() == 1) {
+            return all.iterator().next();
+        }
+        byte[] registers = new byte[REGISTERS];
+        for (HyperLogLog each : all) {
+            each.raise(registers);
+        }
+        return of(registers);
+    }
+
+    /// The sketch with these registers, each at most [#VALUE_MAX].
+    static HyperLogLog of(byte[] registers) {
+        int pairs = 0;
+        for (byte register : registers) {
+            pairs += register == 0 ? 0 : 1;
+        }
+        BytesWriter out = new BytesWriter(pairs > PAIRS_MAX ? PACKED_BYTES + 1 : 4 * pairs + 4);
+        if (pairs > PAIRS_MAX) {
+            return new HyperLogLog(
+                    out.u8(DENSE).raw(DenseRegisters.pack(registers)).toByteArray());
+        }
+        out.u8(SPARSE).varint(pairs);
+        int before = -1;
+        for (int i = 0; i < REGISTERS; i++) {
+            if (registers[i] != 0) {
+                out.varint(i - before).u8(registers[i]);
+                before = i;
+            }
+        }
+        return new HyperLogLog(out.toByteArray());
+    }
+
+    byte[] registers() {
+        byte[] registers = new byte[REGISTERS];
+        raise(registers);
+        return registers;
+    }
+
+    /// Raises each of `registers` to the value in this sketch if that is greater.
+    private void raise(byte[] registers) {
+        BytesReader in = new BytesReader(encoded);
+        if (in.u8() == DENSE) {
+            byte[] own = DenseRegisters.unpack(encoded, 1);
+            for (int i = 0; i < REGISTERS; i++) {
+                registers[i] = (byte) Math.max(registers[i], own[i]);
+            }
+            return;
+        }
+        int count = in.count(PAIRS_MAX);
+        int index = -1;
+        for (int i = 0; i < count; i++) {
+            index += in.count(REGISTERS);
+            registers[index] = (byte) Math.max(registers[index], in.u8());
+        }
+    }
+
+    /// Appends the encoded form, which contains its own length.
+    public void writeTo(BytesWriter out) {
+        out.raw(encoded);
+    }
+
+    /// The size of the encoded form in bytes.
+    public int length() {
+        return encoded.length;
+    }
+
+    /// Reads what [#writeTo] has written.
+    ///
+    /// @throws MalformedBytes when the bytes are not a valid sketch
+    public static HyperLogLog readFrom(BytesReader in) {
+        int form = in.u8();
+        return switch (form) {
+            case SPARSE -> sparseFrom(in);
+            case DENSE -> denseFrom(in);
+            default -> throw new MalformedBytes("registers of form " + form + " are not known to this version");
+        };
+    }
+
+    private static HyperLogLog denseFrom(BytesReader in) {
+        HyperLogLog read = of(DenseRegisters.unpack(in.raw(PACKED_BYTES), 0));
+        if (read.encoded[0] != DENSE) {
+            throw new MalformedBytes("registers are not in their shortest form");
+        }
+        return read;
+    }
+
+    private static HyperLogLog sparseFrom(BytesReader in) {
+        int count = in.count(PAIRS_MAX);
+        BytesWriter out = new BytesWriter(4 * count + 4);
+        out.u8(SPARSE).varint(count);
+        int index = -1;
+        for (int i = 0; i < count; i++) {
+            int gap = in.count(REGISTERS);
+            int value = in.u8();
+            index += gap;
+            if (gap == 0 || index >= REGISTERS || value == 0 || value > VALUE_MAX) {
+                throw new MalformedBytes("register " + index + " is given the value " + value + " after a gap of " + gap
+                        + "; there are " + REGISTERS + " in order, with values from 1 to " + VALUE_MAX);
+            }
+            out.varint(gap).u8(value);
+        }
+        return new HyperLogLog(out.toByteArray());
+    }
+
+    /// Whether adding the elements of `other` would leave this sketch unchanged.
+    public boolean includes(HyperLogLog other) {
+        byte[] raised = registers();
+        byte[] own = raised.clone();
+        other.raise(raised);
+        return Arrays.equals(own, raised);
+    }
+
+    /// The estimated number of distinct elements; the standard error is 0.81 %.
+    public long estimate() {
+        return Estimator.estimate(registers());
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof HyperLogLog that && Arrays.equals(encoded, that.encoded);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(encoded);
+    }
+
+    @Override
+    public String toString() {
+        return "HyperLogLog[~" + estimate() + ", " + length() + " bytes, " + Integer.toHexString(hashCode()) + "]";
+    }
+}

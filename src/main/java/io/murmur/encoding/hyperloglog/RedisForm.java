@@ -1,0 +1,132 @@
+package io.murmur.encoding.hyperloglog;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The encoding of a HyperLogLog in Redis, which clients read with `GET` and write back with `SET`. It holds `HYLL`,
+/// the encoding type, three unused bytes, the cached cardinality in eight bytes, and the registers.
+public final class RedisForm {
+
+    private static final byte[] MAGIC = "HYLL".getBytes(StandardCharsets.ISO_8859_1);
+    private static final int FORM_AT = 4;
+    private static final int NOT_COUNTED_AT = 15;
+    private static final int HEADER_BYTES = 16;
+    private static final int DENSE = 0;
+    private static final int SPARSE = 1;
+    private static final int SPARSE_VALUE_MAX = 32;
+    private static final int SPARSE_BYTES_MAX = 3_000;
+
+    private RedisForm() {}
+
+    /// The dense encoding. The cached cardinality is marked as outdated.
+    public static byte[] write(HyperLogLog registers) {
+        return withHeader(DENSE, DenseRegisters.pack(registers.registers()));
+    }
+
+    private static byte[] withHeader(int form, byte[] registers) {
+        byte[] bytes = Arrays.copyOf(MAGIC, HEADER_BYTES + registers.length);
+        bytes[FORM_AT] = (byte) form;
+        bytes[NOT_COUNTED_AT] = (byte) 0x80;
+        System.arraycopy(registers, 0, bytes, HEADER_BYTES, registers.length);
+        return bytes;
+    }
+
+    /// The sparse encoding while it is short, else the dense one.
+    public static byte[] writeShort(HyperLogLog registers) {
+        return writeShort(registers.registers());
+    }
+
+    private static byte[] writeShort(byte[] registers) {
+        BytesWriter runs = new BytesWriter(HEADER_BYTES);
+        for (int at = 0; at < registers.length; ) {
+            int value = registers[at];
+            int limit = value == 0 ? registers.length : Math.min(registers.length, at + 4);
+            int differing = Arrays.mismatch(registers, at, limit - 1, registers, at + 1, limit);
+            int repeats = differing < 0 ? limit - 1 - at : differing;
+            if (value > SPARSE_VALUE_MAX || HEADER_BYTES + runs.size() >= SPARSE_BYTES_MAX) {
+                return withHeader(DENSE, DenseRegisters.pack(registers));
+            } else if (value > 0) {
+                runs.u8(0x80 | ((value - 1) << 2) | repeats);
+            } else if (repeats < 0x40) {
+                runs.u8(repeats);
+            } else {
+                runs.u16(0x4000 | repeats);
+            }
+            at += repeats + 1;
+        }
+        return withHeader(SPARSE, runs.toByteArray());
+    }
+
+    /// Adds elements to bytes that [have a header][#hasHeader], without unpacking dense ones.
+    ///
+    /// @return new bytes, or `bytes` if no register changes; null if they are damaged
+    public static byte @Nullable [] add(byte[] bytes, List<byte[]> elements) {
+        boolean isDense = bytes[FORM_AT] == DENSE;
+        byte[] raised = isDense ? bytes.clone() : sparse(bytes);
+        if (raised == null) {
+            return null;
+        }
+        boolean isChanged = false;
+        for (byte[] element : elements) {
+            HyperLogLog.Register register = HyperLogLog.Register.of(element);
+            isChanged |= isDense ? DenseRegisters.raise(raised, HEADER_BYTES, register) : register.raise(raised);
+        }
+        if (isDense) {
+            raised[NOT_COUNTED_AT] |= (byte) 0x80;
+        }
+        return !isChanged ? bytes : isDense ? raised : writeShort(raised);
+    }
+
+    /// Whether the bytes begin as a HyperLogLog of their length does.
+    public static boolean hasHeader(byte[] bytes) {
+        return bytes.length >= HEADER_BYTES
+                && Arrays.equals(MAGIC, 0, MAGIC.length, bytes, 0, MAGIC.length)
+                && (bytes[FORM_AT] == SPARSE
+                        || (bytes[FORM_AT] == DENSE && bytes.length == HEADER_BYTES + HyperLogLog.PACKED_BYTES));
+    }
+
+    /// Reads either encoding; null if the bytes are not a HyperLogLog.
+    public static @Nullable HyperLogLog read(byte[] bytes) {
+        if (!hasHeader(bytes)) {
+            return null;
+        }
+        try {
+            byte[] registers = bytes[FORM_AT] == DENSE ? DenseRegisters.unpack(bytes, HEADER_BYTES) : sparse(bytes);
+            return registers == null ? null : HyperLogLog.of(registers);
+        } catch (MalformedBytes _) {
+            return null;
+        }
+    }
+
+    /// Reads the sparse encoding, a list of runs: `00zzzzzz` and `01zzzzzz zzzzzzzz` stand for z + 1 zeros, `1vvvvvnn`
+    /// stands for n + 1 registers of value v + 1.
+    private static byte @Nullable [] sparse(byte[] bytes) {
+        byte[] registers = new byte[HyperLogLog.REGISTERS];
+        int index = 0;
+        for (int at = HEADER_BYTES; at < bytes.length; at++) {
+            int code = bytes[at] & 0xFF;
+            boolean isLong = (code & 0xC0) == 0x40;
+            if (isLong && at + 1 == bytes.length) {
+                return null;
+            }
+            int run = (code & 0x80) != 0 ? code & 3 : code & 0x3F;
+            if (isLong) {
+                at++;
+                run = (run << 8) | (bytes[at] & 0xFF);
+            }
+            int end = index + run + 1;
+            if (end > HyperLogLog.REGISTERS) {
+                return null;
+            }
+            if ((code & 0x80) != 0) {
+                Arrays.fill(registers, index, end, (byte) (((code >>> 2) & 0x1F) + 1));
+            }
+            index = end;
+        }
+        return index == HyperLogLog.REGISTERS ? registers : null;
+    }
+}

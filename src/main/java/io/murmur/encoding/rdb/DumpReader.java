@@ -1,0 +1,193 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.encoding.KeyType;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the output of `DUMP` of Redis 4 and later. The bytes are untrusted: every input yields either a value within
+/// the limits or an error with the wording of Redis.
+public final class DumpReader {
+
+    /// Kinds of nodes in a list of Redis 7: one long element, or a listpack.
+    private static final int PLAIN_NODE = 1;
+    private static final int PACKED_NODE = 2;
+
+    private final RdbInput in;
+    private final boolean takesAnyType;
+    private final SequencedMap<Value, Value> held;
+
+    private DumpReader(RdbInput in, boolean takesAnyType) {
+        this.in = in;
+        this.takesAnyType = takesAnyType;
+        this.held = takesAnyType ? new LinkedHashMap<>() : new TreeMap<>();
+    }
+
+    /// The content of the payload. The version in the payload is ignored, because newer formats have type numbers of
+    /// their own. Elements are sorted by name. Lists and streams count as [Content.Unserved].
+    ///
+    /// @throws MalformedBytes with the error message for the client
+    public static Content read(byte[] payload, DumpLimits limits) {
+        return read(payload, limits, false);
+    }
+
+    /// The same with lists and streams, and with elements in the order of the payload.
+    public static Content readAnyType(byte[] payload, DumpLimits limits) {
+        return read(payload, limits, true);
+    }
+
+    private static Content read(byte[] payload, DumpLimits limits, boolean takesAnyType) {
+        int length = payload.length - DumpWriter.FOOTER_BYTES;
+        if (length < 1 || checksumIn(payload) != Crc64.of(payload, payload.length - Long.BYTES)) {
+            throw new MalformedBytes("DUMP payload version or checksum are wrong");
+        }
+        RdbInput in = new RdbInput(payload, length, limits);
+        try {
+            return new DumpReader(in, takesAnyType).content();
+        } catch (MalformedBytes _) {
+            String excess = in.excess();
+            throw new MalformedBytes(excess == null ? "Bad data format" : excess);
+        }
+    }
+
+    private static long checksumIn(byte[] payload) {
+        return Long.reverseBytes(new BytesReader(payload, payload.length - Long.BYTES, Long.BYTES).i64());
+    }
+
+    private Content content() {
+        int type = in.type();
+        String unserved = unserved(type);
+        if (unserved != null) {
+            return new Content.Unserved(unserved);
+        }
+        Content content = switch (type) {
+            case RdbType.TEXT -> new Content.Text(in.text());
+            case RdbType.LIST -> items(1, () -> texts(in.count()));
+            case RdbType.LIST_ZIPLIST -> items(1, () -> new Ziplist(in.bytes()));
+            case RdbType.LIST_QUICKLIST -> items(in.count(), () -> new Ziplist(in.bytes()));
+            case RdbType.LIST_QUICKLIST_2 -> items(in.count(), this::listNode);
+            case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3 -> new StreamReader(in, type).read();
+            case RdbType.SET -> members(texts(in.count()));
+            case RdbType.SET_INTSET -> members(new Intset(in.bytes()));
+            case RdbType.SET_LISTPACK -> members(new Listpack(in.bytes()));
+            case RdbType.HASH -> fields(texts(2 * in.count()));
+            case RdbType.HASH_ZIPMAP -> fields(new Zipmap(in.bytes()));
+            case RdbType.HASH_ZIPLIST -> fields(new Ziplist(in.bytes()));
+            case RdbType.HASH_LISTPACK -> fields(new Listpack(in.bytes()));
+            case RdbType.SORTED_SET, RdbType.SORTED_SET_AS_TEXT -> ranked(type, in.count());
+            case RdbType.SORTED_SET_ZIPLIST -> ranked(new Ziplist(in.bytes()));
+            default -> ranked(new Listpack(in.bytes()));
+        };
+        in.expectEnd();
+        return content;
+    }
+
+    private @Nullable String unserved(int type) {
+        return switch (type) {
+            case RdbType.LIST, RdbType.LIST_ZIPLIST, RdbType.LIST_QUICKLIST, RdbType.LIST_QUICKLIST_2 ->
+                takesAnyType ? null : "a list";
+            case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3 -> takesAnyType ? null : "a stream";
+            case RdbType.MODULE_FIRST, RdbType.MODULE -> "a value of a module";
+            default -> {
+                boolean expires = type >= RdbType.HASH_EXPIRING_FIRST && type <= RdbType.HASH_EXPIRING_LAST;
+                boolean isKnown = type <= RdbType.SET_LISTPACK && type != RdbType.MODULE + 1;
+                yield expires ? "a hash whose fields expire" : isKnown ? null : "a value of the unknown type " + type;
+            }
+        };
+    }
+
+    private PackedEntries texts(long count) {
+        return new PackedEntries() {
+            private long left = count;
+
+            @Override
+            public @Nullable Value next() {
+                left--;
+                return left < 0 ? null : in.text();
+            }
+        };
+    }
+
+    private Content members(PackedEntries entries) {
+        for (Value member = entries.next(); member != null; member = entries.next()) {
+            put(member, Value.EMPTY);
+        }
+        return elements(KeyType.SET);
+    }
+
+    private Content fields(PackedEntries entries) {
+        for (Value field = entries.next(); field != null; field = entries.next()) {
+            put(field, entries.required());
+        }
+        return elements(KeyType.HASH);
+    }
+
+    private Content ranked(PackedEntries entries) {
+        for (Value member = entries.next(); member != null; member = entries.next()) {
+            put(member, score(Numbers.real(entries.required())));
+        }
+        return elements(KeyType.SORTED_SET);
+    }
+
+    private Content ranked(int type, long count) {
+        for (long i = 0; i < count; i++) {
+            put(in.text(), score(type == RdbType.SORTED_SET ? in.real() : in.realAsText()));
+        }
+        return elements(KeyType.SORTED_SET);
+    }
+
+    private PackedEntries listNode() {
+        long kind = in.count();
+        if (kind != PLAIN_NODE && kind != PACKED_NODE) {
+            throw new MalformedBytes("a node of an unknown kind");
+        }
+        return kind == PLAIN_NODE ? texts(1) : new Listpack(in.bytes());
+    }
+
+    private Content items(long nodes, Supplier<PackedEntries> nextNode) {
+        List<Value> items = new ArrayList<>();
+        for (long i = 0; i < nodes; i++) {
+            PackedEntries node = nextNode.get();
+            for (Value item = node.next(); item != null; item = node.next()) {
+                in.countElement();
+                items.add(item);
+            }
+        }
+        if (items.isEmpty()) {
+            throw new MalformedBytes("a collection of nothing");
+        }
+        return new Content.Items(items);
+    }
+
+    /// Encodes a score. Adding 0.0 turns -0.0 into 0.0, so that equal scores have equal bytes.
+    public static Value score(double score) {
+        if (Double.isNaN(score)) {
+            throw new MalformedBytes("a score that is no number");
+        }
+        return Value.ofOwned(new BytesWriter(Double.BYTES)
+                .i64(Double.doubleToLongBits(score + 0.0))
+                .toByteArray());
+    }
+
+    private void put(Value name, Value value) {
+        if (held.put(name, value) != null) {
+            throw new MalformedBytes("an element that is there twice");
+        }
+        in.countElement();
+    }
+
+    private Content elements(KeyType type) {
+        if (held.isEmpty()) {
+            throw new MalformedBytes("a collection of nothing");
+        }
+        return new Content.Elements(type, held);
+    }
+}

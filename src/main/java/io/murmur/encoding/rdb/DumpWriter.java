@@ -1,0 +1,99 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.Value;
+import java.util.SequencedMap;
+
+/// Writes payloads for `RESTORE` of Redis 5 and later. Redis refuses payloads of a newer version than its own, so this
+/// writes version 9 and uses no packed encodings. Only [streams][StreamWriter] need Redis 7.
+public final class DumpWriter {
+
+    static final int VERSION = 9;
+    static final int FOOTER_BYTES = Short.BYTES + Long.BYTES;
+
+    private static final int SHORT_MAX = 1 << 6;
+    private static final int MIDDLE_MAX = 1 << 14;
+    private static final int MIDDLE = 0x40;
+    private static final int LONG = 0x80;
+    private static final int VERY_LONG = 0x81;
+
+    private DumpWriter() {}
+
+    /// The payload for this content.
+    public static byte[] write(Content content) {
+        BytesWriter out = new BytesWriter(sizeOf(content));
+        switch (content) {
+            case Content.Text(var value) -> writeText(value, out.u8(RdbType.TEXT));
+            case Content.Elements elements -> writeElements(elements, out);
+            case Content.Items(var items) -> {
+                writeLength(items.size(), out.u8(RdbType.LIST));
+                items.forEach(item -> writeText(item, out));
+            }
+            case StreamContent stream -> StreamWriter.write(stream, out);
+            case Content.Unserved(var what) -> throw new InvariantViolation("no key holds " + what);
+        }
+        out.u8(content instanceof StreamContent ? StreamWriter.VERSION : VERSION)
+                .u8(0);
+        out.i64(Long.reverseBytes(Crc64.of(out.buffer(), out.size())));
+        return out.size() == out.buffer().length ? out.buffer() : out.toByteArray();
+    }
+
+    private static void writeElements(Content.Elements elements, BytesWriter out) {
+        SequencedMap<Value, Value> held = elements.held();
+        out.u8(
+                switch (elements.type()) {
+                    case SET -> RdbType.SET;
+                    case HASH -> RdbType.HASH;
+                    case SORTED_SET -> RdbType.SORTED_SET;
+                    case STRING -> throw new InvariantViolation("a string has no elements");
+                });
+        writeLength(held.size(), out);
+        held.forEach((name, value) -> {
+            writeText(name, out);
+            switch (elements.type()) {
+                case HASH -> writeText(value, out);
+                case SORTED_SET -> out.i64(Long.reverseBytes(new BytesReader(value.bytes()).i64()));
+                case SET, STRING -> {}
+            }
+        });
+    }
+
+    static void writeText(Value text, BytesWriter out) {
+        writeLength(text.length(), out);
+        out.raw(text.bytes());
+    }
+
+    /// Writes an unsigned number.
+    static void writeLength(long number, BytesWriter out) {
+        int length = (int) number;
+        if (length != number || length < 0) {
+            out.u8(VERY_LONG).i64(number);
+        } else if (length < SHORT_MAX) {
+            out.u8(length);
+        } else if (length < MIDDLE_MAX) {
+            out.u8(MIDDLE | (length >>> Byte.SIZE)).u8(length & 0xFF);
+        } else {
+            out.u8(LONG).i32(length);
+        }
+    }
+
+    /// The room to begin with. For a text it is exact, which avoids another copy of a long one.
+    private static int sizeOf(Content content) {
+        int most = 1 + 1 + Integer.BYTES;
+        return switch (content) {
+            case Content.Text(var value) -> most + value.length() + FOOTER_BYTES;
+            case Content.Elements(_, var held) -> {
+                int size = most + FOOTER_BYTES;
+                for (var entry : held.entrySet()) {
+                    size += 2 * most
+                            + entry.getKey().length()
+                            + entry.getValue().length();
+                }
+                yield size;
+            }
+            case Content.Items _, StreamContent _, Content.Unserved _ -> 0;
+        };
+    }
+}

@@ -1,0 +1,28 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Value;
+import org.jspecify.annotations.Nullable;
+
+/// A Redis intset, a set of integers: the size of each in bytes, their count, then the integers.
+final class Intset implements PackedEntries {
+
+    private final BytesReader in;
+    private final int width;
+
+    Intset(byte[] bytes) {
+        this.in = new BytesReader(bytes);
+        this.width = Integer.reverseBytes(in.i32());
+        int count = Integer.reverseBytes(in.i32());
+        boolean isWidth = width == Short.BYTES || width == Integer.BYTES || width == Long.BYTES;
+        if (!isWidth || (long) count * width != in.remaining()) {
+            throw new MalformedBytes(count + " numbers of " + width + " bytes in " + in.remaining());
+        }
+    }
+
+    @Override
+    public @Nullable Value next() {
+        return in.isAtEnd() ? null : Value.ofOwned(Numbers.text(LittleEndian.read(in, width)));
+    }
+}

@@ -1,0 +1,65 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Value;
+import org.jspecify.annotations.Nullable;
+
+/// A listpack, the packed encoding of Redis 7 and later (Sanfilippo, "Listpack specification"). It holds its size and
+/// count, then the entries. Each entry is followed by its own length.
+final class Listpack implements PackedEntries {
+
+    static final int END = 0xFF;
+    private static final int NUMBER_BITS = 13;
+
+    private final BytesReader in;
+
+    Listpack(byte[] bytes) {
+        this.in = new BytesReader(bytes).skip(Integer.BYTES + Short.BYTES);
+    }
+
+    @Override
+    public @Nullable Value next() {
+        int from = in.position();
+        int first = in.u8();
+        if (first == END) {
+            in.expectEnd();
+            return null;
+        }
+        byte[] entry = entry(first);
+        in.skip(lengthBytes(in.position() - from));
+        return Value.ofOwned(entry);
+    }
+
+    private byte[] entry(int first) {
+        if (first < 0x80) {
+            return Numbers.text(first);
+        }
+        return switch (first >>> 4) {
+            case 0x8, 0x9, 0xA, 0xB -> in.raw(first & 0x3F);
+            case 0xC, 0xD -> {
+                int bits = ((first & 0x1F) << Byte.SIZE) | in.u8();
+                int unused = Integer.SIZE - NUMBER_BITS;
+                yield Numbers.text(bits << unused >> unused);
+            }
+            case 0xE -> in.raw(((first & 0x0F) << Byte.SIZE) | in.u8());
+            default -> wide(first);
+        };
+    }
+
+    private byte[] wide(int first) {
+        return switch (first) {
+            case 0xF0 -> in.raw(Integer.reverseBytes(in.i32()));
+            case 0xF1 -> Numbers.text(LittleEndian.read(in, 2));
+            case 0xF2 -> Numbers.text(LittleEndian.read(in, 3));
+            case 0xF3 -> Numbers.text(LittleEndian.read(in, 4));
+            case 0xF4 -> Numbers.text(LittleEndian.read(in, 8));
+            default -> throw new MalformedBytes("no entry begins with " + first);
+        };
+    }
+
+    /// The size in bytes of the length field that follows an entry.
+    static int lengthBytes(int length) {
+        return length <= 127 ? 1 : length < 16_383 ? 2 : length < 2_097_151 ? 3 : length < 268_435_455 ? 4 : 5;
+    }
+}

@@ -1,0 +1,64 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.Value;
+import java.util.List;
+
+/// Writes one [Listpack], with the shortest and the longest form of numbers and texts only.
+final class ListpackWriter {
+    private static final int HEADER_BYTES = Integer.BYTES + Short.BYTES;
+    private static final int COUNT_UNKNOWN = 0xFFFF;
+
+    private final BytesWriter out = new BytesWriter(256);
+    private int count;
+
+    int count() {
+        return count;
+    }
+
+    ListpackWriter number(long number) {
+        int from = out.size();
+        if (number >= 0 && number < 0x80) {
+            out.u8((int) number);
+        } else {
+            out.u8(0xF4).i64(Long.reverseBytes(number));
+        }
+        endEntry(from);
+        return this;
+    }
+
+    ListpackWriter texts(List<Value> texts) {
+        for (Value text : texts) {
+            int from = out.size();
+            if (text.length() < 0x40) {
+                out.u8(0x80 | text.length());
+            } else {
+                out.u8(0xF0).i32(Integer.reverseBytes(text.length()));
+            }
+            out.raw(text.bytes());
+            endEntry(from);
+        }
+        return this;
+    }
+
+    /// The length of an entry is read backward, seven bits at a time, until a byte lacks the eighth.
+    private void endEntry(int from) {
+        int length = out.size() - from;
+        int shift = 7 * (Listpack.lengthBytes(length) - 1);
+        out.u8(length >>> shift);
+        for (shift -= 7; shift >= 0; shift -= 7) {
+            out.u8((length >>> shift) | 0x80);
+        }
+        count++;
+    }
+
+    Value finish() {
+        int size = HEADER_BYTES + out.size() + 1;
+        return Value.ofOwned(new BytesWriter(size)
+                .i32(Integer.reverseBytes(size))
+                .u16(Short.reverseBytes((short) Math.min(count, COUNT_UNKNOWN)))
+                .append(out)
+                .u8(Listpack.END)
+                .toByteArray());
+    }
+}

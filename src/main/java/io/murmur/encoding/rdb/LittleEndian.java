@@ -1,0 +1,19 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesReader;
+
+/// Reads little-endian integers.
+final class LittleEndian {
+
+    private LittleEndian() {}
+
+    /// The next signed integer of 1 to 8 bytes.
+    static long read(BytesReader in, int bytes) {
+        long number = 0;
+        for (int at = 0; at < bytes; at++) {
+            number |= (long) in.u8() << (at * Byte.SIZE);
+        }
+        int unused = Long.SIZE - bytes * Byte.SIZE;
+        return number << unused >> unused;
+    }
+}

@@ -1,0 +1,52 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.MalformedBytes;
+
+/// Decompresses LZF (Marc Lehmann's LibLZF). The format consists of literal runs and back-references of up to 8 KiB.
+final class Lzf {
+
+    private static final int LITERALS_MAX = 32;
+    private static final int LENGTH_SHIFT = 5;
+    private static final int LENGTH_GOES_ON = 7;
+    private static final int DISTANCE = 0x1F;
+
+    /// Three bytes stand for at most 264.
+    private static final int GROWTH_MAX = 88;
+
+    private Lzf() {}
+
+    /// Decompresses all remaining bytes.
+    ///
+    /// @param size the size after decompression
+    static byte[] unpack(BytesReader in, int size) {
+        require(size / GROWTH_MAX <= in.remaining());
+        byte[] out = new byte[size];
+        int at = 0;
+        while (!in.isAtEnd()) {
+            int control = in.u8();
+            int length = control < LITERALS_MAX ? control + 1 : (control >>> LENGTH_SHIFT) + 2;
+            if (control < LITERALS_MAX) {
+                require(length <= size - at);
+                System.arraycopy(in.raw(length), 0, out, at, length);
+                at += length;
+                continue;
+            }
+            length += control >>> LENGTH_SHIFT == LENGTH_GOES_ON ? in.u8() : 0;
+            int from = at - ((control & DISTANCE) << Byte.SIZE) - in.u8() - 1;
+            require(from >= 0 && length <= size - at);
+            // Source and target may overlap: this is how LZF repeats bytes. So copy byte by byte.
+            for (int end = at + length; at < end; at++, from++) {
+                out[at] = out[from];
+            }
+        }
+        require(at == size);
+        return out;
+    }
+
+    private static void require(boolean fits) {
+        if (!fits) {
+            throw new MalformedBytes("compressed bytes that do not fit their size");
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Value;
+import org.jspecify.annotations.Nullable;
+
+/// Reads lengths and strings in the encoding of a Redis snapshot (RDB). Use one instance per payload.
+final class RdbInput {
+
+    private static final int KIND_SHIFT = 6;
+    private static final int REST = 0x3F;
+    private static final int LONG = 0x80;
+    private static final int VERY_LONG = 0x81;
+
+    private final byte[] payload;
+    private final BytesReader in;
+    private final DumpLimits limits;
+    private long unpacked;
+    private long elements;
+    private @Nullable String excess;
+
+    /// Reads the first `length` bytes of `payload`.
+    RdbInput(byte[] payload, int length, DumpLimits limits) {
+        this.payload = payload;
+        this.in = new BytesReader(payload, 0, length);
+        this.limits = limits;
+    }
+
+    /// The type of the value that follows ([RdbType]).
+    int type() {
+        return in.u8();
+    }
+
+    void expectEnd() {
+        in.expectEnd();
+    }
+
+    /// The error message if the payload exceeded a limit; null if it did not.
+    @Nullable
+    String excess() {
+        return excess;
+    }
+
+    /// The claimed number of elements that follow.
+    long count() {
+        return length(in.u8());
+    }
+
+    private long length(int first) {
+        return switch (first >>> KIND_SHIFT) {
+            case 0 -> first & REST;
+            case 1 -> ((first & REST) << Byte.SIZE) | in.u8();
+            case 2 -> longLength(first);
+            default -> throw new MalformedBytes("a text where a length should be");
+        };
+    }
+
+    private long longLength(int first) {
+        return switch (first) {
+            case LONG -> Integer.toUnsignedLong(in.i32());
+            case VERY_LONG -> in.i64();
+            default -> throw new MalformedBytes("no length begins with " + first);
+        };
+    }
+
+    Value text() {
+        return Value.ofOwned(bytes());
+    }
+
+    /// A string as bytes. Integers are converted to their text form.
+    byte[] bytes() {
+        int first = in.u8();
+        if (first >>> KIND_SHIFT != 3) {
+            return in.raw(take(length(first)));
+        }
+        return switch (first & REST) {
+            case 0 -> Numbers.text((byte) in.u8());
+            case 1 -> Numbers.text(Short.reverseBytes((short) in.u16()));
+            case 2 -> Numbers.text(Integer.reverseBytes(in.i32()));
+            case 3 -> unpacked();
+            default -> throw new MalformedBytes("no text begins with " + first);
+        };
+    }
+
+    private byte[] unpacked() {
+        int packed = sized(length(in.u8()));
+        int size = take(length(in.u8()));
+        int from = in.position();
+        in.skip(packed);
+        return Lzf.unpack(new BytesReader(payload, from, packed), size);
+    }
+
+    private static int sized(long length) {
+        if (length < 0 || length > Integer.MAX_VALUE) {
+            throw new MalformedBytes("a length of " + length);
+        }
+        return (int) length;
+    }
+
+    private int take(long length) {
+        if (length > limits.bytesMax() - unpacked) {
+            throw tooMuch("the value is larger than the " + limits.bytesMax() + " bytes that are allowed");
+        }
+        unpacked += length;
+        return sized(length);
+    }
+
+    /// Counts an element against the limit.
+    void countElement() {
+        if (++elements > limits.elementsMax()) {
+            throw tooMuch(
+                    "the value has more than " + limits.elementsMax() + " elements; spread them over several keys");
+        }
+    }
+
+    private MalformedBytes tooMuch(String sentence) {
+        excess = sentence;
+        return new MalformedBytes(sentence);
+    }
+
+    /// Eight bytes, big-endian.
+    long i64() {
+        return in.i64();
+    }
+
+    /// A floating-point number of 8 bytes.
+    double real() {
+        return Double.longBitsToDouble(Long.reverseBytes(in.i64()));
+    }
+
+    /// A floating-point number as text with its length in front, the encoding of Redis before version 4.
+    double realAsText() {
+        int length = in.u8();
+        return switch (length) {
+            case 0xFF -> Double.NEGATIVE_INFINITY;
+            case 0xFE -> Double.POSITIVE_INFINITY;
+            case 0xFD -> Double.NaN;
+            default -> Numbers.real(Value.ofOwned(in.raw(length)));
+        };
+    }
+}

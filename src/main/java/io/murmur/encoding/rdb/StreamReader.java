@@ -1,0 +1,153 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.encoding.rdb.StreamContent.StreamId;
+import io.murmur.machine.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Reads a stream of Redis 5 and later: nodes with entries, ids and counters, groups.
+///
+/// A node is an id and a [Listpack]. That begins with the numbers of living and deleted entries, some fields and a 0.
+/// Each entry has flags, its distance from the id of the node, its words, and the number of all these.
+final class StreamReader {
+    /// The flag of an entry that has the fields of its node, and only values of its own.
+    static final int SAME_FIELDS = 2;
+
+    private static final int DELETED = 1;
+
+    private final RdbInput in;
+    private final int type;
+    private final List<StreamContent.Entry> entries = new ArrayList<>();
+    private StreamId greatest = StreamId.ZERO;
+
+    StreamReader(RdbInput in, int type) {
+        this.in = in;
+        this.type = type;
+    }
+
+    StreamContent read() {
+        for (long left = in.count(); left != 0; left--) {
+            BytesReader name = new BytesReader(in.bytes());
+            readNode(new StreamId(name.i64(), name.i64()), new Listpack(in.bytes()));
+            name.expectEnd();
+        }
+        require(in.count() == entries.size());
+        StreamId lastId = id();
+        StreamId deletedIdMax = StreamId.ZERO;
+        long added = entries.size();
+        if (type != RdbType.STREAM) {
+            // The first id, which the entries tell.
+            id();
+            deletedIdMax = id();
+            added = in.count();
+        }
+        require(StreamId.ORDER.compare(greatest, lastId) <= 0);
+        return new StreamContent(entries, lastId, deletedIdMax, added, named(name -> group(name, lastId)));
+    }
+
+    private StreamId id() {
+        return new StreamId(in.count(), in.count());
+    }
+
+    private void readNode(StreamId base, Listpack node) {
+        long count = number(node) + number(node);
+        List<Value> fields = new ArrayList<>();
+        for (long left = number(node); left != 0; left--) {
+            in.countElement();
+            fields.add(node.required());
+        }
+        require(number(node) == 0);
+        for (; count != 0; count--) {
+            long flags = number(node);
+            StreamId id = new StreamId(base.millis() + number(node), base.sequence() + number(node));
+            List<Value> words = words(node, (flags & SAME_FIELDS) == 0 ? null : fields);
+            number(node);
+            if ((flags & DELETED) == 0) {
+                require(!words.isEmpty() && StreamId.ORDER.compare(greatest, id) < 0);
+                greatest = id;
+                entries.add(new StreamContent.Entry(id, words));
+            }
+        }
+        require(node.next() == null);
+    }
+
+    private List<Value> words(Listpack node, @Nullable List<Value> fields) {
+        List<Value> words = new ArrayList<>();
+        long count = fields == null ? number(node) : fields.size();
+        for (long i = 0; i != count; i++) {
+            in.countElement();
+            words.add(fields == null ? node.required() : fields.get((int) i));
+            in.countElement();
+            words.add(node.required());
+        }
+        return words;
+    }
+
+    private static long number(Listpack node) {
+        try {
+            return Long.parseLong(new String(node.required().bytes(), StandardCharsets.US_ASCII));
+        } catch (NumberFormatException _) {
+            throw new MalformedBytes("a text where a number should be");
+        }
+    }
+
+    /// A count, and so many things that begin with different names.
+    private <T> List<T> named(Function<Value, T> rest) {
+        TreeMap<Value, T> found = new TreeMap<>();
+        for (long left = in.count(); left != 0; left--) {
+            in.countElement();
+            Value name = in.text();
+            require(found.put(name, rest.apply(name)) == null);
+        }
+        return List.copyOf(found.values());
+    }
+
+    /// The format of Redis 5 and 6 lacks the count of entries read. Like Redis, this infers it at the ends of the
+    /// stream, and gives -1 elsewhere.
+    private long entriesUpTo(StreamId id, StreamId lastOfStream) {
+        if (entries.isEmpty() || id.equals(lastOfStream)) {
+            return entries.size();
+        }
+        int order = StreamId.ORDER.compare(id, entries.getFirst().id());
+        return order < 0 ? 0 : order == 0 ? 1 : -1;
+    }
+
+    private StreamContent.Group group(Value name, StreamId lastOfStream) {
+        StreamId lastId = id();
+        long entriesRead = type == RdbType.STREAM ? entriesUpTo(lastId, lastOfStream) : in.count();
+        TreeMap<StreamId, StreamContent.Pending> unowned = new TreeMap<>(StreamId.ORDER);
+        for (long left = in.count(); left != 0; left--) {
+            in.countElement();
+            StreamId id = new StreamId(in.i64(), in.i64());
+            require(unowned.put(id, new StreamContent.Pending(id, Long.reverseBytes(in.i64()), in.count())) == null);
+        }
+        List<StreamContent.Consumer> consumers = named(consumer -> consumer(consumer, unowned));
+        require(unowned.isEmpty());
+        return new StreamContent.Group(name, lastId, entriesRead, consumers);
+    }
+
+    private StreamContent.Consumer consumer(Value name, Map<StreamId, StreamContent.Pending> unowned) {
+        long seenMillis = Long.reverseBytes(in.i64());
+        long activeMillis = type == RdbType.STREAM_3 ? Long.reverseBytes(in.i64()) : seenMillis;
+        List<StreamContent.Pending> pending = new ArrayList<>();
+        for (long left = in.count(); left != 0; left--) {
+            StreamContent.Pending one = unowned.remove(new StreamId(in.i64(), in.i64()));
+            require(one != null);
+            pending.add(one);
+        }
+        return new StreamContent.Consumer(name, seenMillis, activeMillis, pending);
+    }
+
+    private static void require(boolean fits) {
+        if (!fits) {
+            throw new MalformedBytes("a stream whose parts do not fit together");
+        }
+    }
+}

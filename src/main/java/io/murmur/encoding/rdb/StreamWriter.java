@@ -1,0 +1,93 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.encoding.rdb.StreamContent.StreamId;
+import io.murmur.machine.Value;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Writes what [StreamReader] reads, in the format of Redis 7.0. Older formats lack the counters, and Redis 7.0 cannot
+/// read that of 7.2, which adds the active times of consumers.
+final class StreamWriter {
+    static final int VERSION = 10;
+
+    private static final int NODE_ENTRIES = 100;
+
+    private StreamWriter() {}
+
+    static void write(StreamContent stream, BytesWriter out) {
+        List<StreamContent.Entry> entries = stream.entries();
+        DumpWriter.writeLength(Math.ceilDiv(entries.size(), NODE_ENTRIES), out.u8(RdbType.STREAM_2));
+        for (int from = 0; from < entries.size(); from += NODE_ENTRIES) {
+            writeFixed(entries.get(from).id(), out.u8(StreamId.BYTES));
+            DumpWriter.writeText(node(entries.subList(from, Math.min(entries.size(), from + NODE_ENTRIES))), out);
+        }
+        DumpWriter.writeLength(entries.size(), out);
+        writeId(stream.lastId(), out);
+        writeId(entries.isEmpty() ? StreamId.ZERO : entries.getFirst().id(), out);
+        writeId(stream.deletedIdMax(), out);
+        DumpWriter.writeLength(stream.entriesAdded(), out);
+        DumpWriter.writeLength(stream.groups().size(), out);
+        stream.groups().forEach(group -> writeGroup(group, out));
+    }
+
+    private static Value node(List<StreamContent.Entry> entries) {
+        StreamId base = entries.getFirst().id();
+        List<Value> fields = everyOtherWord(entries.getFirst(), 0);
+        ListpackWriter node = new ListpackWriter()
+                .number(entries.size())
+                .number(0)
+                .number(fields.size())
+                .texts(fields)
+                .number(0);
+        for (StreamContent.Entry entry : entries) {
+            int before = node.count();
+            boolean hasSameFields = fields.equals(everyOtherWord(entry, 0));
+            node.number(hasSameFields ? StreamReader.SAME_FIELDS : 0)
+                    .number(entry.id().millis() - base.millis())
+                    .number(entry.id().sequence() - base.sequence());
+            if (hasSameFields) {
+                node.texts(everyOtherWord(entry, 1));
+            } else {
+                node.number(entry.words().size() / 2).texts(entry.words());
+            }
+            node.number(node.count() - before);
+        }
+        return node.finish();
+    }
+
+    private static List<Value> everyOtherWord(StreamContent.Entry entry, int from) {
+        return IntStream.range(0, entry.words().size() / 2)
+                .mapToObj(i -> entry.words().get(from + 2 * i))
+                .toList();
+    }
+
+    private static void writeGroup(StreamContent.Group group, BytesWriter out) {
+        DumpWriter.writeText(group.name(), out);
+        writeId(group.lastId(), out);
+        DumpWriter.writeLength(group.entriesRead(), out);
+        List<StreamContent.Pending> pending = group.consumers().stream()
+                .flatMap(one -> one.pending().stream())
+                .toList();
+        DumpWriter.writeLength(pending.size(), out);
+        for (StreamContent.Pending one : pending) {
+            writeFixed(one.id(), out);
+            DumpWriter.writeLength(one.count(), out.i64(Long.reverseBytes(one.atMillis())));
+        }
+        DumpWriter.writeLength(group.consumers().size(), out);
+        for (StreamContent.Consumer consumer : group.consumers()) {
+            DumpWriter.writeText(consumer.name(), out);
+            DumpWriter.writeLength(consumer.pending().size(), out.i64(Long.reverseBytes(consumer.seenMillis())));
+            consumer.pending().forEach(one -> writeFixed(one.id(), out));
+        }
+    }
+
+    private static void writeId(StreamId id, BytesWriter out) {
+        DumpWriter.writeLength(id.millis(), out);
+        DumpWriter.writeLength(id.sequence(), out);
+    }
+
+    private static void writeFixed(StreamId id, BytesWriter out) {
+        out.i64(id.millis()).i64(id.sequence());
+    }
+}

@@ -1,0 +1,57 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Value;
+import org.jspecify.annotations.Nullable;
+
+/// A ziplist, the packed encoding of Redis before version 7. It holds its size, the offset of the last entry and the
+/// count, then the entries. Each entry follows the length of the previous one.
+final class Ziplist implements PackedEntries {
+
+    private static final int END = 0xFF;
+    private static final int LONG_BEFORE = 0xFE;
+
+    private final BytesReader in;
+
+    Ziplist(byte[] bytes) {
+        this.in = new BytesReader(bytes).skip(2 * Integer.BYTES + Short.BYTES);
+    }
+
+    @Override
+    public @Nullable Value next() {
+        int before = in.u8();
+        if (before == END) {
+            in.expectEnd();
+            return null;
+        }
+        in.skip(before == LONG_BEFORE ? Integer.BYTES : 0);
+        int first = in.u8();
+        return Value.ofOwned(
+                switch (first >>> 6) {
+                    case 0 -> in.raw(first & 0x3F);
+                    case 1 -> in.raw(((first & 0x3F) << Byte.SIZE) | in.u8());
+                    case 2 -> in.raw(in.i32());
+                    default -> number(first);
+                });
+    }
+
+    private byte[] number(int first) {
+        return switch (first) {
+            case 0xC0 -> Numbers.text(LittleEndian.read(in, 2));
+            case 0xD0 -> Numbers.text(LittleEndian.read(in, 4));
+            case 0xE0 -> Numbers.text(LittleEndian.read(in, 8));
+            case 0xF0 -> Numbers.text(LittleEndian.read(in, 3));
+            case 0xFE -> Numbers.text(LittleEndian.read(in, 1));
+            default -> small(first);
+        };
+    }
+
+    /// The integers 0 to 12 are stored in the first byte itself.
+    private static byte[] small(int first) {
+        if (first < 0xF1 || first > 0xFD) {
+            throw new MalformedBytes("no entry begins with " + first);
+        }
+        return Numbers.text((first & 0x0F) - 1L);
+    }
+}

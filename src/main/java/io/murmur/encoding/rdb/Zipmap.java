@@ -1,0 +1,35 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.machine.Value;
+import org.jspecify.annotations.Nullable;
+
+/// A zipmap, the packed hash encoding of Redis 2.4, which later versions still read. It holds a count, then
+/// alternating fields and values, each after its length. A value may be followed by unused bytes.
+final class Zipmap implements PackedEntries {
+
+    private static final int END = 0xFF;
+    private static final int LONG = 0xFE;
+
+    private final BytesReader in;
+    private boolean isValue;
+
+    Zipmap(byte[] bytes) {
+        this.in = new BytesReader(bytes).skip(1);
+    }
+
+    @Override
+    public @Nullable Value next() {
+        int first = in.u8();
+        if (first == END) {
+            in.expectEnd();
+            return null;
+        }
+        int length = first == LONG ? Integer.reverseBytes(in.i32()) : first;
+        int unused = isValue ? in.u8() : 0;
+        Value entry = Value.ofOwned(in.raw(length));
+        in.skip(unused);
+        isValue = !isValue;
+        return entry;
+    }
+}

@@ -1,0 +1,321 @@
+package io.murmur.leaderless.antientropy;
+
+import io.murmur.leaderless.antientropy.message.KeyedObject;
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.Budget;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Fetches the events of some partitions that the peer has applied and this node has not.
+///
+/// Steps: wait for writes that are still on their way -> read the own clocks -> request a page of the events that the
+/// peer has beyond them -> store it, while the next page is requested -> when no partition is left, wait until all
+/// pages are stored. The own clocks are read again from time to time, since clients' writes arrive meanwhile. While
+/// the node is busy with clients, there is a pause after each page ([Budget]).
+///
+/// Once all pages of a partition are stored, this node's clock adopts the dots that were requested. That is safe
+/// because each of them was alive at the peer and is now stored here, or had been superseded by another event of the
+/// peer's clock. The last page of a partition covers the peer's whole clock at one moment. So the superseding event
+/// was requested or known, too, and at the end of such a chain there is an event that is stored here.
+public final class ClockCatchUp implements ExchangePhase {
+
+    /// Maximum number of requests that an exchange sends to a lane at once.
+    private static final int ADOPTIONS_AT_ONCE = 256;
+
+    private static final long REFRESH_MILLIS = 2_000;
+
+    private enum Phase {
+        SETTLING,
+        ASKING_SELF,
+        WAITING_FOR_BUDGET,
+        FETCHING,
+        HOLDING,
+        STORING,
+        ENDING,
+        DONE
+    }
+
+    private final Kit kit;
+    private final List<Integer> partitions;
+    private final @Nullable PartitionClock copied;
+    private final PartitionClock fetched = new PartitionClock();
+    private final TreeMap<Integer, Catching> left = new TreeMap<>();
+    /// Dots to adopt once all pages so far are stored.
+    private final ArrayDeque<FetchedObjects.Adoption> adoptions = new ArrayDeque<>();
+    private final TreeMap<Integer, FetchedObjects.Standing> standings = new TreeMap<>();
+    private final List<Integer> caughtUp = new ArrayList<>();
+    private final List<Integer> alike = new ArrayList<>();
+    private final List<Integer> differentDespiteClocks = new ArrayList<>();
+    private final List<Integer> unexplained = new ArrayList<>();
+    private Phase phase = Phase.SETTLING;
+    /// A page that waits until the previous one is stored.
+    private SyncReply.@Nullable MissingSent held;
+    /// When to read the own clocks again.
+    private long askSelfNanos;
+
+    /// A partition in which events may be missing.
+    private static final class Catching {
+        private ReplicaClock own;
+        private PartitionClock known = new PartitionClock();
+        private final PartitionClock looked = new PartitionClock();
+        /// Dots that the merged objects add to the clock anyway.
+        private final PartitionClock merged = new PartitionClock();
+
+        private final @Nullable PartitionClock copied;
+
+        Catching(ReplicaClock own, @Nullable PartitionClock copied) {
+            this.copied = copied;
+            this.own = own;
+            refresh(own);
+        }
+
+        void refresh(ReplicaClock fresh) {
+            own = fresh;
+            known = (copied == null ? fresh.clock() : copied).copy();
+            known.addAll(looked);
+        }
+
+        ReplicaClock asKnown() {
+            return new ReplicaClock(own.partition(), own.epoch(), 0, 0, known.copy());
+        }
+    }
+
+    /// @param kit names the peer
+    public ClockCatchUp(Kit kit, List<Integer> partitions) {
+        this(kit, partitions, null);
+    }
+
+    /// @param copied for one partition: the events that need not be fetched, in place of the own clock. Those that
+    ///     are fetched are added when all of them are stored
+    ClockCatchUp(Kit kit, List<Integer> partitions, @Nullable PartitionClock copied) {
+        this.copied = copied;
+        this.kit = kit;
+        this.partitions = List.copyOf(partitions);
+    }
+
+    @Override
+    public void begin(Now now, Outputs<ExchangeNotice> out) {
+        askSelfNanos = now.nanosAfterMillis(kit.settings().settleMillis());
+    }
+
+    @Override
+    public void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (phase == Phase.ASKING_SELF && reply instanceof SyncReply.ClocksShown(_, var clocks)) {
+            askSelfNanos = now.nanosAfterMillis(REFRESH_MILLIS);
+            clocks.forEach(this::show);
+            fetchNext(now, out);
+        } else if (phase == Phase.FETCHING && reply instanceof SyncReply.MissingSent sent) {
+            held = sent;
+            phase = Phase.HOLDING;
+            advance(now, out);
+        } else {
+            kit.requests().reject(reply);
+        }
+    }
+
+    @Override
+    public void advance(Now now, Outputs<ExchangeNotice> out) {
+        switch (phase) {
+            case SETTLING -> {
+                if (now.hasReached(askSelfNanos)) {
+                    askSelf(partitions, now, out);
+                }
+            }
+            case WAITING_FOR_BUDGET -> fetchNext(now, out);
+            case HOLDING -> {
+                if (held != null && hasStoredAll(now, out)) {
+                    store(held, now, out);
+                }
+            }
+            case STORING -> {
+                if (kit.stores().isDone()) {
+                    kit.budget().end(now);
+                    fetchNext(now, out);
+                }
+            }
+            case ENDING -> {
+                if (hasStoredAll(now, out) && kit.stores().isDone()) {
+                    phase = Phase.DONE;
+                    if (copied != null && !caughtUp().isEmpty()) {
+                        copied.addAll(fetched);
+                    }
+                }
+            }
+            case ASKING_SELF, FETCHING, DONE -> {}
+        }
+    }
+
+    private void askSelf(List<Integer> of, Now now, Outputs<ExchangeNotice> out) {
+        phase = Phase.ASKING_SELF;
+        var request = new SyncRequest.ShowClocks(kit.requests().correlation(), of);
+        kit.requests().ask(kit.self(), request, now, out);
+    }
+
+    private void show(ReplicaClock clock) {
+        standings.put(clock.partition(), FetchedObjects.Standing.of(clock));
+        Catching catching = left.get(clock.partition());
+        if (catching == null) {
+            left.put(clock.partition(), new Catching(clock, copied));
+        } else {
+            catching.refresh(clock);
+        }
+    }
+
+    private void fetchNext(Now now, Outputs<ExchangeNotice> out) {
+        if (left.isEmpty()) {
+            phase = Phase.ENDING;
+            advance(now, out);
+        } else if (!kit.budget().hasRoom(now)) {
+            phase = Phase.WAITING_FOR_BUDGET;
+        } else if (now.hasReached(askSelfNanos)) {
+            askSelf(List.copyOf(left.keySet()), now, out);
+        } else {
+            phase = Phase.FETCHING;
+            List<ReplicaClock> known =
+                    left.values().stream().map(Catching::asKnown).toList();
+            int bytes = kit.budget().begin(kit.settings().pageBytes(), now);
+            var request = new SyncRequest.SendMissing(kit.requests().correlation(), known, bytes);
+            kit.requests().ask(kit.peer(), request, now, out);
+        }
+    }
+
+    private void store(SyncReply.MissingSent sent, Now now, Outputs<ExchangeNotice> out) {
+        held = null;
+        long bytes = 0;
+        for (KeyedObject fetched : sent.objects()) {
+            Catching catching = left.get(fetched.partition());
+            if (catching == null) {
+                kit.requests().fail("the peer sent an object that was not asked for");
+                return;
+            }
+            bytes += fetched.object().encoded().length;
+            kit.stores().merge(fetched, FetchedObjects.Standing.of(catching.own), now, out);
+            fetched.object().siblings().forEach(sibling -> catching.merged.add(sibling.dot()));
+        }
+        kit.budget().spend(bytes);
+        if (!sent.objects().isEmpty()) {
+            out.publish(new ExchangeNotice.Fetched(kit.peer(), sent.objects().size(), bytes, true));
+        }
+        sent.replicas().forEach(this::note);
+        // The peer has another epoch of the partition map, or is no longer a replica.
+        if (sent.replicas().isEmpty()) {
+            left.clear();
+        }
+        if (!kit.settings().safeguards().has(Safeguard.ADOPT_WHEN_STORED)) {
+            adopt(now, out);
+        }
+        if (kit.budget().isAlone()) {
+            fetchNext(now, out);
+        } else {
+            phase = Phase.STORING;
+            advance(now, out);
+        }
+    }
+
+    private void note(SyncReply.Looked looked) {
+        Catching catching = left.get(looked.partition());
+        if (catching == null) {
+            return;
+        }
+        catching.known.addAll(looked.dots());
+        catching.looked.addAll(looked.dots());
+        if (copied != null) {
+            fetched.addAll(looked.dots());
+        }
+        boolean adopts = looked.complete() || !kit.settings().safeguards().has(Safeguard.ADOPT_WHEN_COMPLETE);
+        if (adopts) {
+            planToAdopt(catching);
+        }
+        if (looked.complete()) {
+            judge(catching, looked);
+        }
+        // No progress: the peer cannot read the rows of the missing events. Another replica may be able to.
+        if (looked.complete() || looked.dots().isEmpty()) {
+            left.remove(looked.partition());
+        }
+    }
+
+    /// Clock and root of both nodes can be compared only if no events were missing. Otherwise they belong to different
+    /// moments.
+    private void judge(Catching catching, SyncReply.Looked looked) {
+        boolean sameClock = catching.looked.isEmpty() && looked.coversKnown();
+        int partition = looked.partition();
+        caughtUp.add(partition);
+        if (!sameClock) {
+            unexplained.add(partition);
+        } else if (catching.own.root() == looked.root()) {
+            alike.add(partition);
+        } else {
+            differentDespiteClocks.add(partition);
+        }
+    }
+
+    private void planToAdopt(Catching catching) {
+        ReplicaClock own = catching.own;
+        catching.looked.minus(catching.merged).byActor().forEach((actor, counters) -> {
+            for (int i = 0; i < counters.intervals(); i++) {
+                long from = counters.from(i);
+                adoptions.add(new FetchedObjects.Adoption(own.partition(), own.epoch(), actor, from, counters.to(i)));
+            }
+        });
+    }
+
+    /// Whether all pages so far are stored. If so, sends the adoptions of finished partitions.
+    private boolean hasStoredAll(Now now, Outputs<ExchangeNotice> out) {
+        if (kit.stores().isDone()) {
+            adopt(now, out);
+            return adoptions.isEmpty();
+        }
+        return false;
+    }
+
+    private void adopt(Now now, Outputs<ExchangeNotice> out) {
+        for (int i = 0; i < ADOPTIONS_AT_ONCE && !adoptions.isEmpty(); i++) {
+            FetchedObjects.Adoption next = adoptions.remove();
+            if (!kit.stores().isLeftOut(next.partition())) {
+                kit.stores().adopt(next, now, out);
+            }
+        }
+    }
+
+    /// Partitions in which this node has applied everything that the peer had applied.
+    public List<Integer> caughtUp() {
+        caughtUp.removeIf(kit.stores()::isLeftOut);
+        return caughtUp;
+    }
+
+    /// The state of the own replicas when it was read last.
+    SortedMap<Integer, FetchedObjects.Standing> standings() {
+        return standings;
+    }
+
+    /// Partitions whose clocks and contents were equal.
+    List<Integer> alike() {
+        return alike;
+    }
+
+    /// Partitions with equal clocks and different contents.
+    List<Integer> differentDespiteClocks() {
+        return differentDespiteClocks;
+    }
+
+    /// The other partitions. Their clocks differed, which may or may not explain all differences.
+    List<Integer> unexplained() {
+        return unexplained;
+    }
+
+    @Override
+    public boolean isDone() {
+        return phase == Phase.DONE;
+    }
+}

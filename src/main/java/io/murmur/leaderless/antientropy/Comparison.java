@@ -1,0 +1,125 @@
+package io.murmur.leaderless.antientropy;
+
+import io.murmur.leaderless.antientropy.answer.Responder;
+import io.murmur.leaderless.antientropy.message.Scope;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.merkle.ItemList;
+import io.murmur.leaderless.merkle.Sketch;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the items of a scope in which this node and its peer differ, by set reconciliation
+/// ([io.murmur.leaderless.merkle.Sketch]).
+///
+/// Steps: list the own items -> request a sketch of the peer's items, with more symbols each time until they are
+/// enough. If a sketch would be longer than the plain list, the list is requested. Each request starts from the first
+/// symbol, since the peer keeps no state and its items may have changed.
+final class Comparison implements ExchangePhase {
+
+    static final int SYMBOLS_FIRST = 8;
+
+    /// Factor for the number of symbols if a sketch allows no estimate.
+    private static final int GROWTH = 8;
+
+    private static final int SYMBOLS_MAX = 8192;
+
+    private final Kit kit;
+    private final Scope own;
+    private final Scope peers;
+    private ItemList mine = new ItemList();
+    private boolean isListed;
+    private int symbols;
+    private boolean isTooMuch;
+    private @Nullable ItemList difference;
+
+    /// @param own the scope for the request to this node
+    /// @param peers the scope for the request to the peer
+    Comparison(Kit kit, Scope own, Scope peers) {
+        this.kit = kit;
+        this.own = own;
+        this.peers = peers;
+    }
+
+    @Override
+    public void begin(Now now, Outputs<ExchangeNotice> out) {
+        ask(true, SyncRequest.LIST_WHOLE, now, out);
+    }
+
+    private void ask(boolean self, int wanted, Now now, Outputs<ExchangeNotice> out) {
+        var request = new SyncRequest.DescribeHoldings(kit.requests().correlation(), self ? own : peers, wanted);
+        kit.requests().ask(self ? kit.self() : kit.peer(), request, now, out);
+    }
+
+    @Override
+    public void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (reply instanceof SyncReply.HoldingsListed(_, var items, _)) {
+            if (isListed) {
+                difference = ItemList.difference(mine, items);
+            } else {
+                mine = items;
+                isListed = true;
+                askPeer(SYMBOLS_FIRST, now, out);
+            }
+        } else if (reply instanceof SyncReply.HoldingsSketched(_, var theirs)) {
+            compare(theirs, now, out);
+        } else if (reply instanceof SyncReply.Declined(_, var reason) && reason == Refusal.OVERLOADED) {
+            isTooMuch = true;
+        } else {
+            kit.requests().reject(reply);
+        }
+    }
+
+    private void askPeer(int wanted, Now now, Outputs<ExchangeNotice> out) {
+        boolean listIsShorter = wanted * (long) Sketch.SYMBOL_BYTES >= mine.size() * (long) Long.BYTES;
+        boolean lists = wanted > SYMBOLS_FIRST && (listIsShorter || wanted > SYMBOLS_MAX);
+        if (lists && mine.size() > Responder.ITEMS_MAX) {
+            isTooMuch = true;
+        } else {
+            symbols = lists ? 0 : wanted;
+            ask(false, symbols, now, out);
+        }
+    }
+
+    private void compare(Sketch theirs, Now now, Outputs<ExchangeNotice> out) {
+        if (theirs.symbols() != symbols) {
+            kit.requests().fail("a sketch has " + theirs.symbols() + " symbols, not " + symbols);
+            return;
+        }
+        Sketch.Difference found = Sketch.of(mine.toArray(), theirs.symbols()).minus(theirs);
+        if (found.complete()) {
+            difference = found.items();
+        } else {
+            // 1.4 to 1.7 symbols for each item, and some more because the estimate is not exact.
+            int needed = found.estimate() == 0 ? symbols * GROWTH : found.estimate() * 8 / 5 + SYMBOLS_FIRST;
+            askPeer(Math.max(needed, symbols + symbols / 2), now, out);
+        }
+    }
+
+    @Override
+    public void advance(Now now, Outputs<ExchangeNotice> out) {
+        // It only waits for answers.
+    }
+
+    @Override
+    public boolean isDone() {
+        return difference != null || isTooMuch;
+    }
+
+    /// Whether the difference is too large to be found. Then a smaller scope must be compared.
+    boolean isTooMuch() {
+        return isTooMuch;
+    }
+
+    /// The items that only one of the two nodes has.
+    ItemList difference() {
+        return difference == null ? new ItemList() : difference;
+    }
+
+    /// The items of this node.
+    ItemList mine() {
+        return mine;
+    }
+}

@@ -1,0 +1,207 @@
+package io.murmur.leaderless.antientropy;
+
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.antientropy.answer.Items;
+import io.murmur.leaderless.antientropy.message.Scope;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.merkle.ItemList;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// One exchange with one peer: makes this node's replicas hold what the peer's hold. The package comment has an
+/// overview.
+///
+/// Phases: [Comparison] of partitions -> [ClockCatchUp] -> [PurgedKeyCleanup], if this node has lost data ->
+/// [KeyCatchUp], if clocks do not explain all differences -> done. A failure in any phase ends the exchange.
+final class Exchange {
+
+    private final ExchangePhase.Kit kit;
+    private final ClusterState cluster;
+    private ExchangePhase phase;
+    private boolean done;
+    private int differing;
+    private final TreeMap<Integer, FetchedObjects.Standing> suspects = new TreeMap<>();
+
+    /// The partitions in which this node may still hold what the peer has purged. If a key is written during a
+    /// [KeyCatchUp], that takes it for a write on its way, and so does not show the two nodes to agree.
+    private final Set<Integer> unweeded = new TreeSet<>();
+
+    /// @param cluster the state of the cluster when the exchange begins
+    Exchange(ExchangePhase.Kit kit, ClusterState cluster) {
+        this.kit = kit;
+        this.cluster = cluster;
+        this.phase = new Comparison(kit, new Scope.Shared(kit.peer()), new Scope.Shared(kit.self()));
+    }
+
+    void begin(Now now, Outputs<ExchangeNotice> out) {
+        phase.begin(now, out);
+    }
+
+    void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (!done && kit.requests().isAnsweredBy(from, reply)) {
+            phase.answered(reply, now, out);
+            goOn(now, out);
+        }
+    }
+
+    void stored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (!done && kit.stored(reply)) {
+            advance(now, out);
+        }
+    }
+
+    void tick(Now now, Outputs<ExchangeNotice> out) {
+        if (!done) {
+            kit.requests().tick(now, out);
+            advance(now, out);
+        }
+    }
+
+    /// Checks for failures first: an object that could not be stored must not count as stored.
+    private void advance(Now now, Outputs<ExchangeNotice> out) {
+        if (failure(now) == null) {
+            phase.advance(now, out);
+        }
+        goOn(now, out);
+    }
+
+    private void goOn(Now now, Outputs<ExchangeNotice> out) {
+        String failure = failure(now);
+        if (failure != null) {
+            done = true;
+            out.publish(new ExchangeNotice.GivenUp(kit.peer(), failure));
+        } else if (phase.isDone()) {
+            next(now, out);
+        }
+    }
+
+    private @Nullable String failure(Now now) {
+        return phase instanceof Comparison partitions && partitions.isTooMuch()
+                ? "more partitions differ than can be told"
+                : kit.failure(now);
+    }
+
+    private void next(Now now, Outputs<ExchangeNotice> out) {
+        switch (phase) {
+            case Comparison partitions -> afterPartitions(partitions, now, out);
+            case ClockCatchUp clocks -> afterClocks(clocks, now, out);
+            case PurgedKeyCleanup cleanup -> afterCleanup(cleanup, now, out);
+            case KeyCatchUp keys -> {
+                if (keys.isAlike()) {
+                    agree(
+                            keys.partitions().stream()
+                                    .filter(partition -> !unweeded.contains(partition))
+                                    .toList(),
+                            now,
+                            out);
+                }
+                end(out);
+            }
+        }
+    }
+
+    private void afterPartitions(Comparison comparison, Now now, Outputs<ExchangeNotice> out) {
+        SortedSet<Integer> differ = partitionsOf(comparison.difference());
+        SortedSet<Integer> agreed = partitionsOf(comparison.mine());
+        agreed.removeAll(differ);
+        agree(agreed, now, out);
+        differing = differ.size();
+        if (differ.isEmpty()) {
+            end(out);
+        } else {
+            begin(new ClockCatchUp(kit, List.copyOf(differ)), now, out);
+        }
+    }
+
+    private static SortedSet<Integer> partitionsOf(ItemList items) {
+        SortedSet<Integer> partitions = new TreeSet<>();
+        for (int i = 0; i < items.size(); i++) {
+            partitions.add(Items.partitionOf(items.get(i)));
+        }
+        return partitions;
+    }
+
+    private void agree(Collection<Integer> partitions, Now now, Outputs<ExchangeNotice> out) {
+        if (!partitions.isEmpty()) {
+            kit.agreements().note(kit.peer(), partitions, now);
+            out.publish(new ExchangeNotice.Agreed(kit.peer(), List.copyOf(partitions)));
+        }
+    }
+
+    private void begin(ExchangePhase following, Now now, Outputs<ExchangeNotice> out) {
+        phase = following;
+        phase.begin(now, out);
+    }
+
+    private void afterClocks(ClockCatchUp clocks, Now now, Outputs<ExchangeNotice> out) {
+        agree(clocks.alike(), now, out);
+        if (!clocks.caughtUp().isEmpty()) {
+            out.publish(new ExchangeNotice.CaughtUp(kit.peer(), clocks.caughtUp()));
+        }
+        for (Integer partition : clocks.differentDespiteClocks()) {
+            suspect(partition, clocks);
+        }
+        for (Integer partition : clocks.unexplained()) {
+            if (kit.agreements().isOverdue(kit.peer(), partition, now)) {
+                suspect(partition, clocks);
+            }
+        }
+        kit.agreements().limit(kit.peer(), suspects, kit.settings().partitionsMax());
+        boolean weeds = !kit.isWhole() && kit.settings().safeguards().has(Safeguard.WEED_AFTER_LOSS);
+        if (weeds && !clocks.caughtUp().isEmpty()) {
+            begin(new PurgedKeyCleanup(kit, clocks.caughtUp(), cluster), now, out);
+        } else {
+            catchUpByKeys(now, out);
+        }
+    }
+
+    private void afterCleanup(PurgedKeyCleanup cleanup, Now now, Outputs<ExchangeNotice> out) {
+        List<Integer> compared = cleanup.partitions();
+        compared.forEach(partition -> kit.denials().noteAsked(kit.peer(), partition));
+        List<Integer> weeded = compared.stream().filter(cleanup::hasAskedEnough).toList();
+        out.publish(new ExchangeNotice.PurgedRemoved(kit.peer(), compared, weeded));
+        if (kit.settings().safeguards().has(Safeguard.AGREE_WHEN_WEEDED)) {
+            unweeded.addAll(suspects.keySet());
+            weeded.forEach(unweeded::remove);
+        }
+        catchUpByKeys(now, out);
+    }
+
+    private void suspect(Integer partition, ClockCatchUp clocks) {
+        FetchedObjects.Standing standing = clocks.standings().get(partition);
+        if (standing != null) {
+            suspects.put(partition, standing);
+        }
+    }
+
+    private void catchUpByKeys(Now now, Outputs<ExchangeNotice> out) {
+        if (suspects.isEmpty()) {
+            end(out);
+        } else {
+            begin(new KeyCatchUp(kit, suspects), now, out);
+        }
+    }
+
+    private void end(Outputs<ExchangeNotice> out) {
+        done = true;
+        out.publish(new ExchangeNotice.Ended(kit.peer(), differing));
+    }
+
+    NodeId peer() {
+        return kit.peer();
+    }
+
+    boolean isDone() {
+        return done;
+    }
+}

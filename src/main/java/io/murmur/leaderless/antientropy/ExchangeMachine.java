@@ -1,0 +1,206 @@
+package io.murmur.leaderless.antientropy;
+
+import io.murmur.cluster.ring.ClusterMachine;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.antientropy.answer.Items;
+import io.murmur.leaderless.antientropy.message.Scope;
+import io.murmur.leaderless.antientropy.message.SyncMessage;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.merkle.MerkleTree;
+import io.murmur.machine.Budget;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.dialogue.DialogueTable;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// All exchanges of one node: announces what it holds to one peer after another, and starts an exchange with
+/// each peer whose announcement differs from what this node holds. At most one with each.
+///
+/// Questions to this node are sent like those to others, to its own [NodeId], and so is what is to be stored.
+/// Not thread-safe.
+public final class ExchangeMachine implements ClusterMachine<ExchangeInput, ExchangeNotice> {
+
+    /// So many announcements in a row are not followed up because the peer seems to be behind.
+    private static final int SKIPS_MAX = 2;
+
+    private final NodeId self;
+    private final ExchangeSettings settings;
+    private final Budget budget;
+    private final SyncTimes agreements;
+    private final DialogueTable dialogues;
+    private final TreeMap<NodeId, Integer> skipped = new TreeMap<>();
+    private final TreeMap<Long, Purpose> purposes = new TreeMap<>();
+    /// Who announced something else while an exchange with another was going on: they might come at such a
+    /// moment each time (found by simulation).
+    private final LinkedHashSet<NodeId> waiting = new LinkedHashSet<>();
+
+    private final PurgeEvidence denials = new PurgeEvidence();
+    private int sourcesNeeded;
+    private @Nullable Exchange exchange;
+    private final AnnouncePace pace;
+    private ClusterState cluster;
+    private int nextPeer;
+    private boolean isStarted;
+
+    /// What this node holds is being asked of its replicas, to announce it to `peer` or to judge what `peer`
+    /// announced.
+    ///
+    /// @param announced what `peer` announced; null if this node announces
+    private record Purpose(NodeId peer, SyncMessage.@Nullable Announced announced) {
+
+        boolean replaces(Purpose other) {
+            return peer.equals(other.peer) && (announced == null) == (other.announced == null);
+        }
+    }
+
+    /// The exchanges of a process that has just started.
+    ///
+    /// @param cluster as it is known at the start; each input brings a newer one
+    /// @param dialogues numbers those of this start of the process
+    public ExchangeMachine(ClusterState cluster, ExchangeSettings settings, DialogueTable dialogues) {
+        this.self = cluster.self();
+        this.cluster = cluster;
+        this.settings = settings;
+        this.budget = new Budget(settings.bytesPerSecond());
+        this.agreements = new SyncTimes(settings.compareAllMillis());
+        this.pace = new AnnouncePace(settings.intervalMillis());
+        this.dialogues = dialogues;
+    }
+
+    @Override
+    public void on(ExchangeInput input, ClusterState known, Now now, Outputs<ExchangeNotice> out) {
+        cluster = known;
+        switch (input) {
+            case ExchangeInput.Announced(var from, var announcement) -> judge(from, announcement, out);
+            case ExchangeInput.Answered(var from, var reply) -> answered(from, reply, now, out);
+            case ExchangeInput.Stored(var reply) -> {
+                if (exchange != null) {
+                    exchange.stored(reply, now, out);
+                }
+            }
+            case ExchangeInput.Ticked(var needed, var clients, var changes) -> {
+                sourcesNeeded = needed;
+                budget.tick(clients);
+                if (needed == 0) {
+                    denials.forget();
+                }
+                tick(changes, now, out);
+            }
+        }
+        if (exchange != null && exchange.isDone()) {
+            exchange = null;
+            if (!waiting.isEmpty()) {
+                start(waiting.getFirst(), now, out);
+            }
+        }
+    }
+
+    /// With whom an exchange is going on; null if with nobody.
+    public @Nullable NodeId peer() {
+        return exchange == null ? null : exchange.peer();
+    }
+
+    private void tick(long changes, Now now, Outputs<ExchangeNotice> out) {
+        if (!isStarted) {
+            isStarted = true;
+            // Nodes that start together shall not announce, and ask, at the same moments for ever.
+            long phase = Math.floorMod(MerkleTree.itemOf(self.bits(), dialogues.asker()), settings.intervalMillis());
+            pace.begin(phase, now);
+        }
+        List<NodeId> peers = cluster.peers();
+        if (!peers.isEmpty() && pace.takeTurn(changes, peers, now)) {
+            askHoldings(new Purpose(peers.get(nextPeer % peers.size()), null), out);
+            nextPeer = (nextPeer + 1) % peers.size();
+        }
+        if (exchange != null) {
+            exchange.tick(now, out);
+        }
+    }
+
+    private void judge(NodeId from, SyncMessage.Announced announcement, Outputs<ExchangeNotice> out) {
+        if (cluster.peers().contains(from)) {
+            askHoldings(new Purpose(from, announcement), out);
+        }
+    }
+
+    /// A reply that never comes is made up for by the next announcement, which forgets the question.
+    private void askHoldings(Purpose purpose, Outputs<ExchangeNotice> out) {
+        purposes.values().removeIf(purpose::replaces);
+        long correlation = dialogues.open().next();
+        purposes.put(correlation, purpose);
+        out.send(self, new SyncRequest.DescribeHoldings(correlation, new Scope.Shared(purpose.peer()), 0));
+    }
+
+    private void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        Purpose purpose = from.equals(self) ? purposes.remove(reply.correlation()) : null;
+        if (purpose != null && reply instanceof SyncReply.HoldingsListed holdings) {
+            described(purpose, holdings, now, out);
+        } else if (exchange != null) {
+            exchange.answered(from, reply, now, out);
+        }
+    }
+
+    private void described(Purpose purpose, SyncReply.HoldingsListed holdings, Now now, Outputs<ExchangeNotice> out) {
+        long sum = Items.sumOf(holdings.items());
+        NodeId peer = purpose.peer();
+        SyncMessage.Announced theirs = purpose.announced();
+        if (theirs == null) {
+            out.send(peer, new SyncMessage.Announced(0, sum, holdings.applied()));
+        } else if (sum == theirs.sum()) {
+            List<Integer> all = new ArrayList<>();
+            for (int i = 0; i < holdings.items().size(); i++) {
+                all.add(Items.partitionOf(holdings.items().get(i)));
+            }
+            waiting.remove(peer);
+            pace.agrees(peer);
+            agreements.note(peer, all, now);
+            out.publish(new ExchangeNotice.Agreed(peer, all));
+        } else {
+            pace.differs(now);
+            follow(peer, holdings.applied() > theirs.applied(), now, out);
+        }
+    }
+
+    private void follow(NodeId peer, boolean isAhead, Now now, Outputs<ExchangeNotice> out) {
+        if (!isWorthAsking(peer, isAhead)) {
+            return;
+        }
+        if (exchange == null) {
+            start(peer, now, out);
+        } else if (!peer.equals(exchange.peer())) {
+            waiting.add(peer);
+        }
+    }
+
+    /// Who has applied more probably lacks nothing, and the peer will ask. But each may lack something, so
+    /// this is not passed over for ever.
+    private boolean isWorthAsking(NodeId peer, boolean isAhead) {
+        int before = skipped.getOrDefault(peer, 0);
+        boolean skips = isAhead && before < SKIPS_MAX;
+        skipped.put(peer, skips ? before + 1 : 0);
+        return !skips;
+    }
+
+    private void start(NodeId peer, Now now, Outputs<ExchangeNotice> out) {
+        var requests = new RequestSender(settings.askAgainMillis(), settings.asksMax(), dialogues.open());
+        var kit = new ExchangePhase.Kit(
+                self,
+                peer,
+                settings,
+                requests,
+                new FetchedObjects(self, requests),
+                budget,
+                agreements,
+                denials,
+                sourcesNeeded);
+        waiting.remove(peer);
+        exchange = new Exchange(kit, cluster);
+        exchange.begin(now, out);
+    }
+}

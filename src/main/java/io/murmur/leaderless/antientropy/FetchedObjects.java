@@ -1,0 +1,132 @@
+package io.murmur.leaderless.antientropy;
+
+import io.murmur.leaderless.antientropy.message.KeyedObject;
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Stores fetched objects in the replicas of this node, and tracks which are stored.
+final class FetchedObjects {
+
+    /// Timeout of a request to a lane, which may wait for a slow disk.
+    private static final long WAIT_MILLIS = 10_000;
+
+    /// An epoch that no replica has.
+    private static final long OUTDATED = -2;
+
+    private final NodeId self;
+    private final RequestSender requests;
+    private final TreeMap<Long, Integer> waiting = new TreeMap<>();
+    private final TreeSet<Integer> left = new TreeSet<>();
+    private long untilNanos;
+    private @Nullable Refusal refusal;
+
+    FetchedObjects(NodeId self, RequestSender requests) {
+        this.self = self;
+        this.requests = requests;
+    }
+
+    /// The state of a replica of this node before data was requested for it.
+    ///
+    /// @param epoch in the partition map
+    record Standing(long epoch, long purgeEpoch) {
+
+        static Standing of(ReplicaClock replica) {
+            return new Standing(replica.epoch(), replica.purgeEpoch());
+        }
+
+        /// For objects that must be refused if this node has seen them purged. While this node lacks data the peer
+        /// may, too, and may still hold purged objects.
+        Standing outdated() {
+            return new Standing(epoch, OUTDATED);
+        }
+    }
+
+    /// Sends an object to the replica of its partition, to be merged.
+    void merge(KeyedObject fetched, Standing asked, Now now, Outputs<?> out) {
+        Routing routing = routing(fetched.partition(), asked.epoch(), now);
+        out.send(
+                self,
+                new ReplicaRequest.Merge(routing, fetched.key(), fetched.object(), List.of(), asked.purgeEpoch()));
+    }
+
+    /// Events of a key that other nodes know to be purged.
+    record PurgedEvents(int partition, long epoch, Key key, List<Dot> dots) {}
+
+    void removePurged(PurgedEvents purged, Now now, Outputs<?> out) {
+        Routing routing = routing(purged.partition(), purged.epoch(), now);
+        out.send(self, new ReplicaRequest.RemovePurged(routing, purged.key(), purged.dots()));
+    }
+
+    /// Dots of one actor that the clock of a replica may adopt, since the live ones among them are stored.
+    record Adoption(int partition, long epoch, ActorId actor, long from, long to) {}
+
+    void adopt(Adoption dots, Now now, Outputs<?> out) {
+        Routing routing = routing(dots.partition(), dots.epoch(), now);
+        out.send(self, new ReplicaRequest.FillVoid(routing, dots.actor(), dots.from(), dots.to()));
+    }
+
+    /// Tells the replica that it has joined the others.
+    void joined(int partition, long epoch, Now now, Outputs<?> out) {
+        out.send(self, new ReplicaRequest.Joined(routing(partition, epoch, now)));
+    }
+
+    private Routing routing(int partition, long epoch, Now now) {
+        long correlation = requests.correlation();
+        waiting.put(correlation, partition);
+        untilNanos = now.nanosAfterMillis(WAIT_MILLIS);
+        return new Routing(correlation, partition, epoch);
+    }
+
+    /// A replica of this node has answered.
+    ///
+    /// @return whether that was the answer to one of these requests
+    boolean on(ReplicaReply reply) {
+        Integer partition = waiting.remove(reply.correlation());
+        if (partition == null) {
+            return false;
+        }
+        switch (reply) {
+            case ReplicaReply.Stored _ -> {}
+            // A replica that lacks data stores the object but does not acknowledge it.
+            case ReplicaReply.Refused(_, Refusal reason) when reason == Refusal.BOOTSTRAPPING -> {}
+            // The next exchange asks for the latter anew: something was purged since.
+            case ReplicaReply.Refused(_, Refusal reason)
+            when reason == Refusal.ROTTEN || reason == Refusal.SEEN_BEFORE -> left.add(partition);
+            case ReplicaReply.Refused(_, Refusal reason) -> refusal = reason;
+            case ReplicaReply.StaleEpoch _ -> refusal = Refusal.NOT_AN_OWNER;
+            case ReplicaReply.PurgeVoted _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
+        }
+        return true;
+    }
+
+    /// Whether something was not stored: what is there of its key cannot be read, or it was purged meanwhile.
+    boolean isLeftOut(int partition) {
+        return left.contains(partition);
+    }
+
+    boolean isDone() {
+        return waiting.isEmpty();
+    }
+
+    /// Why something could not be stored; null if nothing went wrong so far.
+    @Nullable
+    String failure(Now now) {
+        if (refusal != null) {
+            return "this node did not store what was fetched: " + refusal;
+        }
+        return !waiting.isEmpty() && now.hasReached(untilNanos) ? "this node does not store what was fetched" : null;
+    }
+}

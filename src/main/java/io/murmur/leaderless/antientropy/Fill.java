@@ -1,0 +1,103 @@
+package io.murmur.leaderless.antientropy;
+
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Catches up with one peer in one partition, within one epoch.
+///
+/// Phases: [ClockCatchUp] -> [PurgedKeyCleanup], if this node is about to count as a replica -> telling its replica
+/// so, if the peer is the last one that it needs -> done.
+final class Fill {
+
+    /// What is to be done.
+    ///
+    /// @param copied the events that were copied in this move; null for a replica, which goes by its clock
+    /// @param weeds whether this node may hold what the replicas have purged
+    /// @param isLast whether no other peer has to follow
+    record Task(int partition, long epoch, @Nullable PartitionClock copied, boolean weeds, boolean isLast) {}
+
+    private final ExchangePhase.Kit kit;
+    private final Task task;
+    private final ClusterState cluster;
+    private ExchangePhase phase;
+    private boolean isEnding;
+    private boolean failed;
+
+    Fill(ExchangePhase.Kit kit, Task task, ClusterState cluster) {
+        this.kit = kit;
+        this.task = task;
+        this.cluster = cluster;
+        this.phase = new ClockCatchUp(kit, List.of(task.partition()), task.copied());
+    }
+
+    void begin(Now now, Outputs<ExchangeNotice> out) {
+        phase.begin(now, out);
+        advance(now, out);
+    }
+
+    void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (kit.requests().isAnsweredBy(from, reply)) {
+            phase.answered(reply, now, out);
+            advance(now, out);
+        }
+    }
+
+    void stored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (kit.stored(reply)) {
+            advance(now, out);
+        }
+    }
+
+    void tick(Now now, Outputs<ExchangeNotice> out) {
+        kit.requests().tick(now, out);
+        advance(now, out);
+    }
+
+    /// Checks for failures first: an object that could not be stored must not count as stored.
+    private void advance(Now now, Outputs<ExchangeNotice> out) {
+        failed |= kit.failure(now) != null;
+        if (failed || isEnding) {
+            return;
+        }
+        phase.advance(now, out);
+        if (!phase.isDone()) {
+            return;
+        }
+        List<Integer> done =
+                phase instanceof PurgedKeyCleanup cleanup ? cleanup.partitions() : ((ClockCatchUp) phase).caughtUp();
+        if (done.isEmpty()) {
+            failed = true;
+        } else if (task.weeds() && phase instanceof ClockCatchUp) {
+            phase = new PurgedKeyCleanup(kit, done, cluster);
+            phase.begin(now, out);
+        } else {
+            isEnding = true;
+            if (task.weeds() && task.isLast()) {
+                kit.stores().joined(task.partition(), task.epoch(), now, out);
+            }
+        }
+    }
+
+    Task task() {
+        return task;
+    }
+
+    NodeId peer() {
+        return kit.peer();
+    }
+
+    boolean hasFailed() {
+        return failed;
+    }
+
+    boolean isDone() {
+        return failed || (isEnding && kit.stores().isDone());
+    }
+}

@@ -1,0 +1,239 @@
+package io.murmur.leaderless.antientropy;
+
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.antientropy.answer.Items;
+import io.murmur.leaderless.antientropy.message.KeyedObject;
+import io.murmur.leaderless.antientropy.message.ListedKey;
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
+import io.murmur.leaderless.antientropy.message.Scope;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.replica.PurgeRule;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Drops from a data directory that lost data what was deleted and purged since: its keys may be there as they were
+/// before the deletes, and nothing is left at the others that would supersede them.
+///
+/// Comparing the segments of some partitions -> Listing the own keys of some that differ, and the peer's ->
+/// for each key that is not the same: Showing the own object, and the peer's with its clock -> Dropping what
+/// so many peers have seen go as this node has to catch up with, and taking in what supersedes the rest -> the
+/// next segments -> the next partitions -> Done.
+///
+/// An event that a peer's clock covers and its object neither holds nor supersedes was purged there, or
+/// lost. If so many peers as hold, between them, everything that was acknowledged all say so, it was purged. Where
+/// one has not purged yet, its object is taken in: clocks do not ask for it once another peer, which has purged it,
+/// has said that nothing is left of it.
+final class PurgedKeyCleanup implements ExchangePhase {
+
+    /// Their segments can always be listed.
+    private static final int PARTITIONS_AT_ONCE = 16;
+
+    private static final int SEGMENTS_AT_ONCE = 32;
+
+    private enum Phase {
+        COMPARING,
+        LISTING_OWN,
+        LISTING_PEERS,
+        SHOWING_OWN,
+        SHOWING_PEERS,
+        DROPPING,
+        DONE
+    }
+
+    private final Kit kit;
+    private final SortedSet<Integer> partitions;
+    private final ClusterState cluster;
+    private final ArrayDeque<Integer> partitionsLeft;
+    private final ArrayDeque<Scope.Segment> segmentsLeft = new ArrayDeque<>();
+    private final ArrayDeque<ListedKey> keysLeft = new ArrayDeque<>();
+    private final TreeMap<Key, ListedKey> ownKeys = new TreeMap<>();
+    private List<Scope.Segment> segments = List.of();
+    private Comparison comparison;
+    private Phase phase = Phase.COMPARING;
+    private StoredObject own = StoredObject.ABSENT;
+    private FetchedObjects.@Nullable Standing standing;
+
+    PurgedKeyCleanup(Kit kit, List<Integer> partitions, ClusterState cluster) {
+        this.kit = kit;
+        this.partitions = new TreeSet<>(partitions);
+        this.cluster = cluster;
+        this.partitionsLeft = new ArrayDeque<>(partitions);
+        this.comparison = nextComparison();
+    }
+
+    private Comparison nextComparison() {
+        List<Integer> some = new ArrayList<>();
+        while (some.size() < PARTITIONS_AT_ONCE && !partitionsLeft.isEmpty()) {
+            some.add(partitionsLeft.remove());
+        }
+        return new Comparison(kit, new Scope.Segments(some), new Scope.Segments(some));
+    }
+
+    @Override
+    public void begin(Now now, Outputs<ExchangeNotice> out) {
+        comparison.begin(now, out);
+    }
+
+    @Override
+    public void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        switch (phase) {
+            case COMPARING -> {
+                comparison.answered(reply, now, out);
+                if (comparison.isTooMuch()) {
+                    kit.requests().fail("more segments differ than can be told");
+                } else if (comparison.isDone()) {
+                    segmentsLeft.addAll(Items.segmentsOf(comparison.difference()));
+                    listNext(now, out);
+                }
+            }
+            case LISTING_OWN, LISTING_PEERS -> listed(reply, now, out);
+            case SHOWING_OWN, SHOWING_PEERS -> shown(reply, now, out);
+            case DROPPING, DONE -> kit.requests().reject(reply);
+        }
+    }
+
+    private void listNext(Now now, Outputs<ExchangeNotice> out) {
+        if (segmentsLeft.isEmpty()) {
+            if (partitionsLeft.isEmpty()) {
+                phase = Phase.DONE;
+            } else {
+                phase = Phase.COMPARING;
+                comparison = nextComparison();
+                comparison.begin(now, out);
+            }
+            return;
+        }
+        List<Scope.Segment> some = new ArrayList<>();
+        while (some.size() < SEGMENTS_AT_ONCE && !segmentsLeft.isEmpty()) {
+            some.add(segmentsLeft.remove());
+        }
+        segments = List.copyOf(some);
+        phase = Phase.LISTING_OWN;
+        kit.requests().ask(kit.self(), new SyncRequest.ListKeys(kit.requests().correlation(), segments), now, out);
+    }
+
+    private void listed(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (!(reply instanceof SyncReply.KeysListed(_, var keys))) {
+            kit.requests().reject(reply);
+        } else if (phase == Phase.LISTING_OWN) {
+            ownKeys.clear();
+            keys.forEach(key -> ownKeys.put(key.key(), key));
+            phase = Phase.LISTING_PEERS;
+            kit.requests()
+                    .ask(kit.peer(), new SyncRequest.ListKeys(kit.requests().correlation(), segments), now, out);
+        } else {
+            keys.forEach(key -> ownKeys.remove(key.key(), key));
+            keysLeft.addAll(ownKeys.values());
+            showNext(now, out);
+        }
+    }
+
+    private void showNext(Now now, Outputs<ExchangeNotice> out) {
+        if (keysLeft.isEmpty()) {
+            listNext(now, out);
+        } else {
+            phase = Phase.SHOWING_OWN;
+            show(keysLeft.getFirst(), true, now, out);
+        }
+    }
+
+    private void show(ListedKey key, boolean self, Now now, Outputs<ExchangeNotice> out) {
+        var request = new SyncRequest.ShowKey(kit.requests().correlation(), key.partition(), key.key());
+        kit.requests().ask(self ? kit.self() : kit.peer(), request, now, out);
+    }
+
+    private void shown(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (!(reply instanceof SyncReply.KeyShown(_, var object, var clock))) {
+            kit.requests().reject(reply);
+        } else if (object == null || (phase == Phase.SHOWING_PEERS && !isOfReplica(clock))) {
+            // Whoever cannot read it, or may have handed it over, cannot tell: of this partition nothing is known.
+            partitions.remove(keysLeft.remove().partition());
+            showNext(now, out);
+        } else if (phase == Phase.SHOWING_OWN) {
+            own = object;
+            standing = FetchedObjects.Standing.of(clock);
+            phase = Phase.SHOWING_PEERS;
+            show(keysLeft.getFirst(), false, now, out);
+        } else {
+            ListedKey key = keysLeft.remove();
+            if (standing != null && supersedesSome(object)) {
+                kit.stores().merge(new KeyedObject(key.partition(), key.key(), object), standing, now, out);
+            }
+            drop(key, PurgeRule.seenBefore(object, own, clock.clock()), now, out);
+        }
+    }
+
+    private boolean isOfReplica(ReplicaClock peers) {
+        return peers.epoch() == cluster.epochOf(peers.partition())
+                && cluster.partitionMap().isReplica(kit.peer(), peers.partition());
+    }
+
+    private boolean supersedesSome(StoredObject peers) {
+        return own.siblings().stream()
+                .map(Sibling::dot)
+                .anyMatch(dot -> peers.context().covers(dot) && !peers.holds(dot));
+    }
+
+    private void drop(ListedKey key, List<Sibling> purged, Now now, Outputs<ExchangeNotice> out) {
+        List<Dot> dropped = new ArrayList<>();
+        for (Sibling sibling : purged) {
+            Dot dot = sibling.dot();
+            kit.denials().note(kit.peer(), key.key(), dot);
+            if (kit.denials().count(key.key(), dot) >= denialsNeeded(key.partition())) {
+                dropped.add(dot);
+            }
+        }
+        phase = Phase.DROPPING;
+        if (!dropped.isEmpty()) {
+            long epoch = cluster.epochOf(key.partition());
+            kit.stores()
+                    .removePurged(
+                            new FetchedObjects.PurgedEvents(key.partition(), epoch, key.key(), dropped), now, out);
+        }
+        advance(now, out);
+    }
+
+    /// A partition may have fewer replicas than others while their number changes, and lost ones say nothing.
+    private long denialsNeeded(int partition) {
+        long others = cluster.replicasOf(partition).nodes().stream()
+                .filter(node -> !node.equals(kit.self()) && !cluster.isLost(node))
+                .count();
+        return Math.min(others, kit.sourcesNeeded());
+    }
+
+    @Override
+    public void advance(Now now, Outputs<ExchangeNotice> out) {
+        if (phase == Phase.DROPPING && kit.stores().isDone()) {
+            showNext(now, out);
+        }
+    }
+
+    /// What was compared with the peer to the end.
+    List<Integer> partitions() {
+        return partitions.stream()
+                .filter(partition -> !kit.stores().isLeftOut(partition))
+                .toList();
+    }
+
+    /// Whether so many peers have been asked that all is dropped which they have purged.
+    boolean hasAskedEnough(int partition) {
+        return kit.denials().asked(partition) >= denialsNeeded(partition);
+    }
+
+    @Override
+    public boolean isDone() {
+        return phase == Phase.DONE;
+    }
+}

@@ -1,0 +1,208 @@
+package io.murmur.leaderless.antientropy.answer;
+
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
+import io.murmur.leaderless.merkle.ItemList;
+import io.murmur.leaderless.merkle.MerkleTree;
+import io.murmur.leaderless.replica.LaneState;
+import io.murmur.leaderless.replica.ReplicaState;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.IntervalSet;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Answers surveys from the state of a lane. Stateless.
+///
+/// To be called only between two batches, when the state is durable and matches the table. Otherwise a clock could
+/// cover an event whose row does not exist yet, and other nodes would conclude that the event was superseded.
+public final class LaneSurveyor {
+
+    /// Maximum number of ranges of events to look up in a survey.
+    private static final int LOOKS_MAX = 256;
+
+    private final DotTable dots;
+    private final RowSums rows;
+    private final Safeguards safeguards;
+
+    /// Finds live events in the dot index of the table.
+    @FunctionalInterface
+    public interface DotTable {
+
+        /// The live events of `actor` with counters from `from` to `to`, both inclusive, sorted.
+        ///
+        /// @param max maximum number of events
+        /// @return null if the index cannot be read
+        @Nullable
+        List<SurveyAnswer.LivingDot> living(int partition, ActorId actor, long from, long to, int max);
+    }
+
+    /// Computes sums of segments from the table.
+    @FunctionalInterface
+    public interface RowSums {
+
+        /// The sum that the tree should have for a segment; null if the index cannot be read.
+        @Nullable
+        Long sumOf(int partition, int segment);
+    }
+
+    public LaneSurveyor(DotTable dots, RowSums rows, Safeguards safeguards) {
+        this.safeguards = safeguards;
+        this.dots = dots;
+        this.rows = rows;
+    }
+
+    /// Answers what an exchange asks of a lane, as it is between two batches.
+    ///
+    /// @param cluster the current state of the cluster
+    public SurveyAnswer answer(LaneState lane, Survey survey, ClusterState cluster) {
+        return switch (survey) {
+            case Survey.OfPartitions(var partitions) -> partitionItems(lane, partitions, cluster);
+            case Survey.OfSegments(var partitions) -> new SurveyAnswer.OfItems(segmentItems(lane, partitions), 0);
+            case Survey.OfInspection(var partition, var segment) ->
+                new SurveyAnswer.OfInspection(segmentItems(lane, List.of(partition)), fit(lane, partition, segment));
+            case Survey.OfClocks(var partitions) -> new SurveyAnswer.OfClocks(clocks(lane, partitions, cluster));
+            case Survey.OfMissing missing -> missing(lane, missing, cluster);
+        };
+    }
+
+    private SurveyAnswer.Fit fit(LaneState lane, int partition, int segment) {
+        ReplicaState replica = lane.replica(partition);
+        if (replica == null) {
+            return SurveyAnswer.Fit.FITS;
+        }
+        Long sum = rows.sumOf(partition, segment);
+        if (sum == null) {
+            return SurveyAnswer.Fit.UNREADABLE;
+        }
+        return sum == replica.tree().segment(segment) ? SurveyAnswer.Fit.FITS : SurveyAnswer.Fit.DIFFERS;
+    }
+
+    private static SurveyAnswer partitionItems(LaneState lane, List<Integer> partitions, ClusterState cluster) {
+        ItemList items = new ItemList();
+        long applied = 0;
+        for (ReplicaState replica : replicas(lane, partitions)) {
+            long epoch = cluster.epochOf(replica.partition());
+            items.add(Items.ofPartition(
+                    replica.partition(),
+                    epoch,
+                    replica.clockDigest(),
+                    replica.tree().root()));
+            applied += replica.clock().size();
+        }
+        return new SurveyAnswer.OfItems(items, applied);
+    }
+
+    private static List<ReplicaState> replicas(LaneState lane, List<Integer> partitions) {
+        List<ReplicaState> replicas = new ArrayList<>(partitions.size());
+        for (Integer partition : partitions) {
+            ReplicaState replica = lane.replica(partition);
+            if (replica != null) {
+                replicas.add(replica);
+            }
+        }
+        return replicas;
+    }
+
+    private static ItemList segmentItems(LaneState lane, List<Integer> partitions) {
+        ItemList items = new ItemList();
+        for (ReplicaState replica : replicas(lane, partitions)) {
+            for (int segment = 0; segment < MerkleTree.SEGMENTS; segment++) {
+                long sum = replica.tree().segment(segment);
+                if (sum != 0) {
+                    items.add(Items.ofSegment(replica.partition(), segment, sum));
+                }
+            }
+        }
+        return items;
+    }
+
+    private static List<ReplicaClock> clocks(LaneState lane, List<Integer> partitions, ClusterState cluster) {
+        List<ReplicaClock> clocks = new ArrayList<>(partitions.size());
+        for (ReplicaState replica : replicas(lane, partitions)) {
+            clocks.add(new ReplicaClock(
+                    replica.partition(),
+                    cluster.epochOf(replica.partition()),
+                    replica.tree().root(),
+                    replica.purgeEpoch(),
+                    replica.clock().copy()));
+        }
+        return clocks;
+    }
+
+    private SurveyAnswer missing(LaneState lane, Survey.OfMissing survey, ClusterState cluster) {
+        List<SurveyAnswer.Missing> replicas = new ArrayList<>();
+        Room room = new Room(survey.dotsMax());
+        for (ReplicaClock known : survey.known()) {
+            ReplicaState replica = lane.replica(known.partition());
+            boolean isSource = (cluster.isReplica(known.partition()) || !safeguards.has(Safeguard.FETCH_FROM_REPLICAS))
+                    && cluster.epochOf(known.partition()) == known.epoch();
+            if (room.isLeft() && replica != null && isSource) {
+                SurveyAnswer.Missing missing = missing(replica, known.clock(), room);
+                if (missing != null) {
+                    replicas.add(missing);
+                }
+            }
+        }
+        return new SurveyAnswer.OfMissing(replicas);
+    }
+
+    /// The remaining budget of a survey: live events, and ranges to look up.
+    private static final class Room {
+        private int dots;
+        private int looks = LOOKS_MAX;
+
+        Room(int dots) {
+            this.dots = dots;
+        }
+
+        boolean isLeft() {
+            return dots > 0 && looks > 0;
+        }
+
+        void take(int found) {
+            dots -= found;
+            looks--;
+        }
+    }
+
+    private SurveyAnswer.@Nullable Missing missing(ReplicaState replica, PartitionClock known, Room room) {
+        PartitionClock beyond = replica.clock().minus(known);
+        PartitionClock looked = new PartitionClock();
+        List<SurveyAnswer.LivingDot> living = new ArrayList<>();
+        for (Map.Entry<ActorId, IntervalSet> entry : beyond.byActor().entrySet()) {
+            ActorId actor = entry.getKey();
+            IntervalSet counters = entry.getValue();
+            for (int i = 0; i < counters.intervals() && room.isLeft(); i++) {
+                long from = counters.from(i);
+                long to = counters.to(i);
+                List<SurveyAnswer.LivingDot> found = dots.living(replica.partition(), actor, from, to, room.dots);
+                if (found == null) {
+                    return looked.isEmpty() ? null : missingSoFar(replica, known, looked, living);
+                }
+                room.take(found.size());
+                living.addAll(found);
+                looked.addRange(
+                        actor, from, room.dots > 0 ? to : found.getLast().dot().counter());
+            }
+        }
+        return new SurveyAnswer.Missing(
+                replica.partition(),
+                replica.tree().root(),
+                living,
+                looked,
+                replica.clock().coversAll(known),
+                looked.equals(beyond));
+    }
+
+    /// The index cannot be read any further.
+    private static SurveyAnswer.Missing missingSoFar(
+            ReplicaState replica, PartitionClock known, PartitionClock looked, List<SurveyAnswer.LivingDot> living) {
+        boolean coversKnown = replica.clock().coversAll(known);
+        return new SurveyAnswer.Missing(replica.partition(), replica.tree().root(), living, looked, coversKnown, false);
+    }
+}

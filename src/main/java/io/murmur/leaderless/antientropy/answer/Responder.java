@@ -1,0 +1,197 @@
+package io.murmur.leaderless.antientropy.answer;
+
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.antientropy.message.KeyedObject;
+import io.murmur.leaderless.antientropy.message.ListedKey;
+import io.murmur.leaderless.antientropy.message.Scope;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.merkle.ItemList;
+import io.murmur.leaderless.merkle.MerkleTree;
+import io.murmur.leaderless.merkle.Sketch;
+import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Answers requests of exchanges, whether from other nodes or from this one. Keeps no state between requests.
+///
+/// An answer takes two steps: [#surveyFor] tells what to ask the lanes, and [#answer] creates the reply.
+public final class Responder {
+
+    /// Maximum number of live events to look up at a time. They are adjacent in the index, and a lane reads them while
+    /// clients wait for it.
+    private static final int DOTS_MAX = 1_024;
+
+    private static final int DOTS_MIN = 16;
+
+    /// Size of a small object. It limits the number of events to look up to about what fits the page.
+    private static final int OBJECT_BYTES = 128;
+
+    /// Maximum length of a plain list of items. For longer ones a sketch must be requested.
+    public static final int ITEMS_MAX = 16_384;
+
+    /// Number of index rows after which an answer ends, at the end of the current segment.
+    private static final int ROWS_MAX = 1_000;
+
+    private final boolean reportsUnread;
+
+    public Responder(Safeguards safeguards) {
+        this.reportsUnread = safeguards.has(Safeguard.UNREAD_IS_NOT_LOOKED_FOR);
+    }
+
+    /// What to ask the lanes before answering; null if nothing.
+    ///
+    /// @param cluster the current state of the cluster
+    public @Nullable Survey surveyFor(SyncRequest request, ClusterState cluster) {
+        return switch (request) {
+            case SyncRequest.DescribeHoldings(_, Scope.Shared(var peer), _) ->
+                new Survey.OfPartitions(cluster.sharedWith(peer));
+            case SyncRequest.DescribeHoldings(_, Scope.Segments(var partitions), _) ->
+                new Survey.OfSegments(partitions);
+            case SyncRequest.DescribeHoldings(_, Scope.Keys _, _) -> null;
+            case SyncRequest.ShowClocks(_, var partitions) -> new Survey.OfClocks(partitions);
+            case SyncRequest.SendMissing(_, var known, var bytesMax) ->
+                new Survey.OfMissing(known, Math.clamp(bytesMax / OBJECT_BYTES, DOTS_MIN, DOTS_MAX));
+            case SyncRequest.ShowKey(_, var partition, _) -> new Survey.OfClocks(List.of(partition));
+            case SyncRequest.ExplainKey(_, var partition, _) -> new Survey.OfClocks(List.of(partition));
+            case SyncRequest.Inspect(_, var partition, var segment, _) ->
+                new Survey.OfInspection(partition, segment);
+            case SyncRequest.SendObjects _, SyncRequest.ListKeys _, SyncRequest.ListDead _ -> null;
+        };
+    }
+
+    /// The answer to `request`.
+    ///
+    /// @param finding the answer of the lanes; null if they were not asked
+    /// @param holdings the table at the time of the lanes' answer, or later
+    public SyncReply answer(SyncRequest request, @Nullable SurveyAnswer finding, Holdings holdings) {
+        long correlation = request.correlation();
+        return switch (request) {
+            case SyncRequest.DescribeHoldings(_, Scope.Keys(var segments), var symbols) ->
+                described(correlation, new SurveyAnswer.OfItems(keyItems(segments, holdings), 0), symbols);
+            case SyncRequest.DescribeHoldings(_, _, var symbols)
+            when finding instanceof SurveyAnswer.OfItems found -> described(correlation, found, symbols);
+            case SyncRequest.ShowClocks _
+            when finding instanceof SurveyAnswer.OfClocks(var clocks) -> new SyncReply.ClocksShown(correlation, clocks);
+            case SyncRequest.SendMissing(_, _, var bytesMax)
+            when finding instanceof SurveyAnswer.OfMissing(var replicas) ->
+                new MissingAnswer(holdings, bytesMax, reportsUnread).make(correlation, replicas);
+            case SyncRequest.Inspect inspect
+            when finding instanceof SurveyAnswer.OfInspection found ->
+                new InspectionAnswer(holdings, found, inspect).make();
+            case SyncRequest.ShowKey(_, var partition, var key)
+            when finding instanceof SurveyAnswer.OfClocks(var clocks) ->
+                clocks.isEmpty()
+                        ? new SyncReply.Declined(correlation, Refusal.NOT_AN_OWNER)
+                        : new SyncReply.KeyShown(correlation, holdings.object(partition, key), clocks.getFirst());
+            case SyncRequest.ExplainKey(_, var partition, var key) -> {
+                // Read before the object: a change in between is then reported with the origin of the previous
+                // version.
+                Provenance arrival = holdings.arrival(partition, key);
+                SyncReply reply = answer(new SyncRequest.ShowKey(correlation, partition, key), finding, holdings);
+                yield reply instanceof SyncReply.KeyShown shown ? new SyncReply.KeyExplained(shown, arrival) : reply;
+            }
+            case SyncRequest.SendObjects wanted -> objects(wanted, holdings);
+            case SyncRequest.ListKeys(_, var segments) -> listedKeys(correlation, segments, holdings);
+            case SyncRequest.ListDead dead -> deadKeys(dead, holdings);
+            case SyncRequest.DescribeHoldings _,
+                    SyncRequest.ShowClocks _,
+                    SyncRequest.SendMissing _,
+                    SyncRequest.ShowKey _,
+                    SyncRequest.Inspect _ -> {
+                Invariant.check(false, () -> "the lanes have not answered what " + request + " needs");
+                yield new SyncReply.Declined(correlation, Refusal.OVERLOADED);
+            }
+        };
+    }
+
+    private static SyncReply described(long correlation, SurveyAnswer.OfItems found, int symbols) {
+        ItemList items = found.items();
+        if (symbols > 0) {
+            int taken = Math.min(symbols, Sketch.SYMBOLS_MAX);
+            return new SyncReply.HoldingsSketched(correlation, Sketch.of(items.toArray(), taken));
+        }
+        return symbols == SyncRequest.LIST_WHOLE || items.size() <= ITEMS_MAX
+                ? new SyncReply.HoldingsListed(correlation, items, found.applied())
+                : new SyncReply.Declined(correlation, Refusal.OVERLOADED);
+    }
+
+    private static ItemList keyItems(List<Scope.Segment> segments, Holdings holdings) {
+        ItemList items = new ItemList();
+        for (Scope.Segment segment : segments) {
+            for (Holdings.HeldKey held : keysOf(segment, holdings)) {
+                items.add(MerkleTree.itemOf(held.key().hash(), held.digest()));
+            }
+        }
+        return items;
+    }
+
+    /// An incomplete list would look as if the missing keys did not exist here.
+    private static SyncReply listedKeys(long correlation, List<Scope.Segment> segments, Holdings holdings) {
+        List<ListedKey> listed = new ArrayList<>();
+        for (Scope.Segment segment : segments) {
+            Holdings.HeldSegment held = holdings.segment(segment.partition(), segment.segment());
+            if (!held.isWhole()) {
+                return new SyncReply.Declined(correlation, Refusal.ROTTEN);
+            }
+            held.keys().forEach(key -> listed.add(new ListedKey(segment.partition(), key.key(), key.digest())));
+        }
+        return new SyncReply.KeysListed(correlation, listed);
+    }
+
+    private static SyncReply deadKeys(SyncRequest.ListDead request, Holdings holdings) {
+        List<ListedKey> dead = new ArrayList<>();
+        long nextEnd = Expiry.NEVER;
+        int rows = 0;
+        int segment = request.segment();
+        while (segment < MerkleTree.SEGMENTS && rows < ROWS_MAX) {
+            Holdings.HeldSegment held = holdings.segment(request.partition(), segment);
+            if (!held.isWhole()) {
+                return new SyncReply.Declined(request.correlation(), Refusal.ROTTEN);
+            }
+            for (Holdings.HeldKey key : held.keys()) {
+                if (key.expiresAt() <= request.wallMillis()) {
+                    dead.add(new ListedKey(request.partition(), key.key(), key.digest()));
+                } else {
+                    nextEnd = Math.min(nextEnd, key.expiresAt());
+                }
+            }
+            rows += held.keys().size();
+            segment = held.next();
+        }
+        return new SyncReply.DeadListed(request.correlation(), segment, dead, nextEnd);
+    }
+
+    private static List<Holdings.HeldKey> keysOf(Scope.Segment segment, Holdings holdings) {
+        return holdings.segment(segment.partition(), segment.segment()).keys();
+    }
+
+    private static SyncReply objects(SyncRequest.SendObjects request, Holdings holdings) {
+        long[] items = request.items().sorted();
+        List<KeyedObject> objects = new ArrayList<>();
+        int bytes = 0;
+        for (Scope.Segment segment : request.segments()) {
+            for (Holdings.HeldKey held : keysOf(segment, holdings)) {
+                boolean isWanted = bytes < request.bytesMax() && isAmong(items, held);
+                StoredObject object = isWanted ? holdings.object(segment.partition(), held.key()) : null;
+                if (object != null && object.isKnown()) {
+                    bytes += object.encoded().length;
+                    objects.add(new KeyedObject(segment.partition(), held.key(), object));
+                }
+            }
+        }
+        return new SyncReply.ObjectsSent(request.correlation(), objects, bytes < request.bytesMax());
+    }
+
+    private static boolean isAmong(long[] items, Holdings.HeldKey held) {
+        return Arrays.binarySearch(items, MerkleTree.itemOf(held.key().hash(), held.digest())) >= 0;
+    }
+}

@@ -1,0 +1,88 @@
+package io.murmur.leaderless.antientropy.answer;
+
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
+import io.murmur.leaderless.merkle.ItemList;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.Key;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The answer of a lane to a [Survey]: its durable state at one moment.
+public sealed interface SurveyAnswer {
+
+    /// Items of partitions or segments.
+    ///
+    /// @param applied number of dots applied in these partitions; 0 for segments
+    record OfItems(ItemList items, long applied) implements SurveyAnswer {}
+
+    /// Items of the segments of a partition.
+    ///
+    /// @param fit whether the requested segment matches the table
+    record OfInspection(ItemList items, Fit fit) implements SurveyAnswer {}
+
+    /// Whether a segment of a Merkle tree matches the table.
+    enum Fit {
+        FITS,
+        /// It does not.
+        DIFFERS,
+        /// Unknown, because the index cannot be read.
+        UNREADABLE
+    }
+
+    record OfClocks(List<ReplicaClock> clocks) implements SurveyAnswer {
+        public OfClocks {
+            clocks = List.copyOf(clocks);
+        }
+    }
+
+    /// Events beyond the known ones, for each replica.
+    record OfMissing(List<Missing> replicas) implements SurveyAnswer {
+        public OfMissing {
+            replicas = List.copyOf(replicas);
+        }
+    }
+
+    /// Live events of one replica beyond the known ones, sorted by dot.
+    ///
+    /// @param root of its Merkle tree
+    /// @param looked the dots beyond the known ones that were looked up; `living` contains the live ones
+    /// @param coversKnown whether its clock contains all known dots
+    /// @param all whether `looked` contains all other dots of its clock
+    record Missing(
+            int partition, long root, List<LivingDot> living, PartitionClock looked, boolean coversKnown, boolean all) {
+        public Missing {
+            living = List.copyOf(living);
+        }
+    }
+
+    /// A live event: it is a sibling in the object of `key`.
+    record LivingDot(Dot dot, Key key) {}
+
+    /// Combines the answers of two lanes.
+    static SurveyAnswer joined(SurveyAnswer left, SurveyAnswer right) {
+        if (left instanceof OfItems(var items, var applied) && right instanceof OfItems(var more, var alsoApplied)) {
+            ItemList both = new ItemList();
+            both.addAll(items);
+            both.addAll(more);
+            return new OfItems(both, applied + alsoApplied);
+        }
+        if (left instanceof OfInspection(var items, var fit) && right instanceof OfInspection(var more, var other)) {
+            ItemList both = new ItemList();
+            both.addAll(items);
+            both.addAll(more);
+            return new OfInspection(both, fit == Fit.FITS ? other : fit);
+        }
+        if (left instanceof OfClocks(var clocks) && right instanceof OfClocks(var more)) {
+            return new OfClocks(Stream.concat(clocks.stream(), more.stream()).toList());
+        }
+        if (left instanceof OfMissing(var replicas) && right instanceof OfMissing(var more)) {
+            return new OfMissing(Stream.concat(replicas.stream(), more.stream())
+                    .sorted(Comparator.comparingInt(Missing::partition))
+                    .toList());
+        }
+        throw new InvariantViolation("only answers to one survey can be joined");
+    }
+}

@@ -1,0 +1,22 @@
+package io.murmur.leaderless.antientropy.message;
+
+import io.murmur.machine.Key;
+import org.jspecify.annotations.Nullable;
+
+/// Damage in the rows of a replica.
+///
+/// @param segment of the partition's Merkle tree
+/// @param key whose row is damaged; null if the whole segment is
+public record Flaw(Kind kind, int segment, @Nullable Key key) {
+
+    public enum Kind {
+        /// The object is missing, unreadable, or has a wrong checksum.
+        OBJECT_UNREADABLE,
+        /// The object has another digest than its index row.
+        OBJECT_UNLIKE_INDEX,
+        /// The index row is unreadable.
+        INDEX_UNREADABLE,
+        /// The Merkle tree does not match the index: rows are missing, or there are too many.
+        INDEX_UNLIKE_TREE
+    }
+}

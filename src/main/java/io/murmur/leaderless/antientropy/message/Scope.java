@@ -1,0 +1,28 @@
+package io.murmur.leaderless.antientropy.message;
+
+import io.murmur.machine.NodeId;
+import java.util.List;
+
+/// What to compare: a level of the Merkle trees, restricted to the nodes that differ one level above.
+public sealed interface Scope {
+
+    /// Clock and root of each partition that the receiver shares with `peer`.
+    record Shared(NodeId peer) implements Scope {}
+
+    /// The segments of these partitions.
+    record Segments(List<Integer> partitions) implements Scope {
+        public Segments {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
+    /// The keys of these segments.
+    record Keys(List<Segment> segments) implements Scope {
+        public Keys {
+            segments = List.copyOf(segments);
+        }
+    }
+
+    /// A segment of the Merkle tree of a partition.
+    record Segment(int partition, int segment) {}
+}

@@ -1,0 +1,75 @@
+package io.murmur.leaderless.antientropy.pull;
+
+import io.murmur.leaderless.antientropy.ClockCatchUp;
+import io.murmur.leaderless.antientropy.ExchangeNotice;
+import io.murmur.leaderless.antientropy.ExchangePhase;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import java.util.List;
+
+/// Fetches the asynchronous writes that one message of a peer named. It is an exchange with a single phase,
+/// [io.murmur.leaderless.antientropy.ClockCatchUp].
+final class Pull {
+
+    private final ExchangePhase.Kit kit;
+    private final ClockCatchUp catchUp;
+    private final List<Integer> partitions;
+    private final long number;
+    private boolean failed;
+
+    /// @param number of the peer's message
+    Pull(ExchangePhase.Kit kit, List<Integer> partitions, long number) {
+        this.kit = kit;
+        this.partitions = partitions;
+        this.catchUp = new ClockCatchUp(kit, partitions);
+        this.number = number;
+    }
+
+    void begin(Now now, Outputs<ExchangeNotice> out) {
+        catchUp.begin(now, out);
+        advance(now, out);
+    }
+
+    void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (kit.requests().isAnsweredBy(from, reply)) {
+            catchUp.answered(reply, now, out);
+            advance(now, out);
+        }
+    }
+
+    void stored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (kit.stored(reply)) {
+            advance(now, out);
+        }
+    }
+
+    void tick(Now now, Outputs<ExchangeNotice> out) {
+        kit.requests().tick(now, out);
+        advance(now, out);
+    }
+
+    /// Checks for failures first: an object that could not be stored must not count as stored.
+    private void advance(Now now, Outputs<ExchangeNotice> out) {
+        failed |= kit.failure(now) != null;
+        if (!failed) {
+            catchUp.advance(now, out);
+            failed = kit.failure(now) != null;
+        }
+    }
+
+    long number() {
+        return number;
+    }
+
+    boolean isDone() {
+        return failed || catchUp.isDone();
+    }
+
+    /// Whether everything is stored here that the peer held when it sent the message.
+    boolean hasFetchedAll() {
+        return !failed && catchUp.isDone() && catchUp.caughtUp().containsAll(partitions);
+    }
+}

@@ -1,0 +1,154 @@
+package io.murmur.leaderless.antientropy.pull;
+
+import io.murmur.cluster.ring.ClusterMachine;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.antientropy.ExchangeNotice;
+import io.murmur.leaderless.antientropy.ExchangePhase;
+import io.murmur.leaderless.antientropy.RequestSender;
+import io.murmur.leaderless.antientropy.message.SyncMessage;
+import io.murmur.machine.Budget;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.dialogue.Correlations;
+import io.murmur.machine.dialogue.DialogueTable;
+import io.murmur.machine.dialogue.Patience;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// All that one node has others fetch, and fetches itself: tells each peer what was written here and not sent, and
+/// fetches what peers tell. At most one telling is open to each peer, and one pull from each.
+///
+/// Questions to this node are sent like those to others, to its own [NodeId], and so is what is to be stored.
+/// Not thread-safe.
+public final class PullMachine implements ClusterMachine<PullInput, ExchangeNotice> {
+
+    private final NodeId self;
+    private final PullSettings settings;
+    private final Patience patience;
+    private final DialogueTable dialogues;
+    private final Correlations tellingNumbers;
+    private final Budget budget;
+    private final TreeMap<NodeId, PullNotice> tellings = new TreeMap<>();
+    private final TreeMap<NodeId, Pulling> pullings = new TreeMap<>();
+    private List<NodeId> peers = List.of();
+
+    /// What is being fetched from one peer, and what is to be fetched next.
+    private static final class Pulling {
+        private @Nullable Pull running;
+        private SyncMessage.@Nullable Unpushed next;
+    }
+
+    /// The pulls of a process that has just started.
+    ///
+    /// @param dialogues numbers those of this start of the process
+    public PullMachine(NodeId self, PullSettings settings, DialogueTable dialogues) {
+        this.self = self;
+        this.settings = settings;
+        this.dialogues = dialogues;
+        this.tellingNumbers = dialogues.keep();
+        this.budget = new Budget(settings.catchUp().bytesPerSecond());
+        boolean tellsAgain = settings.catchUp().safeguards().has(Safeguard.TELL_AGAIN);
+        this.patience = Patience.steady(settings.tellAgainMillis(), tellsAgain ? Integer.MAX_VALUE : 1);
+    }
+
+    @Override
+    public void on(PullInput input, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
+        follow(cluster.peers());
+        switch (input) {
+            case PullInput.Written(var partitions) ->
+                tellings.values().forEach(notice -> notice.written(partitions, cluster, now, out));
+            case PullInput.Told(var from, var telling) -> told(from, telling, now, out);
+            case PullInput.Confirmed(var from, var pulled) -> confirmed(from, pulled, now, out);
+            case PullInput.Answered(var from, var reply) ->
+                eachPull(pull -> pull.answered(from, reply, now, out), now, out);
+            case PullInput.Stored(var reply) -> eachPull(pull -> pull.stored(reply, now, out), now, out);
+            case PullInput.Ticked() -> {
+                tellings.values().forEach(notice -> notice.tick(now, out));
+                eachPull(pull -> pull.tick(now, out), now, out);
+            }
+        }
+    }
+
+    /// Peers come and go with the partition map.
+    @SuppressWarnings("ReferenceEquality") // The list stays the same object while the map does not change.
+    private void follow(List<NodeId> newest) {
+        if (newest != peers) {
+            peers = newest;
+            tellings.keySet().retainAll(newest);
+            pullings.keySet().retainAll(newest);
+            for (NodeId peer : newest) {
+                tellings.computeIfAbsent(peer, _ -> new PullNotice(peer, tellingNumbers, patience));
+                pullings.computeIfAbsent(peer, _ -> new Pulling());
+            }
+        }
+    }
+
+    private void told(NodeId from, SyncMessage.Unpushed telling, Now now, Outputs<ExchangeNotice> out) {
+        Pulling pulling = pullings.get(from);
+        if (pulling != null && !isRunning(pulling, telling)) {
+            pulling.next = telling;
+            startNext(from, pulling, now, out);
+        }
+    }
+
+    /// A telling that came twice is about to be confirmed.
+    private static boolean isRunning(Pulling pulling, SyncMessage.Unpushed telling) {
+        return pulling.running != null && pulling.running.number() == telling.correlation();
+    }
+
+    private void startNext(NodeId from, Pulling pulling, Now now, Outputs<ExchangeNotice> out) {
+        SyncMessage.Unpushed telling = pulling.next;
+        if (pulling.running == null && telling != null) {
+            pulling.next = null;
+            var requests = new RequestSender(
+                    settings.catchUp().askAgainMillis(), settings.catchUp().asksMax(), dialogues.open());
+            var kit = ExchangePhase.Kit.ofOne(self, from, settings.catchUp(), requests, budget);
+            Pull pull = new Pull(kit, telling.partitions(), telling.correlation());
+            pulling.running = pull;
+            pull.begin(now, out);
+        }
+    }
+
+    private void eachPull(Consumer<Pull> step, Now now, Outputs<ExchangeNotice> out) {
+        for (Map.Entry<NodeId, Pulling> each : pullings.entrySet()) {
+            Pulling pulling = each.getValue();
+            Pull pull = pulling.running;
+            if (pull != null) {
+                step.accept(pull);
+                if (pull.isDone()) {
+                    end(each.getKey(), pull, out);
+                    pulling.running = null;
+                    startNext(each.getKey(), pulling, now, out);
+                }
+            }
+        }
+    }
+
+    /// Of one that failed the peer tells again.
+    private static void end(NodeId peer, Pull pull, Outputs<ExchangeNotice> out) {
+        if (pull.hasFetchedAll()) {
+            out.send(peer, new SyncMessage.Pulled(pull.number()));
+        }
+    }
+
+    private void confirmed(NodeId from, SyncMessage.Pulled pulled, Now now, Outputs<ExchangeNotice> out) {
+        PullNotice notice = tellings.get(from);
+        long lag = notice == null ? -1 : notice.confirmed(pulled.correlation(), now, out);
+        if (lag >= 0) {
+            out.publish(new ExchangeNotice.Pulled(from, lag));
+        }
+    }
+
+    /// How long the first write that `peer` has not fetched has been here, as far as this node knows.
+    ///
+    /// @return nanoseconds; 0 if it has fetched all
+    public long behindNanos(NodeId peer, Now now) {
+        PullNotice notice = tellings.get(peer);
+        return notice == null ? 0 : notice.behindNanos(now);
+    }
+}

@@ -1,0 +1,152 @@
+package io.murmur.leaderless.audit;
+
+import io.murmur.leaderless.antientropy.message.Flaw;
+import io.murmur.leaderless.audit.AuditReport.DifferingKey;
+import io.murmur.leaderless.audit.AuditReport.Found;
+import io.murmur.leaderless.audit.AuditReport.Statement;
+import io.murmur.leaderless.audit.AuditReport.Verdict;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/// The intermediate results of an audit. Mutable, owned by one [Audit].
+final class AuditFindings {
+
+    /// Maximum number of flaws kept for a partition.
+    private static final int FLAWS_MAX = 64;
+
+    private final AuditPlan plan;
+    private final SortedMap<Integer, Case> cases = new TreeMap<>();
+    private final SortedMap<NodeId, Refusal> declined = new TreeMap<>();
+
+    /// The results of one partition.
+    static final class Case {
+        private final int partition;
+        private final SortedMap<NodeId, Statement> statements = new TreeMap<>();
+        private final List<Found> flaws = new ArrayList<>();
+        private List<DifferingKey> keys = List.of();
+        private Verdict verdict = Verdict.DIFFERENT;
+        private boolean isMoving;
+        private boolean isUnread;
+        private boolean isNamed;
+        private long moreFlaws;
+        private long rows;
+        private long bytes;
+
+        Case(int partition) {
+            this.partition = partition;
+        }
+
+        int partition() {
+            return partition;
+        }
+
+        /// A replica reported its clock. If it reported another one before, the partition is being written to.
+        void state(Statement said) {
+            Statement before = statements.put(said.replica(), said);
+            isMoving |= before != null && before.clock() != said.clock();
+        }
+
+        void judge(Verdict found) {
+            verdict = found;
+        }
+
+        Verdict verdict() {
+            return verdict;
+        }
+
+        void read(int moreRows, long moreBytes) {
+            rows += moreRows;
+            bytes += moreBytes;
+        }
+
+        void add(NodeId replica, Flaw flaw) {
+            if (flaws.size() < FLAWS_MAX) {
+                flaws.add(new Found(replica, flaw));
+            } else {
+                moreFlaws++;
+            }
+        }
+
+        /// A replica has not read all its rows.
+        void leaveUnread() {
+            isUnread = true;
+        }
+
+        /// Segments whose rows do not match the replica's Merkle tree.
+        List<Integer> flawedSegments() {
+            return flaws.stream()
+                    .map(found -> found.flaw().segment())
+                    .distinct()
+                    .toList();
+        }
+
+        /// Ends the search for differing keys.
+        ///
+        /// @param isLasting whether Merkle trees differed, and continued to differ in the same way
+        void name(List<DifferingKey> differing, boolean isLasting) {
+            isNamed = true;
+            keys = differing;
+            if (!isLasting && differing.isEmpty() && verdict == Verdict.DIFFERENT && isMoving) {
+                verdict = Verdict.UNSETTLED;
+            }
+        }
+
+        private Verdict whole() {
+            if (verdict == Verdict.DIFFERENT && isNamed) {
+                return verdict;
+            }
+            if (!flaws.isEmpty()) {
+                return Verdict.DAMAGED;
+            }
+            // A difference that was not examined may consist of writes on their way.
+            boolean isOpen = verdict == Verdict.DIFFERENT || (verdict == Verdict.AGREED && isUnread);
+            return isOpen ? Verdict.INCOMPLETE : verdict;
+        }
+
+        private AuditReport.Partition report() {
+            return new AuditReport.Partition(
+                    partition,
+                    whole(),
+                    List.copyOf(statements.values()),
+                    keys,
+                    flaws,
+                    new AuditReport.Counts(rows, bytes, moreFlaws));
+        }
+    }
+
+    AuditFindings(AuditPlan plan) {
+        this.plan = plan;
+        plan.partitions().forEach(partition -> cases.put(partition, new Case(partition)));
+    }
+
+    List<Case> cases() {
+        return List.copyOf(cases.values());
+    }
+
+    Case of(int partition) {
+        return cases.computeIfAbsent(partition, Case::new);
+    }
+
+    List<NodeId> replicasOf(int partition) {
+        return plan.partitionMap().replicasOf(partition);
+    }
+
+    void decline(NodeId node, Refusal reason) {
+        declined.put(node, reason);
+    }
+
+    boolean hasDeclined(NodeId node) {
+        return declined.containsKey(node);
+    }
+
+    AuditReport report(SortedSet<NodeId> silent, boolean isFinished) {
+        List<AuditReport.Partition> found =
+                cases.values().stream().map(Case::report).toList();
+        return new AuditReport(found, List.copyOf(silent), declined, isFinished);
+    }
+}

@@ -1,0 +1,68 @@
+package io.murmur.leaderless.audit;
+
+import io.murmur.leaderless.antientropy.RequestSender;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.dialogue.Correlations;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongFunction;
+
+/// The questions of one audit, at most one at a time to each node. Who does not answer one is not asked any
+/// more.
+final class AuditRequests {
+
+    private final TreeMap<NodeId, RequestSender> requests = new TreeMap<>();
+    private final SortedSet<NodeId> silent = new TreeSet<>();
+
+    /// @param away nodes that count as silent from the beginning
+    AuditRequests(Collection<NodeId> nodes, Set<NodeId> away, AuditSettings settings, Correlations correlations) {
+        for (NodeId node : nodes) {
+            requests.put(node, new RequestSender(settings.askAgainMillis(), settings.asksMax(), correlations));
+            if (away.contains(node)) {
+                silent.add(node);
+            }
+        }
+    }
+
+    /// Asks a node that is not silent.
+    void ask(NodeId node, LongFunction<SyncRequest> request, Now now, Outputs<?> out) {
+        RequestSender open = requests.get(node);
+        if (open != null) {
+            open.ask(node, request.apply(open.correlation()), now, out);
+        }
+    }
+
+    /// Whether `reply` answers what `from` was asked.
+    boolean isAnsweredBy(NodeId from, SyncReply reply) {
+        RequestSender open = requests.get(from);
+        return open != null && !silent.contains(from) && open.isAnsweredBy(from, reply);
+    }
+
+    /// Asks again where no answer came; whoever was asked often enough is silent.
+    void tick(Now now, Outputs<?> out) {
+        requests.forEach((node, open) -> {
+            if (!silent.contains(node)) {
+                open.tick(now, out);
+            }
+            if (open.failure(now) != null) {
+                silent.add(node);
+            }
+        });
+    }
+
+    boolean isSilent(NodeId node) {
+        return silent.contains(node);
+    }
+
+    SortedSet<NodeId> silent() {
+        return Collections.unmodifiableSortedSet(silent);
+    }
+}

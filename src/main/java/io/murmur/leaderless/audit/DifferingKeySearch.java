@@ -1,0 +1,236 @@
+package io.murmur.leaderless.audit;
+
+import io.murmur.leaderless.antientropy.answer.Items;
+import io.murmur.leaderless.antientropy.message.ListedKey;
+import io.murmur.leaderless.antientropy.message.Scope;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.audit.AuditReport.DifferingKey;
+import io.murmur.leaderless.audit.AuditReport.Verdict;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// Finds the keys that differ between replicas, for some partitions at a time.
+///
+/// Steps: list segments -> wait -> list them again, and keep those that differ in the same way as before -> list their
+/// keys -> wait -> list them again: those that still differ in the same way are reported -> next partitions. A
+/// difference that changes meanwhile is a write on its way.
+final class DifferingKeySearch implements AuditPhase {
+
+    /// The segments of so many partitions fit into one list.
+    private static final int PARTITIONS_AT_ONCE = 8;
+
+    private enum Phase {
+        SEGMENTS,
+        SEGMENTS_SETTLING,
+        SEGMENTS_AGAIN,
+        KEYS,
+        KEYS_SETTLING,
+        KEYS_AGAIN,
+        DONE
+    }
+
+    private final Kit kit;
+    private final ArrayDeque<AuditFindings.Case> left = new ArrayDeque<>();
+    private final SortedMap<Integer, AuditFindings.Case> batch = new TreeMap<>();
+    private final SortedSet<NodeId> waitingFor = new TreeSet<>();
+    private AnswersByNode<Place<Integer>> segments = new AnswersByNode<>();
+    private AnswersByNode<Place<Integer>> segmentsBefore = new AnswersByNode<>();
+    private AnswersByNode<Place<Key>> keys = new AnswersByNode<>();
+    private AnswersByNode<Place<Key>> keysBefore = new AnswersByNode<>();
+    private SortedSet<Place<Integer>> lasting = new TreeSet<>();
+    private SortedSet<Place<Integer>> wanted = new TreeSet<>();
+    private Phase phase = Phase.SEGMENTS;
+    private long settledNanos;
+
+    /// A segment or a key of a partition.
+    private record Place<T extends Comparable<T>>(int partition, T what) implements Comparable<Place<T>> {
+        @Override
+        public int compareTo(Place<T> other) {
+            int byPartition = Integer.compare(partition, other.partition);
+            return byPartition != 0 ? byPartition : what.compareTo(other.what);
+        }
+    }
+
+    DifferingKeySearch(Kit kit) {
+        this.kit = kit;
+        for (AuditFindings.Case each : kit.findings().cases()) {
+            if (each.verdict() == Verdict.DIFFERENT || !each.flawedSegments().isEmpty()) {
+                left.add(each);
+            }
+        }
+    }
+
+    @Override
+    public void begin(Now now, Outputs<?> out) {
+        nextBatch(now, out);
+    }
+
+    private void nextBatch(Now now, Outputs<?> out) {
+        batch.clear();
+        while (batch.size() < PARTITIONS_AT_ONCE && !left.isEmpty()) {
+            AuditFindings.Case next = left.remove();
+            batch.put(next.partition(), next);
+        }
+        if (batch.isEmpty()) {
+            phase = Phase.DONE;
+        } else {
+            listSegments(Phase.SEGMENTS, now, out);
+        }
+    }
+
+    private void listSegments(Phase as, Now now, Outputs<?> out) {
+        phase = as;
+        segments = new AnswersByNode<>();
+        for (NodeId replica : waitForReplicasOf(batch.keySet())) {
+            Scope scope = new Scope.Segments(
+                    batch.keySet().stream().filter(isOwnedBy(replica)).toList());
+            kit.requests()
+                    .ask(replica, correlation -> new SyncRequest.DescribeHoldings(correlation, scope, 0), now, out);
+        }
+        goOnWhenComplete(now, out);
+    }
+
+    private void listKeys(Phase as, Now now, Outputs<?> out) {
+        phase = as;
+        keys = new AnswersByNode<>();
+        SortedSet<Integer> partitions = new TreeSet<>();
+        wanted.forEach(place -> partitions.add(place.partition()));
+        for (NodeId replica : waitForReplicasOf(partitions)) {
+            List<Scope.Segment> owned = wanted.stream()
+                    .filter(place -> isOwnedBy(replica).test(place.partition()))
+                    .map(place -> new Scope.Segment(place.partition(), place.what()))
+                    .toList();
+            kit.requests().ask(replica, correlation -> new SyncRequest.ListKeys(correlation, owned), now, out);
+        }
+        goOnWhenComplete(now, out);
+    }
+
+    private Predicate<Integer> isOwnedBy(NodeId node) {
+        return partition -> kit.findings().replicasOf(partition).contains(node);
+    }
+
+    /// The replicas that still answer. Their answers are awaited from now on.
+    private List<NodeId> waitForReplicasOf(Iterable<Integer> partitions) {
+        for (Integer partition : partitions) {
+            for (NodeId replica : kit.findings().replicasOf(partition)) {
+                if (kit.speaks(replica)) {
+                    waitingFor.add(replica);
+                }
+            }
+        }
+        return List.copyOf(waitingFor);
+    }
+
+    /// A node that declines because it cannot read part of the data is left out of the comparison.
+    @Override
+    public void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
+        waitingFor.remove(from);
+        if (reply instanceof SyncReply.HoldingsListed(_, var items, _)) {
+            segments.speaks(from);
+            for (int i = 0; i < items.size(); i++) {
+                long item = items.get(i);
+                segments.add(from, new Place<>(Items.partitionOf(item), Items.segmentOf(item)), item);
+            }
+        } else if (reply instanceof SyncReply.KeysListed(_, var listed)) {
+            keys.speaks(from);
+            for (ListedKey key : listed) {
+                keys.add(from, new Place<>(key.partition(), key.key()), key.digest());
+            }
+        }
+        goOnWhenComplete(now, out);
+    }
+
+    private void goOnWhenComplete(Now now, Outputs<?> out) {
+        if (!waitingFor.isEmpty()) {
+            return;
+        }
+        switch (phase) {
+            case SEGMENTS -> {
+                segmentsBefore = segments;
+                settle(Phase.SEGMENTS_SETTLING, now);
+            }
+            case SEGMENTS_AGAIN -> {
+                lasting = segments.lasting(segmentsBefore, place -> isOwnedBy(place.partition()));
+                wanted = segmentsToList();
+                if (wanted.isEmpty()) {
+                    finish(List.of(), now, out);
+                } else {
+                    listKeys(Phase.KEYS, now, out);
+                }
+            }
+            case KEYS -> {
+                keysBefore = keys;
+                settle(Phase.KEYS_SETTLING, now);
+            }
+            case KEYS_AGAIN ->
+                finish(List.copyOf(keys.lasting(keysBefore, key -> isOwnedBy(key.partition()))), now, out);
+            case SEGMENTS_SETTLING, KEYS_SETTLING, DONE -> {}
+        }
+    }
+
+    private Predicate<NodeId> isOwnedBy(int partition) {
+        return kit.findings().replicasOf(partition)::contains;
+    }
+
+    private void settle(Phase as, Now now) {
+        phase = as;
+        settledNanos = now.nanosAfterMillis(kit.settings().settleMillis());
+    }
+
+    private void finish(List<Place<Key>> named, Now now, Outputs<?> out) {
+        for (AuditFindings.Case each : batch.values()) {
+            List<DifferingKey> differing = new ArrayList<>();
+            for (Place<Key> key : named) {
+                if (key.partition() == each.partition()
+                        && differing.size() < kit.settings().keysMax()) {
+                    differing.add(new DifferingKey(key.what(), keys.of(key, isOwnedBy(key.partition()))));
+                }
+            }
+            boolean isLasting = lasting.stream().anyMatch(place -> place.partition() == each.partition());
+            each.name(differing, isLasting);
+        }
+        nextBatch(now, out);
+    }
+
+    private SortedSet<Place<Integer>> segmentsToList() {
+        SortedSet<Place<Integer>> found = new TreeSet<>();
+        for (AuditFindings.Case each : batch.values()) {
+            SortedSet<Integer> inside = new TreeSet<>(each.flawedSegments());
+            lasting.stream()
+                    .filter(place -> place.partition() == each.partition())
+                    .forEach(place -> inside.add(place.what()));
+            inside.stream()
+                    .limit(kit.settings().segmentsMax())
+                    .forEach(segment -> found.add(new Place<>(each.partition(), segment)));
+        }
+        return found;
+    }
+
+    @Override
+    public void tick(Now now, Outputs<?> out) {
+        boolean isSettled = now.hasReached(settledNanos);
+        if (phase == Phase.SEGMENTS_SETTLING && isSettled) {
+            listSegments(Phase.SEGMENTS_AGAIN, now, out);
+        } else if (phase == Phase.KEYS_SETTLING && isSettled) {
+            listKeys(Phase.KEYS_AGAIN, now, out);
+        } else if (waitingFor.removeIf(node -> !kit.speaks(node))) {
+            goOnWhenComplete(now, out);
+        }
+    }
+
+    @Override
+    public boolean isDone() {
+        return phase == Phase.DONE;
+    }
+}

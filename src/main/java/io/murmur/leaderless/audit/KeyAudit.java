@@ -1,0 +1,86 @@
+package io.murmur.leaderless.audit;
+
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.dialogue.Correlations;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Asks each replica of a key, once, what it knows of it. Lives for one question; not thread-safe.
+public final class KeyAudit implements PeerInquiry<KeyReport> {
+
+    private final Key key;
+    private final int partition;
+    private final List<NodeId> replicas;
+    private final AuditRequests requests;
+    private final SortedSet<NodeId> waitingFor = new TreeSet<>();
+    private final SortedMap<NodeId, KeyReport.Shown> shown = new TreeMap<>();
+    private final SortedMap<NodeId, Refusal> declined = new TreeMap<>();
+
+    /// A question that was not asked yet.
+    ///
+    /// @param plan of which the partition map and who is away count
+    public KeyAudit(Key key, AuditPlan plan, AuditSettings settings, Correlations correlations) {
+        PartitionMap partitionMap = plan.partitionMap();
+        this.key = key;
+        this.partition = partitionMap.partitions().of(key);
+        this.replicas = partitionMap.replicasOf(partition);
+        this.requests = new AuditRequests(replicas, plan.away(), settings, correlations);
+    }
+
+    @Override
+    public void begin(Now now, Outputs<?> out) {
+        waitingFor.addAll(replicas);
+        waitingFor.removeIf(requests::isSilent);
+        for (NodeId replica : List.copyOf(waitingFor)) {
+            requests.ask(replica, correlation -> new SyncRequest.ExplainKey(correlation, partition, key), now, out);
+        }
+    }
+
+    @Override
+    public void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
+        if (!requests.isAnsweredBy(from, reply)) {
+            return;
+        }
+        waitingFor.remove(from);
+        if (reply instanceof SyncReply.KeyExplained(SyncReply.KeyShown(_, var object, var clock), var arrival)) {
+            shown.put(from, new KeyReport.Shown(from, object, clock, arrival));
+        } else if (reply instanceof SyncReply.Declined(_, var reason)) {
+            declined.put(from, reason);
+        }
+    }
+
+    @Override
+    public void tick(Now now, Outputs<?> out) {
+        requests.tick(now, out);
+        waitingFor.removeIf(requests::isSilent);
+    }
+
+    @Override
+    public void breakOff() {
+        // Who has not answered yet is missing in the report.
+    }
+
+    @Override
+    public boolean isDone() {
+        return waitingFor.isEmpty();
+    }
+
+    @Override
+    public KeyReport report() {
+        List<KeyReport.Shown> inOrder = replicas.stream()
+                .flatMap(replica ->
+                        shown.values().stream().filter(each -> each.replica().equals(replica)))
+                .toList();
+        return new KeyReport(key, partition, inOrder, List.copyOf(requests.silent()), declined);
+    }
+}

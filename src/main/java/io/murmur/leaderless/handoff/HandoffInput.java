@@ -1,0 +1,21 @@
+package io.murmur.leaderless.handoff;
+
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+
+/// The inputs of [HandoffMachine].
+public sealed interface HandoffInput extends Message {
+
+    /// A replica answered. Answers to other requests are ignored.
+    record Replied(NodeId from, ReplicaReply reply) implements HandoffInput {}
+
+    /// A node, this one included, reported what it holds. Answers to other requests are ignored.
+    record Told(NodeId from, SyncReply reply) implements HandoffInput {}
+
+    /// Time has passed.
+    ///
+    /// @param mayAct false while this node lacks data
+    record Ticked(boolean mayAct) implements HandoffInput {}
+}

@@ -1,0 +1,183 @@
+package io.murmur.leaderless.handoff;
+
+import io.murmur.cluster.ring.ClusterMachine;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.Move;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.dialogue.Correlations;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Brings home what this node keeps of partitions it does not own, one partition after the other: writes that it took
+/// for others, and replicas that it has given up. Nothing of it has to survive: what is not home yet is found again.
+/// Not thread-safe.
+///
+/// Resting -> Looking which partitions have something -> one [HandoffRound] for each of which enough replicas can be
+/// reached -> Resting.
+public final class HandoffMachine implements ClusterMachine<HandoffInput, HandoffNotice> {
+
+    /// So often a leaving node lets anti-entropy bring its last events to the others, before it pushes all its keys.
+    private static final int WAITS_MAX = 5;
+
+    private final ActorId self;
+    private final HandoffSettings settings;
+    private final Correlations correlations;
+    private final ArrayDeque<ReplicaClock> due = new ArrayDeque<>();
+    /// Up to which of its own events this process has had replicas told that nothing is missing.
+    private final TreeMap<Integer, Long> accountedFor = new TreeMap<>();
+    /// The partitions that this node is leaving and holds nothing of any more, each with its epoch.
+    private final TreeMap<Integer, Long> emptied = new TreeMap<>();
+
+    /// How often the replicas of a partition that this node is leaving have lacked some of its events.
+    private final TreeMap<Integer, Integer> waits = new TreeMap<>();
+
+    private long lookedEpoch;
+    private long emptyEpoch;
+    private @Nullable HandoffRound round;
+    private long lookCorrelation;
+    private long lookNanos;
+    private boolean isStarted;
+
+    /// Handoff that has not begun.
+    ///
+    /// @param self this node, as it names events now
+    public HandoffMachine(ActorId self, HandoffSettings settings, Correlations correlations) {
+        this.self = self;
+        this.settings = settings;
+        this.correlations = correlations;
+    }
+
+    /// The partitions that this node has left behind, each with the epoch in which it did. A live view.
+    public Map<Integer, Long> emptied() {
+        return Collections.unmodifiableMap(emptied);
+    }
+
+    /// The last epoch of the map in which this node kept nothing for others; 0 if there was none.
+    public long emptyEpoch() {
+        return emptyEpoch;
+    }
+
+    @Override
+    public void on(HandoffInput input, ClusterState cluster, Now now, Outputs<HandoffNotice> out) {
+        switch (input) {
+            case HandoffInput.Replied(var from, var reply) -> {
+                if (round != null) {
+                    round.on(from, reply, now, out);
+                }
+            }
+            case HandoffInput.Told(var from, SyncReply.ClocksShown(var correlation, var clocks))
+            when correlation == lookCorrelation && from.equals(self.node()) -> found(clocks, cluster);
+            case HandoffInput.Told(var from, var reply) -> {
+                if (round != null) {
+                    round.on(from, reply, now, out);
+                }
+            }
+            case HandoffInput.Ticked(var mayAct) -> tick(mayAct, cluster, now, out);
+        }
+        goOn(cluster, now, out);
+    }
+
+    private void tick(boolean mayAct, ClusterState cluster, Now now, Outputs<HandoffNotice> out) {
+        if (!isStarted) {
+            isStarted = true;
+            lookNanos = now.nanos();
+        }
+        if (round != null) {
+            round.tick(now, out);
+        } else if (mayAct && due.isEmpty() && isLookDue(cluster.partitionMap().epoch(), now)) {
+            lookNanos = now.nanosAfterMillis(settings.lookMillis());
+            lookedEpoch = cluster.partitionMap().epoch();
+            List<Integer> foreign = cluster.partitionMap().foreignTo(self.node());
+            foreign.removeIf(cluster::isJoining);
+            look(foreign, out);
+        }
+    }
+
+    private boolean isLookDue(long epoch, Now now) {
+        boolean mayKeepSome = epoch > 1 || settings.namespaces().current().anySloppy();
+        return mayKeepSome && (epoch != lookedEpoch || now.hasReached(lookNanos));
+    }
+
+    private void look(List<Integer> partitions, Outputs<HandoffNotice> out) {
+        if (partitions.isEmpty()) {
+            emptyEpoch = lookedEpoch;
+        } else {
+            lookCorrelation = correlations.next();
+            out.send(self.node(), new SyncRequest.ShowClocks(lookCorrelation, partitions));
+        }
+    }
+
+    /// What was released is gone from the rows, but events that it had superseded may not be accounted for yet.
+    private void found(List<ReplicaClock> clocks, ClusterState cluster) {
+        lookCorrelation = 0;
+        due.clear();
+        emptied.clear();
+        for (ReplicaClock clock : clocks) {
+            long own = clock.clock().appliedOf(self).contiguousTo();
+            if (clock.root() != 0 || own > accountedFor.getOrDefault(clock.partition(), 0L)) {
+                due.add(clock);
+            } else if (isLeaving(clock.partition(), cluster)) {
+                emptied.put(clock.partition(), clock.epoch());
+                waits.remove(clock.partition());
+            }
+        }
+        emptyEpoch = due.isEmpty() ? lookedEpoch : emptyEpoch;
+    }
+
+    private boolean isLeaving(int partition, ClusterState cluster) {
+        PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
+        return replicas.isIn(Move.Stage.LEAVING) && self.node().equals(replicas.leaving());
+    }
+
+    private void goOn(ClusterState cluster, Now now, Outputs<HandoffNotice> out) {
+        if (round != null && round.isDone()) {
+            HandoffRound ended = round;
+            round = null;
+            if (ended.hasAccountedForAll()) {
+                accountedFor.put(ended.partition(), ended.ceiling());
+            }
+            if (ended.hasDroppedAll()) {
+                lookNanos = now.nanos();
+            }
+        }
+        while (round == null && !due.isEmpty()) {
+            ReplicaClock clock = due.remove();
+            List<NodeId> owners = ownersOf(clock.partition(), cluster);
+            int replicas = cluster.replicasOf(clock.partition()).nodes().size();
+            if (owners.size() >= settings.quorumOf(replicas) && clock.epoch() == cluster.epochOf(clock.partition())) {
+                round = new HandoffRound(self, replicas, settings, clock, correlations);
+                round.begin(
+                        owners, mannerOf(clock.partition(), cluster), accountedFor.get(clock.partition()), now, out);
+            }
+        }
+    }
+
+    /// In the joint stage the leaving replica does not count: the joining one may have caught up already.
+    private static List<NodeId> ownersOf(int partition, ClusterState cluster) {
+        PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
+        List<NodeId> owners = new ArrayList<>(replicas.nodes());
+        owners.removeIf(owner ->
+                !cluster.isReachable(owner) || (replicas.isIn(Move.Stage.JOINT) && owner.equals(replicas.leaving())));
+        return owners;
+    }
+
+    private HandoffRound.Manner mannerOf(int partition, ClusterState cluster) {
+        if (!isLeaving(partition, cluster)) {
+            return HandoffRound.Manner.PUSH;
+        }
+        boolean mayWait = waits.merge(partition, 1, Integer::sum) <= WAITS_MAX;
+        return mayWait ? HandoffRound.Manner.DROP_OR_WAIT : HandoffRound.Manner.DROP_OR_PUSH;
+    }
+}

@@ -1,0 +1,354 @@
+package io.murmur.leaderless.handoff;
+
+import io.murmur.leaderless.antientropy.RequestSender;
+import io.murmur.leaderless.antientropy.message.ListedKey;
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.merkle.MerkleTree;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.dialogue.Correlations;
+import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.Poll;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Brings home what is kept here of one partition.
+///
+/// Asking the replicas what they know of this node's events. If not all -> Pushing each key to them -> Filling: those
+/// that hold all are told that what they have not seen of this node's events carries no data. Then -> Releasing: each
+/// key is pushed once more, and is kept here no more if enough replicas hold it. A replica that does not take something
+/// takes no further part; if too few are left the round ends.
+///
+/// Why filled first: an event that was superseded here never comes home, and a clock that has a gap for it would keep
+/// its owner from ever vouching for a deleted key (`src/docs/design-repair.md`, "Purging deleted keys"). Whoever is
+/// told must hold what lives of those events; once something of them is released, one that comes later could not be
+/// pushed all of it.
+///
+/// A replica that is leaving takes no more writes. If enough replicas have applied all its events, Asking -> Dropping:
+/// its keys are released without being pushed.
+final class HandoffRound {
+
+    /// How the keys go.
+    enum Manner {
+        PUSH,
+        DROP_OR_WAIT,
+        DROP_OR_PUSH
+    }
+
+    private enum Phase {
+        ASKING,
+        PUSHING,
+        FILLING,
+        RELEASING,
+        DROPPING,
+        DONE
+    }
+
+    private final ActorId self;
+    private final int replicas;
+    private final HandoffSettings settings;
+    private final ReplicaClock own;
+    private final int quorum;
+    private final long ceiling;
+    private final TreeSet<NodeId> taking = new TreeSet<>();
+    private Poll poll = new Poll(List.of(), 0, Patience.steady(0, 0));
+    private final ArrayDeque<ListedKey> page = new ArrayDeque<>();
+    private final List<KeyHandoff> underWay = new ArrayList<>();
+    private final Correlations correlations;
+    /// Asks this node for the pages of its keys.
+    private final RequestSender listing;
+    private Phase phase = Phase.ASKING;
+    private long correlation;
+    /// Up to which of this node's events replicas need not be told, or must not be, since rows are released.
+    private long known;
+    /// What this process knows of that by itself; null if only the replicas can say.
+    private @Nullable Long accountedFor;
+    /// Up to which of this node's events each replica has no gap; `ceiling` at most.
+    private final TreeMap<NodeId, Long> gapless = new TreeMap<>();
+
+    private int nextSegment;
+    private Manner manner = Manner.PUSH;
+
+    /// The replicas that have applied all events that this node has.
+    private final TreeSet<NodeId> covering = new TreeSet<>();
+
+    private boolean hasDroppedAll;
+    private boolean unread;
+    private int released;
+
+    /// @param self this node, as it names events now
+    /// @param replicas N
+    /// @param own this node's replica as it was before the round
+    HandoffRound(ActorId self, int replicas, HandoffSettings settings, ReplicaClock own, Correlations correlations) {
+        this.self = self;
+        this.replicas = replicas;
+        this.settings = settings;
+        this.own = own;
+        this.quorum = settings.quorumOf(replicas);
+        this.correlations = correlations;
+        this.listing = new RequestSender(settings.answerMillis(), 1, correlations);
+        this.ceiling = own.clock().appliedOf(self).contiguousTo();
+    }
+
+    /// @param earlierCeiling that of the last round of this process that has accounted for all; null if there was none
+    void begin(List<NodeId> replicas, Manner how, @Nullable Long earlierCeiling, Now now, Outputs<HandoffNotice> out) {
+        boolean hasReleasedNothing = own.purgeEpoch() == 0;
+        accountedFor = hasReleasedNothing && earlierCeiling == null ? Long.valueOf(0) : earlierCeiling;
+        manner = how;
+        taking.addAll(replicas);
+        correlation = correlations.next();
+        ask(new SyncRequest.ShowClocks(correlation, List.of(partition())), replicas, now, out);
+    }
+
+    private void ask(Message question, Collection<NodeId> nodes, Now now, Outputs<?> out) {
+        poll = new Poll(List.copyOf(nodes), quorum, Patience.steady(settings.answerMillis(), 1));
+        poll.ask(question, now, out);
+    }
+
+    /// Whether all have answered, or have had the time to. Who has not agreed takes no further part.
+    private boolean isAnswered() {
+        if (poll.isOver()) {
+            taking.removeIf(replica -> !poll.hasAgreed(replica));
+        }
+        return poll.isOver();
+    }
+
+    int partition() {
+        return own.partition();
+    }
+
+    void on(NodeId from, SyncReply reply, Now now, Outputs<HandoffNotice> out) {
+        KeyHandoff key = keyOf(reply.correlation());
+        if (key != null) {
+            key.on(from, reply, now, out);
+            goOn(now, out);
+        } else if (listing.isAnsweredBy(from, reply)) {
+            listed(reply, now, out);
+        } else if (phase == Phase.ASKING && reply.correlation() == correlation) {
+            heard(from, reply instanceof SyncReply.ClocksShown(_, var clocks) ? clocks : List.of());
+            goOnIfAsked(now, out);
+        }
+    }
+
+    private void listed(SyncReply reply, Now now, Outputs<HandoffNotice> out) {
+        if (reply instanceof SyncReply.DeadListed listed) {
+            page.addAll(listed.keys());
+            nextSegment = listed.nextSegment();
+            goOn(now, out);
+        } else {
+            end("a row here cannot be read", out);
+        }
+    }
+
+    private @Nullable KeyHandoff keyOf(long about) {
+        for (KeyHandoff key : underWay) {
+            if (key.isAsked(about)) {
+                return key;
+            }
+        }
+        return null;
+    }
+
+    private void heard(NodeId from, List<ReplicaClock> clocks) {
+        for (ReplicaClock clock : clocks) {
+            if (clock.partition() == partition() && clock.epoch() == own.epoch()) {
+                gapless.put(
+                        from, Math.min(ceiling, clock.clock().appliedOf(self).contiguousTo()));
+                poll.agree(from);
+                if (clock.clock().coversAll(own.clock())) {
+                    covering.add(from);
+                }
+                return;
+            }
+        }
+        poll.decline(from);
+    }
+
+    private void goOnIfAsked(Now now, Outputs<HandoffNotice> out) {
+        if (!isAnswered() || endsForWantOfReplicas(out)) {
+            return;
+        }
+        List<Long> ascending = gapless.values().stream().sorted().toList();
+        long ofQuorum = ascending.get(ascending.size() - quorum);
+        // Fewer replicas that know may leave or lose a disk. But they may be the only ones to tell what is released.
+        boolean waitsForQuorum = accountedFor == null && manner != Manner.PUSH && ofQuorum < ascending.getLast();
+        if (ofQuorum == ceiling || waitsForQuorum) {
+            known = ofQuorum;
+        } else {
+            known = Objects.requireNonNullElse(accountedFor, ascending.getLast());
+        }
+        boolean releasesAtOnce = !settings.safeguards().has(Safeguard.RELEASE_WHAT_IS_HOME);
+        if (manner != Manner.PUSH && (covering.size() >= quorum || releasesAtOnce)) {
+            walk(Phase.DROPPING, now, out);
+        } else if (manner == Manner.DROP_OR_WAIT || waitsForQuorum) {
+            end(out);
+        } else if (known >= ceiling || releasesAtOnce) {
+            walk(Phase.RELEASING, now, out);
+        } else if (settings.safeguards().has(Safeguard.FILL_WHAT_IS_HOME)) {
+            walk(Phase.PUSHING, now, out);
+        } else {
+            fill(now, out);
+        }
+    }
+
+    private boolean endsForWantOfReplicas(Outputs<HandoffNotice> out) {
+        if (taking.size() < quorum) {
+            end("too few replicas take it", out);
+        }
+        return isDone();
+    }
+
+    private void end(String why, Outputs<HandoffNotice> out) {
+        end(out);
+        out.publish(new HandoffNotice.Deferred(partition(), why));
+    }
+
+    private void end(Outputs<HandoffNotice> out) {
+        phase = Phase.DONE;
+        if (released > 0) {
+            out.publish(new HandoffNotice.HandedOff(partition(), released));
+        }
+    }
+
+    private void walk(Phase next, Now now, Outputs<HandoffNotice> out) {
+        phase = next;
+        nextSegment = 0;
+        goOn(now, out);
+    }
+
+    /// Starts with further keys. Lists them as if the latest possible time had come: then all count as expired.
+    private void goOn(Now now, Outputs<HandoffNotice> out) {
+        if (phase != Phase.PUSHING && phase != Phase.RELEASING && phase != Phase.DROPPING) {
+            return;
+        }
+        underWay.removeIf(this::isOver);
+        if (endsForWantOfReplicas(out)) {
+            return;
+        }
+        while (underWay.size() < settings.atOnce() && !page.isEmpty()) {
+            ListedKey listed = page.remove();
+            KeyHandoff key = new KeyHandoff(plan(), listed.key(), taking, correlations);
+            underWay.add(key);
+            if (phase == Phase.DROPPING) {
+                key.release(listed.digest(), now, out);
+            } else {
+                key.begin(now, out);
+            }
+        }
+        if (!underWay.isEmpty() || listing.isWaiting(now)) {
+            return;
+        }
+        if (nextSegment < MerkleTree.SEGMENTS) {
+            var list = new SyncRequest.ListDead(listing.correlation(), partition(), nextSegment, Expiry.NEVER);
+            listing.ask(self.node(), list, now, out);
+        } else {
+            walked(now, out);
+        }
+    }
+
+    private KeyHandoff.Plan plan() {
+        return new KeyHandoff.Plan(
+                self, settings, partition(), own.epoch(), quorum, replicas, phase == Phase.RELEASING, known);
+    }
+
+    private boolean isOver(KeyHandoff key) {
+        if (key.isDone()) {
+            taking.removeAll(key.missing());
+            unread |= key.isUnread();
+            released += key.isReleased() ? 1 : 0;
+        }
+        return key.isDone();
+    }
+
+    private void walked(Now now, Outputs<HandoffNotice> out) {
+        if (phase == Phase.DROPPING) {
+            hasDroppedAll = released > 0 || own.root() == 0;
+            phase = Phase.DONE;
+        } else if (phase == Phase.RELEASING) {
+            end(out);
+        } else if (unread) {
+            walk(Phase.RELEASING, now, out);
+        } else {
+            fill(now, out);
+        }
+    }
+
+    private void fill(Now now, Outputs<HandoffNotice> out) {
+        phase = Phase.FILLING;
+        correlation = correlations.next();
+        var routing = new Routing(correlation, partition(), own.epoch());
+        ask(new ReplicaRequest.FillVoid(routing, self, known + 1, ceiling), taking, now, out);
+    }
+
+    void on(NodeId from, ReplicaReply reply, Now now, Outputs<HandoffNotice> out) {
+        if (phase == Phase.FILLING && reply.correlation() == correlation) {
+            if (reply instanceof ReplicaReply.Stored) {
+                poll.agree(from);
+            } else {
+                poll.decline(from);
+            }
+            releaseIfFilled(now, out);
+            return;
+        }
+        KeyHandoff key = keyOf(reply.correlation());
+        if (key != null) {
+            key.on(from, reply, now, out);
+            goOn(now, out);
+        }
+    }
+
+    private void releaseIfFilled(Now now, Outputs<HandoffNotice> out) {
+        if (isAnswered() && !endsForWantOfReplicas(out)) {
+            known = ceiling;
+            walk(Phase.RELEASING, now, out);
+        }
+    }
+
+    void tick(Now now, Outputs<HandoffNotice> out) {
+        underWay.forEach(key -> key.tick(now, out));
+        poll.tick(now);
+        if (phase == Phase.ASKING) {
+            goOnIfAsked(now, out);
+        } else if (phase == Phase.FILLING) {
+            releaseIfFilled(now, out);
+        } else if (listing.failure(now) != null) {
+            end("this node does not list its keys", out);
+        }
+        goOn(now, out);
+    }
+
+    boolean isDone() {
+        return phase == Phase.DONE;
+    }
+
+    /// Whether enough replicas know that nothing is missing of this node's events up to [#ceiling].
+    boolean hasAccountedForAll() {
+        return known >= ceiling;
+    }
+
+    /// Whether a leaving replica has gone through all its keys.
+    boolean hasDroppedAll() {
+        return hasDroppedAll;
+    }
+
+    /// The last of this node's own events before the round.
+    long ceiling() {
+        return ceiling;
+    }
+}

@@ -1,0 +1,189 @@
+package io.murmur.leaderless.merkle;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Invariant;
+import java.util.Arrays;
+
+/// A sketch of a set of 64-bit items for set reconciliation: two nodes exchange sketches to find the items in which
+/// their sets differ. A sketch of n symbols is enough if they differ in somewhat fewer than n items. Not thread-safe.
+///
+/// Each item is added to symbol 0 and to some later symbols: to symbol i with probability 1 / (1 + i/2), determined by
+/// the item alone. A symbol is the exclusive or of its items, and of a checksum of each. If the symbols of two sets
+/// are combined, common items cancel out, and the symbols of their difference remain. A symbol whose sum matches its
+/// checksum contains exactly one item. That item is removed from all its symbols, which may leave others with one item
+/// ([#minus]).
+///
+/// About 1.35 to 1.75 symbols are needed for each item of the difference. The number need not be guessed: if the
+/// symbols were too few, further ones are requested. Symbols contain no count, since each node knows which items are
+/// its own.
+///
+/// Source: Yang, Gilad, Alizadeh, "Practical Rateless Set Reconciliation" (SIGCOMM 2024), sections 4 and 5.
+public final class Sketch {
+
+    /// Length of an encoded symbol.
+    public static final int SYMBOL_BYTES = Long.BYTES + Integer.BYTES;
+
+    /// Maximum number of symbols in a decoded sketch.
+    public static final int SYMBOLS_MAX = 1 << 16;
+
+    private final long[] sums;
+    private final int[] checks;
+
+    /// The sketch of the empty set.
+    public Sketch(int symbols) {
+        Invariant.check(symbols > 0 && symbols <= SYMBOLS_MAX, "a sketch has 1 to 65536 symbols");
+        this.sums = new long[symbols];
+        this.checks = new int[symbols];
+    }
+
+    private Sketch(long[] sums, int[] checks) {
+        this.sums = sums;
+        this.checks = checks;
+    }
+
+    /// The first `symbols` symbols of the set of `items`, which must be distinct.
+    public static Sketch of(long[] items, int symbols) {
+        Sketch sketch = new Sketch(symbols);
+        for (long item : items) {
+            sketch.toggle(item);
+        }
+        return sketch;
+    }
+
+    public int symbols() {
+        return sums.length;
+    }
+
+    /// Adds an item, or removes it if it was added before.
+    public void toggle(long item) {
+        int check = checkOf(item);
+        long state = item;
+        for (int place = 0; place < sums.length; ) {
+            sums[place] ^= item;
+            checks[place] ^= check;
+            state = Mix.mix(state);
+            place = nextPlace(place, state);
+        }
+    }
+
+    private static int checkOf(long item) {
+        return (int) (Mix.mix(item, 0x6D65726B6C65L) >>> 32);
+    }
+
+    /// The next symbol that contains the item, where `random` is derived from the item. The distance grows with the
+    /// index, so that symbol i contains an item with probability 1 / (1 + i/2) (section 4.2 of the source).
+    private static int nextPlace(int place, long random) {
+        double uniform = ((random >>> 11) + 1) * 0x1p-53;
+        double step = Math.ceil((place + 1.5) * (1 / Math.sqrt(uniform) - 1));
+        return step < SYMBOLS_MAX ? place + Math.max(1, (int) step) : SYMBOLS_MAX;
+    }
+
+    /// The difference of two sets.
+    ///
+    /// @param complete whether `items` contains all of it
+    /// @param items items that are in exactly one of the sets
+    /// @param estimate approximate size of the difference; 0 if it is too large to estimate
+    public record Difference(boolean complete, ItemList items, int estimate) {}
+
+    /// The difference between the set of this sketch and that of `other`, which must have as many symbols.
+    public Difference minus(Sketch other) {
+        Invariant.check(other.symbols() == symbols(), "sketches of different lengths cannot be compared");
+        Sketch rest = new Sketch(sums.clone(), checks.clone());
+        for (int place = 0; place < sums.length; place++) {
+            rest.sums[place] ^= other.sums[place];
+            rest.checks[place] ^= other.checks[place];
+        }
+        int estimate = rest.estimate();
+        ItemList items = rest.peel();
+        boolean complete = rest.isEmpty();
+        return new Difference(complete, items, complete ? items.size() : estimate);
+    }
+
+    /// A symbol of the second half is empty with probability (1 - p)^items, where p is the probability that it
+    /// contains a given item.
+    private int estimate() {
+        int from = sums.length / 2;
+        int empty = 0;
+        double logs = 0;
+        for (int place = from; place < sums.length; place++) {
+            empty += isEmpty(place) ? 1 : 0;
+            logs += Math.log1p(-1 / (1 + place / 2.0));
+        }
+        int counted = sums.length - from;
+        return empty == 0 || from == 0 ? 0 : (int) Math.round(Math.log((double) empty / counted) / (logs / counted));
+    }
+
+    private ItemList peel() {
+        ItemList found = new ItemList();
+        boolean more = true;
+        while (more && found.size() <= sums.length) {
+            more = false;
+            for (int place = 0; place < sums.length && found.size() <= sums.length; place++) {
+                if (isSingle(place)) {
+                    long item = sums[place];
+                    found.add(item);
+                    toggle(item);
+                    more = true;
+                }
+            }
+        }
+        return found;
+    }
+
+    private boolean isSingle(int place) {
+        return !isEmpty(place) && checkOf(sums[place]) == checks[place];
+    }
+
+    private boolean isEmpty(int place) {
+        return sums[place] == 0 && checks[place] == 0;
+    }
+
+    private boolean isEmpty() {
+        for (int place = 0; place < sums.length; place++) {
+            if (!isEmpty(place)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    public void writeTo(BytesWriter out) {
+        out.varint(sums.length);
+        for (int place = 0; place < sums.length; place++) {
+            out.i64(sums[place]).i32(checks[place]);
+        }
+    }
+
+    /// Decodes a sketch.
+    ///
+    /// @throws MalformedBytes when the bytes are not a sketch
+    public static Sketch readFrom(BytesReader in) {
+        int symbols = in.count(Math.min(SYMBOLS_MAX, in.remaining() / SYMBOL_BYTES));
+        if (symbols == 0) {
+            throw new MalformedBytes("a sketch has no symbols");
+        }
+        Sketch sketch = new Sketch(symbols);
+        for (int place = 0; place < symbols; place++) {
+            sketch.sums[place] = in.i64();
+            sketch.checks[place] = in.i32();
+        }
+        return sketch;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Sketch that && Arrays.equals(sums, that.sums) && Arrays.equals(checks, that.checks);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Arrays.hashCode(sums) + Arrays.hashCode(checks);
+    }
+
+    @Override
+    public String toString() {
+        return "Sketch of " + sums.length + " symbols";
+    }
+}

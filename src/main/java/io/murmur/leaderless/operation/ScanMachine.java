@@ -1,0 +1,190 @@
+package io.murmur.leaderless.operation;
+
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.quorum.Target;
+import io.murmur.leaderless.replica.MergedPage;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Executes a scan of a partition: counts its keys, or lists a page of them. One replica is enough for a count. A page
+/// is merged from the answers of R replicas. If a replica refuses or does not answer in time, the next one is asked.
+///
+/// If the pages differ about some keys ([MergedPage]), the coordinator takes these ([#takeDoubted]) and reads each one
+/// like a client would, with a ticket of [#ticketOf]. Keys that turn out to have no value are left out of the page. The
+/// scan fails if one of the reads fails, or the deadline passes.
+final class ScanMachine implements RequestMachine {
+
+    /// Maximum number of keys read for one page: they are read at the same time, and may be large.
+    static final int DOUBTED_MAX = 64;
+
+    private final Target target;
+    private final Ticket ticket;
+    private final Look look;
+    private final ReplicationLimits limits;
+    private final boolean readsWhatDiffers;
+    private final Map<NodeId, ReplicaReply.RowsListed> pages = new TreeMap<>();
+    private final Set<Key> dead = new TreeSet<>();
+    private @Nullable MergedPage merged;
+    private List<Key> doubted = List.of();
+    private boolean isAbandoned;
+    private int unread;
+    private int next;
+    private long retryNanos;
+    private long wallMillis;
+
+    /// Parameters of a scan.
+    ///
+    /// @param operation a list or a count
+    /// @param needed number of replicas that must answer: 1 for a count
+    /// @param preferred the replicas in the order in which they are asked, reachable ones first
+    record Look(ClientOperation operation, int needed, List<NodeId> preferred) {}
+
+    ScanMachine(Target target, Ticket ticket, Look look, CoordinatorSettings settings) {
+        this.target = target;
+        this.ticket = ticket;
+        this.look = look;
+        this.limits = settings.limits();
+        this.readsWhatDiffers = settings.safeguards().has(Safeguard.READ_WHAT_LISTS_DIFFER_IN);
+    }
+
+    @Override
+    public void begin(Now now, Outputs<Outcome> out) {
+        wallMillis = now.wallMillis();
+        int beyondQuorum = target.voters().isJoint() ? 1 : 0;
+        for (int asked = 0;
+                asked < Math.min(look.needed() + beyondQuorum, look.preferred().size());
+                asked++) {
+            askNext(now, out);
+        }
+    }
+
+    private void askNext(Now now, Outputs<Outcome> out) {
+        retryNanos = now.nanosAfterMillis(limits.resendMillis());
+        List<NodeId> preferred = look.preferred();
+        while (pages.containsKey(preferred.get(next % preferred.size()))) {
+            next++;
+        }
+        NodeId replica = preferred.get(next % preferred.size());
+        next++;
+        ReplicaRequest request = switch (look.operation()) {
+            case ClientOperation.List(_, var fromHash, var limit, var database) ->
+                new ReplicaRequest.ListRows(target.routing(0), fromHash, limit, wallMillis, database);
+            case ClientOperation.Count _ -> new ReplicaRequest.Count(target.routing(0));
+            case ClientOperation.OfKey _, ClientOperation.Confirm _ -> throw new IllegalStateException("not a look");
+        };
+        out.send(replica, request, ticket.waitsMillis(now));
+    }
+
+    @Override
+    public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+        if (merged != null || !target.replicas().contains(from)) {
+            return;
+        }
+        switch (reply) {
+            case ReplicaReply.RowsListed page -> {
+                pages.put(from, page);
+                if (target.voters().count(pages::containsKey) >= look.needed()) {
+                    merge(out);
+                }
+            }
+            case ReplicaReply.Counted(_, var keys) -> ticket.answer(new Outcome.Counted(keys), out);
+            case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ -> {
+                if (next < look.preferred().size()) {
+                    askNext(now, out);
+                }
+            }
+            case ReplicaReply.PurgeVoted _, ReplicaReply.Stored _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _ -> {}
+        }
+    }
+
+    private void merge(Outputs<Outcome> out) {
+        MergedPage page = MergedPage.of(List.copyOf(pages.values()), DOUBTED_MAX);
+        merged = page;
+        if (readsWhatDiffers) {
+            doubted = page.doubted();
+            unread = doubted.size();
+        }
+        finishIfRead(page, out);
+    }
+
+    /// Returns the keys that must be read, and forgets them.
+    List<Key> takeDoubted() {
+        List<Key> taken = doubted;
+        doubted = List.of();
+        return taken;
+    }
+
+    /// The number of replicas that must answer, also in the reads of single keys.
+    int needed() {
+        return look.needed();
+    }
+
+    long correlation() {
+        return target.correlation();
+    }
+
+    /// The ticket for the read of `key`: the outcome comes back to this scan.
+    Ticket ticketOf(Key key) {
+        return new Ticket(new Ticket.Part(this, key), ticket);
+    }
+
+    /// The outcome of the read of a key.
+    void read(Key key, Outcome outcome, Outputs<Outcome> out) {
+        MergedPage page = merged;
+        if (isDone() || page == null) {
+            return;
+        }
+        if (!(outcome instanceof Outcome.Read(var object))) {
+            ticket.answer(outcome, out);
+            return;
+        }
+        if (!object.isAliveAt(wallMillis)) {
+            dead.add(key);
+        }
+        unread--;
+        finishIfRead(page, out);
+    }
+
+    private void finishIfRead(MergedPage page, Outputs<Outcome> out) {
+        if (unread == 0) {
+            List<Key> keys = new ArrayList<>(page.keys());
+            keys.removeIf(dead::contains);
+            ticket.answer(new Outcome.Listed(keys, page.nextHash(), page.last()), out);
+        }
+    }
+
+    @Override
+    public void tick(Now now, Outputs<Outcome> out) {
+        if (merged == null && now.hasReached(retryNanos)) {
+            askNext(now, out);
+        }
+    }
+
+    @Override
+    public void abandon() {
+        isAbandoned = true;
+    }
+
+    @Override
+    public boolean isDone() {
+        return isAbandoned || ticket.isOver();
+    }
+
+    @Override
+    public Ticket ticket() {
+        return ticket;
+    }
+}

@@ -1,0 +1,73 @@
+package io.murmur.leaderless.operation;
+
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.quorum.Target;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.Poll;
+
+/// Counts the replicas of a partition that have durably applied certain events.
+///
+/// Answers when the wanted number of replicas has applied them, or when time is up. Replicas that are behind, silent or
+/// refuse are asked again until then. The first repetition comes soon, since recent writes are still on their way.
+final class WaitMachine implements RequestMachine {
+
+    /// Any key will do: only whether the replica is behind matters, not what it holds.
+    private static final Key ANY_KEY = Key.of("");
+
+    private final Ticket ticket;
+    private final ClientOperation.Confirm wanted;
+    private final ReplicaRequest question;
+    private final Poll poll;
+    private long endNanos;
+
+    WaitMachine(Target target, Ticket ticket, ClientOperation.Confirm wanted, ReplicationLimits limits) {
+        this.ticket = ticket;
+        this.wanted = wanted;
+        this.question = new ReplicaRequest.ReadAfter(target.routing(0), ANY_KEY, 0, wanted.events());
+        this.poll = new Poll(
+                target.replicas(),
+                Math.min(wanted.replicas(), target.replicas().size()),
+                new Patience(limits.tickMillis(), limits.resendMillis(), Integer.MAX_VALUE));
+    }
+
+    @Override
+    public void begin(Now now, Outputs<Outcome> out) {
+        endNanos = now.nanosAfterMillis(Math.min(wanted.waitMillis(), ticket.waitsMillis(now)));
+        poll.ask(question, ticket.waitsMillis(now), now, out);
+    }
+
+    @Override
+    public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+        boolean holdsAll = reply instanceof ReplicaReply.Held || reply instanceof ReplicaReply.HeldDigest;
+        if (holdsAll && poll.agree(from) && poll.isEnough()) {
+            end(now, out);
+        }
+    }
+
+    @Override
+    public void tick(Now now, Outputs<Outcome> out) {
+        if (now.hasReached(endNanos)) {
+            end(now, out);
+        } else if (poll.tick(now)) {
+            poll.ask(question, ticket.waitsMillis(now), now, out);
+        }
+    }
+
+    /// Answers with the number of replicas that have applied the events by now.
+    @Override
+    public void end(Now now, Outputs<Outcome> out) {
+        ticket.answer(new Outcome.Counted(poll.agreed()), out);
+    }
+
+    @Override
+    public Ticket ticket() {
+        return ticket;
+    }
+}

@@ -1,0 +1,86 @@
+package io.murmur.leaderless.operation.message;
+
+import io.murmur.leaderless.value.change.Refusal;
+
+/// Why an operation failed. All but [#UNKNOWN] mean that it was surely not executed.
+public enum Failure {
+    /// This node has too many operations in flight.
+    OVERLOADED,
+    /// Fewer replicas are reachable than the quorum requires. Nothing was sent.
+    TOO_FEW_OWNERS,
+    /// A read did not get enough answers in time, or the partition map has just changed.
+    TRY_AGAIN,
+    /// The write may or may not have been executed. A retry with the same operation id is safe.
+    UNKNOWN,
+    /// The key would have too many siblings. Read it, and write with the causal context of that read.
+    TOO_MANY_SIBLINGS,
+    /// The disk is full.
+    DISK_FULL,
+    /// The clock of the coordinator differs too much from those of the other nodes.
+    CLOCK_AHEAD,
+    /// The causal context does not belong to this key, or to this cluster.
+    FOREIGN_CONTEXT,
+    /// The stored object is damaged at the coordinator.
+    ROTTEN,
+    /// The key has no value at the coordinator to which an expiry could apply.
+    NO_SUCH_KEY,
+    /// The value at the coordinator is not a number.
+    NOT_A_NUMBER,
+    /// The sum does not fit into 64 bits.
+    OUT_OF_RANGE,
+    /// The key has another type. If that was found out only after elements were written, they were removed again.
+    WRONG_TYPE,
+    /// The collection would have too many elements.
+    TOO_MANY_ELEMENTS;
+
+    /// Whether the cause is specific to one node, so that another replica may succeed. This excludes overload: further
+    /// attempts would increase it.
+    public boolean isOfOneNode() {
+        return switch (this) {
+            case TOO_FEW_OWNERS, TRY_AGAIN, DISK_FULL, CLOCK_AHEAD, ROTTEN -> true;
+            case OVERLOADED,
+                    UNKNOWN,
+                    TOO_MANY_SIBLINGS,
+                    FOREIGN_CONTEXT,
+                    NO_SUCH_KEY,
+                    NOT_A_NUMBER,
+                    OUT_OF_RANGE,
+                    WRONG_TYPE,
+                    TOO_MANY_ELEMENTS -> false;
+        };
+    }
+
+    /// Whether the failure depends on the coordinator's state of the key, so that other replicas may disagree.
+    public boolean isOfWhatIsShown() {
+        return switch (this) {
+            case NO_SUCH_KEY, NOT_A_NUMBER, OUT_OF_RANGE, WRONG_TYPE, TOO_MANY_ELEMENTS -> true;
+            case OVERLOADED,
+                    TOO_FEW_OWNERS,
+                    TRY_AGAIN,
+                    UNKNOWN,
+                    TOO_MANY_SIBLINGS,
+                    DISK_FULL,
+                    CLOCK_AHEAD,
+                    FOREIGN_CONTEXT,
+                    ROTTEN -> false;
+        };
+    }
+
+    /// The failure for a write that the coordinator's own replica refused.
+    public static Failure ofCreate(Refusal refusal) {
+        return switch (refusal) {
+            case OVERLOADED -> OVERLOADED;
+            case NOT_AN_OWNER, BOOTSTRAPPING, SEEN_BEFORE, BEHIND, LOOKED_UP -> TRY_AGAIN;
+            case TOO_MANY_SIBLINGS -> TOO_MANY_SIBLINGS;
+            case DISK_FULL -> DISK_FULL;
+            case CLOCK_AHEAD -> CLOCK_AHEAD;
+            case FOREIGN_CONTEXT -> FOREIGN_CONTEXT;
+            case ROTTEN -> ROTTEN;
+            case NO_SUCH_KEY -> NO_SUCH_KEY;
+            case NOT_A_NUMBER -> NOT_A_NUMBER;
+            case OUT_OF_RANGE -> OUT_OF_RANGE;
+            case WRONG_TYPE -> WRONG_TYPE;
+            case TOO_MANY_ELEMENTS -> TOO_MANY_ELEMENTS;
+        };
+    }
+}

@@ -1,0 +1,29 @@
+package io.murmur.leaderless.operation.write;
+
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.quorum.Target;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import java.util.List;
+
+/// Sends the local replica what it did not know when it refused the write.
+///
+/// @param news the merged object of other replicas
+/// @param refusal why the local replica refused
+public record Correction(Target target, Key key, StoredObject news, Failure refusal) implements WritePhase {
+
+    public static final int NUMBER = 5;
+
+    @Override
+    public int number() {
+        return NUMBER;
+    }
+
+    @Override
+    public void send(int waitsMillis, Now now, Outputs<?> out) {
+        out.send(target.self(), new ReplicaRequest.Merge(target.routing(NUMBER), key, news, List.of()));
+    }
+}

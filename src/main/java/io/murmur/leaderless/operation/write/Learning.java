@@ -1,0 +1,27 @@
+package io.murmur.leaderless.operation.write;
+
+import io.murmur.leaderless.operation.quorum.Target;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import java.util.List;
+
+/// Sends the local replica what other replicas know of the key, before it executes the write again.
+///
+/// @param news what the other replicas know
+public record Learning(Target target, Key key, StoredObject news) implements WritePhase {
+
+    public static final int NUMBER = 3;
+
+    @Override
+    public int number() {
+        return NUMBER;
+    }
+
+    @Override
+    public void send(int waitsMillis, Now now, Outputs<?> out) {
+        out.send(target.self(), new ReplicaRequest.Merge(target.routing(NUMBER), key, news, List.of()));
+    }
+}

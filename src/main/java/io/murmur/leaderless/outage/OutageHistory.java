@@ -1,0 +1,91 @@
+package io.murmur.leaderless.outage;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The outages that a node stores. Immutable.
+///
+/// @param newestFirst current and healing outages, then past ones
+public record OutageHistory(List<Outage> newestFirst) {
+
+    public static final OutageHistory NONE = new OutageHistory(List.of());
+
+    private static final int FORMAT = 1;
+    private static final int CUT_BYTES = 256;
+
+    public OutageHistory {
+        newestFirst = List.copyOf(newestFirst);
+    }
+
+    public byte[] encode() {
+        BytesWriter out = new BytesWriter(CUT_BYTES * (1 + newestFirst.size()));
+        out.u8(FORMAT).varint(newestFirst.size());
+        newestFirst.forEach(outage -> write(outage, out));
+        return out.toByteArray();
+    }
+
+    private static void write(Outage outage, BytesWriter out) {
+        out.i64(outage.peer().bits())
+                .u8(outage.sinceStart() ? 1 : 0)
+                .i64(outage.fromMillis())
+                .i64(outage.untilMillis())
+                .varint(outage.writes())
+                .varint(outage.objects())
+                .varint(outage.bytes())
+                .i64(outage.agreedMillis())
+                .varint(outage.conflictCount())
+                .varint(outage.conflicts().size());
+        for (ConflictingKey conflict : outage.conflicts()) {
+            out.varint(conflict.partition()).bytes(conflict.key().bytes());
+        }
+    }
+
+    /// Decodes a history.
+    ///
+    /// @throws MalformedBytes when the bytes are not a history
+    public static OutageHistory decode(byte[] bytes) {
+        BytesReader in = new BytesReader(bytes);
+        int format = in.u8();
+        if (format != FORMAT) {
+            throw new MalformedBytes("cuts of format " + format + " are not known to this version");
+        }
+        List<Outage> read = new ArrayList<>();
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            read.add(read(in));
+        }
+        in.expectEnd();
+        return new OutageHistory(read);
+    }
+
+    private static Outage read(BytesReader in) {
+        NodeId peer = new NodeId(in.i64());
+        boolean sinceStart = in.u8() == 1;
+        long fromMillis = in.i64();
+        long untilMillis = in.i64();
+        long writes = in.varint();
+        long objects = in.varint();
+        long bytes = in.varint();
+        long agreedMillis = in.i64();
+        long conflictCount = in.varint();
+        List<ConflictingKey> conflicts = new ArrayList<>();
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            conflicts.add(new ConflictingKey(in.count(Integer.MAX_VALUE), Key.ofOwned(in.bytes())));
+        }
+        return new Outage(
+                peer,
+                sinceStart,
+                fromMillis,
+                untilMillis,
+                writes,
+                objects,
+                bytes,
+                agreedMillis,
+                conflictCount,
+                conflicts);
+    }
+}

@@ -1,0 +1,304 @@
+package io.murmur.leaderless.purge;
+
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.ring.ClusterMachine;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.leaderless.antientropy.RequestSender;
+import io.murmur.leaderless.antientropy.message.ListedKey;
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.merkle.MerkleTree;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.IntervalSet;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.dialogue.Correlations;
+import io.murmur.machine.dialogue.Quorums;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Purges the deleted keys of the partitions this node owns first, and has all replicas count as void what nobody has
+/// of the events of writers that have ended. Nothing of it has to survive: a scan of the index begins anew with each
+/// start. Not thread-safe.
+public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotice> {
+
+    private static final long LIST_MILLIS_MAX = 30_000;
+
+    /// Runs of lost events that are asked about at once.
+    private static final int LOST_MAX = 64;
+
+    private final NamespaceSource namespaces;
+    private final PurgeSettings settings;
+    private final Correlations correlations;
+    private final TreeMap<Integer, Tombstones> partitions = new TreeMap<>();
+    private final TreeMap<Long, PurgeRound> rounds = new TreeMap<>();
+    private final List<PurgeSubject.LostEvents> lost = new ArrayList<>();
+    private ClusterState cluster;
+    private @Nullable PartitionMap followed;
+    private int wavesFrom;
+    /// Asks for the pages of a scan.
+    private final RequestSender listing;
+    private int scannedPartition = -1;
+    /// Where the next page begins. Behind the last segment if no scan is running.
+    private int nextSegment = MerkleTree.SEGMENTS;
+    private long clocksCorrelation;
+
+    /// Purging that has not begun.
+    ///
+    /// @param cluster as it is known at the start; each input brings a newer one
+    /// @param namespaces if one is sloppy, any node may keep something for the replicas of a partition
+    public PurgeMachine(
+            ClusterState cluster, NamespaceSource namespaces, PurgeSettings settings, Correlations correlations) {
+        this.cluster = cluster;
+        this.namespaces = namespaces;
+        this.settings = settings;
+        this.correlations = correlations;
+        this.listing = new RequestSender(LIST_MILLIS_MAX, 1, correlations);
+    }
+
+    @Override
+    public void on(PurgeInput input, ClusterState known, Now now, Outputs<PurgeNotice> out) {
+        cluster = known;
+        switch (input) {
+            case PurgeInput.Died(var key) ->
+                tombstonesOf(key.partition())
+                        .ifPresent(dead -> dead.add(new ListedKey(key.partition(), key.key(), key.digest()), now));
+            case PurgeInput.Ends(var key) ->
+                tombstonesOf(key.partition()).ifPresent(dead -> dead.scanAfter(key.expiresAt(), now));
+            case PurgeInput.Missed(var events) ->
+                missed(events.partition(), events.actor(), events.counters(), now, out);
+            case PurgeInput.Replied(var from, var reply) -> replied(from, reply, now, out);
+            case PurgeInput.Listed(SyncReply.ClocksShown(var correlation, var clocks)) -> {
+                if (correlation == clocksCorrelation) {
+                    clocks.forEach(shown -> shown(shown, now, out));
+                }
+            }
+            case PurgeInput.Agreed(var peer, var agreed) ->
+                agreed.forEach(partition -> tombstonesOf(partition).ifPresent(dead -> dead.hasCaughtUp(peer)));
+            case PurgeInput.Listed(var reply) -> listed(reply, now);
+            case PurgeInput.Ticked(var mayAct) -> {
+                if (mayAct) {
+                    tick(now, out);
+                }
+            }
+        }
+    }
+
+    /// Deleted keys that wait, or are on their way.
+    public int waiting() {
+        return partitions.values().stream().mapToInt(Tombstones::size).sum();
+    }
+
+    private Optional<Tombstones> tombstonesOf(int partition) {
+        return Optional.ofNullable(partitions.get(partition));
+    }
+
+    /// Takes care of the partitions that this node owns first.
+    @SuppressWarnings("ReferenceEquality") // A map that does not change stays the same object.
+    private void follow(PartitionMap partitionMap, Now now) {
+        if (partitionMap != followed) {
+            followed = partitionMap;
+            List<Integer> first = new ArrayList<>(cluster.partitions());
+            first.removeIf(
+                    partition -> !partitionMap.replicasOf(partition).getFirst().equals(cluster.self()));
+            partitions.keySet().retainAll(first);
+            first.forEach(partition -> partitions.computeIfAbsent(partition, _ -> new Tombstones(settings, now)));
+        }
+    }
+
+    private void tick(Now now, Outputs<PurgeNotice> out) {
+        follow(cluster.partitionMap(), now);
+        for (Map.Entry<Long, PurgeRound> round : List.copyOf(rounds.entrySet())) {
+            round.getValue().tick(now, out);
+            endIfDone(round.getKey(), round.getValue(), now, out);
+        }
+        beginWaves(now, out);
+        scan(now, out);
+    }
+
+    /// Each partition gets its turn, although not all may have keys on their way at once.
+    private void beginWaves(Now now, Outputs<PurgeNotice> out) {
+        for (var each : inTurn(wavesFrom)) {
+            Tombstones dead = each.getValue();
+            int room = settings.roundsMax() - rounds.size();
+            if (room <= 0) {
+                wavesFrom = each.getKey();
+                return;
+            }
+            if (dead.size() > 0 && canBePurged(each.getKey(), dead, now)) {
+                dead.nextWave(room, now).forEach(key -> begin(key, now, out));
+            }
+        }
+    }
+
+    /// All partitions, beginning with `first` or the next one.
+    private List<Map.Entry<Integer, Tombstones>> inTurn(int first) {
+        List<Map.Entry<Integer, Tombstones>> inTurn =
+                new ArrayList<>(partitions.tailMap(first).entrySet());
+        inTurn.addAll(partitions.headMap(first).entrySet());
+        return inTurn;
+    }
+
+    /// Not without all replicas, nor while one of them moves. Who is away now lacks something when it is back.
+    private boolean canBePurged(int partition, Tombstones dead, Now now) {
+        boolean all = cluster.replicasOf(partition).move() == null;
+        for (NodeId replica : cluster.replicasOf(partition).nodes()) {
+            if (!cluster.isReachable(replica)) {
+                dead.isBehind(replica, now);
+                all = false;
+            }
+        }
+        return all;
+    }
+
+    private void begin(ListedKey key, Now now, Outputs<PurgeNotice> out) {
+        List<NodeId> replicas = cluster.replicasOf(key.partition()).nodes();
+        begin(new PurgeSubject.DeadKey(key), replicas, Safeguard.PURGE_NEEDS_ALL, now, out);
+    }
+
+    private void shown(ReplicaClock shown, Now now, Outputs<PurgeNotice> out) {
+        PartitionClock clock = shown.clock();
+        clock.byActor().keySet().forEach(actor -> missed(shown.partition(), actor, clock.missingOf(actor), now, out));
+    }
+
+    /// Whether the writer has ended for sure its own node says when it is asked, unless that node is lost.
+    private void missed(int partition, ActorId actor, IntervalSet counters, Now now, Outputs<PurgeNotice> out) {
+        SequencedSet<NodeId> concerned =
+                new LinkedHashSet<>(cluster.replicasOf(partition).nodes());
+        if (namespaces.current().anySloppy()) {
+            concerned.addAll(cluster.members());
+        }
+        if (!cluster.isLost(actor.node())) {
+            concerned.add(actor.node());
+        }
+        List<NodeId> voters = List.copyOf(concerned);
+        boolean isAsked = lost.stream()
+                .anyMatch(events ->
+                        events.partition() == partition && events.actor().equals(actor));
+        boolean canBeAsked =
+                cluster.replicasOf(partition).move() == null && cluster.reachableOf(voters) == voters.size();
+        if (isAsked || !canBeAsked || !hasEnded(actor) || !partitions.containsKey(partition)) {
+            return;
+        }
+        for (int i = 0; i < counters.intervals() && lost.size() < LOST_MAX; i++) {
+            var events = new PurgeSubject.LostEvents(partition, actor, counters.from(i), counters.to(i));
+            lost.add(events);
+            begin(events, voters, Safeguard.VOID_NEEDS_ALL, now, out);
+        }
+    }
+
+    private boolean hasEnded(ActorId actor) {
+        long incarnation = cluster.incarnationOf(actor.node());
+        return cluster.isLost(actor.node())
+                || (incarnation != ClusterState.UNKNOWN && incarnation != actor.incarnation())
+                || !settings.safeguards().has(Safeguard.VOID_WHAT_HAS_ENDED);
+    }
+
+    private void begin(
+            PurgeSubject subject, List<NodeId> voters, Safeguard needsAll, Now now, Outputs<PurgeNotice> out) {
+        int needed = settings.safeguards().has(needsAll) ? voters.size() : Quorums.majorityOf(voters.size());
+        var plan = new PurgeRound.Plan(subject, cluster.replicasOf(subject.partition()), voters, needed);
+        long correlation = correlations.next(PurgeRound.PHASES);
+        PurgeRound round = new PurgeRound(plan, settings, correlation);
+        rounds.put(correlation, round);
+        round.send(now, out);
+    }
+
+    private void replied(NodeId from, ReplicaReply reply, Now now, Outputs<PurgeNotice> out) {
+        long correlation = reply.correlation() & -PurgeRound.PHASES;
+        PurgeRound round = rounds.get(correlation);
+        if (round != null) {
+            round.on(from, reply, now, out);
+            endIfDone(correlation, round, now, out);
+        }
+    }
+
+    private void endIfDone(long correlation, PurgeRound round, Now now, Outputs<PurgeNotice> out) {
+        if (!round.isDone()) {
+            return;
+        }
+        rounds.remove(correlation);
+        switch (round.subject()) {
+            case PurgeSubject.DeadKey(var key) -> ended(round, key.partition(), now, out);
+            case PurgeSubject.LostEvents events -> {
+                lost.remove(events);
+                if (round.isPurged() && events.to() == PartitionClock.LAST_COUNTER) {
+                    out.publish(new PurgeNotice.Retired(events.partition(), events.actor()));
+                }
+            }
+        }
+    }
+
+    private void ended(PurgeRound round, int partition, Now now, Outputs<PurgeNotice> out) {
+        Tombstones dead = partitions.get(partition);
+        if (dead != null) {
+            NodeId denier = round.denier();
+            dead.ended(round.isPurged(), cluster.self().equals(denier) ? null : denier, now);
+            out.publish(round.isPurged() ? new PurgeNotice.Purged(partition) : new PurgeNotice.Deferred(partition));
+        }
+    }
+
+    /// A page for each tick. Partitions get their turn, although there may always be one that is due.
+    private void scan(Now now, Outputs<PurgeNotice> out) {
+        if (listing.isWaiting(now)) {
+            return;
+        }
+        if (nextSegment < MerkleTree.SEGMENTS && partitions.containsKey(scannedPartition)) {
+            askDead(now, out);
+        } else {
+            beginScan(now, out);
+        }
+    }
+
+    private void beginScan(Now now, Outputs<PurgeNotice> out) {
+        for (var each : inTurn(scannedPartition + 1)) {
+            Tombstones dead = each.getValue();
+            if (dead.isScanDue(now) && canBePurged(each.getKey(), dead, now)) {
+                scannedPartition = each.getKey();
+                nextSegment = dead.beginScan(now);
+                askDead(now, out);
+                clocksCorrelation = correlations.next();
+                out.send(cluster.self(), new SyncRequest.ShowClocks(clocksCorrelation, List.of(scannedPartition)));
+                return;
+            }
+        }
+    }
+
+    private void askDead(Now now, Outputs<PurgeNotice> out) {
+        var request = new SyncRequest.ListDead(listing.correlation(), scannedPartition, nextSegment, now.wallMillis());
+        listing.ask(cluster.self(), request, now, out);
+    }
+
+    private void listed(SyncReply reply, Now now) {
+        Tombstones dead = partitions.get(scannedPartition);
+        if (!listing.isAnsweredBy(cluster.self(), reply) || dead == null) {
+            return;
+        }
+        if (reply instanceof SyncReply.DeadListed page) {
+            page.keys().forEach(key -> dead.add(key, now));
+            dead.scanAfter(page.nextEnd(), now);
+            nextSegment = page.nextSegment();
+            if (nextSegment >= MerkleTree.SEGMENTS || dead.isFull()) {
+                dead.endScan(nextSegment % MerkleTree.SEGMENTS, now);
+                nextSegment = MerkleTree.SEGMENTS;
+            }
+        } else {
+            // The index cannot be read, which scrub reports.
+            nextSegment = MerkleTree.SEGMENTS;
+            dead.endScan(0, now);
+            dead.scanIn(0, now);
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.murmur.leaderless.purge;
+
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.Poll;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One deleted key on its way out, or some lost events.
+///
+/// Asking all who have a say to vouch -> Telling all replicas, when enough have vouched -> Purged, when all
+/// have done it. Either -> Given up: one of them does not hold it as it is here, or does not answer.
+final class PurgeRound {
+
+    /// Correlations of a round: one for each phase.
+    static final int PHASES = 2;
+
+    private enum Phase {
+        VOUCHING,
+        PURGING,
+        PURGED,
+        GIVEN_UP
+    }
+
+    private final PurgeSubject subject;
+    private final PartitionMap.ReplicaSet replicas;
+    private final PurgeSettings settings;
+    private final long correlation;
+    private final boolean checksIncarnations;
+    private Poll poll;
+    private Phase phase = Phase.VOUCHING;
+    private @Nullable NodeId denier;
+    private long incarnations;
+
+    /// A round that has not begun.
+    ///
+    /// @param voters who is asked: the replicas, and who may keep something for them
+    /// @param needed how many of them have to vouch
+    record Plan(PurgeSubject subject, PartitionMap.ReplicaSet replicas, List<NodeId> voters, int needed) {}
+
+    PurgeRound(Plan plan, PurgeSettings settings, long correlation) {
+        this.subject = plan.subject();
+        this.replicas = plan.replicas();
+        this.settings = settings;
+        this.correlation = correlation;
+        this.checksIncarnations = settings.safeguards().has(Safeguard.VOTES_OF_ONE_TIME);
+        this.poll = pollOf(plan.voters(), plan.needed());
+    }
+
+    private Poll pollOf(List<NodeId> nodes, int needed) {
+        return new Poll(nodes, needed, Patience.steady(settings.answerMillis(), settings.asksMax()));
+    }
+
+    void send(Now now, Outputs<?> out) {
+        poll.ask(request(), now, out);
+    }
+
+    private ReplicaRequest request() {
+        Routing routing =
+                new Routing(correlation + (phase == Phase.VOUCHING ? 0 : 1), subject.partition(), replicas.epoch());
+        return phase == Phase.VOUCHING ? subject.question(routing) : subject.order(routing);
+    }
+
+    void on(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
+        if (isDone() || reply.correlation() != request().routing().correlation() || !poll.includes(from)) {
+            return;
+        }
+        switch (reply) {
+            case ReplicaReply.PurgeVoted voted when phase == Phase.VOUCHING -> voted(from, voted, now, out);
+            case ReplicaReply.Stored _
+            when phase == Phase.PURGING -> {
+                poll.agree(from);
+                phase = poll.isEnough() ? Phase.PURGED : phase;
+            }
+            case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ -> deny(from);
+            case ReplicaReply.PurgeVoted _, ReplicaReply.Stored _ -> {}
+            case ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
+        }
+    }
+
+    /// A data directory that lost data may have vouched before. Whoever it compared itself with since knows its
+    /// new incarnation, and whoever does not holds the delete that it will find there.
+    private void voted(NodeId from, ReplicaReply.PurgeVoted voted, Now now, Outputs<?> out) {
+        incarnations = poll.agreed() == 0 ? voted.incarnations() : incarnations;
+        boolean agree = incarnations == voted.incarnations() && incarnations != ClusterState.UNKNOWN;
+        poll.agree(from);
+        if (!voted.holds()) {
+            deny(from);
+        } else if (checksIncarnations && !agree) {
+            phase = Phase.GIVEN_UP;
+        } else if (poll.isEnough()) {
+            phase = Phase.PURGING;
+            poll = pollOf(replicas.nodes(), replicas.nodes().size());
+            send(now, out);
+        }
+    }
+
+    private void deny(NodeId from) {
+        phase = Phase.GIVEN_UP;
+        denier = from;
+    }
+
+    void tick(Now now, Outputs<?> out) {
+        if (!isDone() && poll.tick(now)) {
+            send(now, out);
+        } else if (!isDone() && poll.isOver()) {
+            phase = Phase.GIVEN_UP;
+        }
+    }
+
+    PurgeSubject subject() {
+        return subject;
+    }
+
+    boolean isDone() {
+        return phase == Phase.PURGED || phase == Phase.GIVEN_UP;
+    }
+
+    /// Who said that it does not hold the delete; null if nobody did.
+    @Nullable
+    NodeId denier() {
+        return denier;
+    }
+
+    boolean isPurged() {
+        return phase == Phase.PURGED;
+    }
+}

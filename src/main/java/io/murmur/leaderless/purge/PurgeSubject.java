@@ -1,0 +1,47 @@
+package io.murmur.leaderless.purge;
+
+import io.murmur.leaderless.antientropy.message.ListedKey;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.version.ActorId;
+
+/// What the replicas of a partition vote on before all of them do it.
+sealed interface PurgeSubject {
+
+    int partition();
+
+    ReplicaRequest question(Routing routing);
+
+    ReplicaRequest order(Routing routing);
+
+    /// Purge a deleted key.
+    record DeadKey(ListedKey key) implements PurgeSubject {
+        @Override
+        public int partition() {
+            return key.partition();
+        }
+
+        @Override
+        public ReplicaRequest question(Routing routing) {
+            return new ReplicaRequest.PurgeVote(routing, key.key(), key.digest());
+        }
+
+        @Override
+        public ReplicaRequest order(Routing routing) {
+            return new ReplicaRequest.Purge(routing, key.key(), key.digest());
+        }
+    }
+
+    /// Declare events void: their writer creates no more events, and no node has these.
+    record LostEvents(int partition, ActorId actor, long from, long to) implements PurgeSubject {
+        @Override
+        public ReplicaRequest question(Routing routing) {
+            return new ReplicaRequest.VoidVote(routing, actor, from, to);
+        }
+
+        @Override
+        public ReplicaRequest order(Routing routing) {
+            return new ReplicaRequest.FillVoid(routing, actor, from, to);
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package io.murmur.leaderless.repair.restore;
+
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.value.ObjectMerge;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.dialogue.Correlations;
+import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.Poll;
+import io.murmur.machine.dialogue.Quorums;
+import java.util.List;
+
+/// One key whose rows are to be restored.
+///
+/// Waiting -> Asking all other replicas at once -> Storing, when all have answered, or enough have and the time
+/// for the rest is over -> Restored. Asking -> Waiting: too few have answered. Storing -> Waiting: the lane
+/// does not take it, or not yet.
+final class KeyRestore {
+
+    private enum Phase {
+        WAITING,
+        ASKING,
+        STORING,
+        RESTORED
+    }
+
+    private final NodeId self;
+    private final int partition;
+    private final Key key;
+    private final RestoreSettings settings;
+    private final Correlations correlations;
+    private final long settledNanos;
+    private final ObjectMerge merge;
+    private Phase phase = Phase.WAITING;
+    private Poll poll = new Poll(List.of(), 0, Patience.steady(0, 0));
+    private StoredObject held = StoredObject.ABSENT;
+    private int needed;
+    private long epoch;
+    private long correlation;
+    private long dueNanos;
+
+    KeyRestore(NodeId self, RestoreInput.Damaged row, RestoreSettings settings, Correlations correlations, Now now) {
+        this.self = self;
+        this.partition = row.partition();
+        this.key = row.key();
+        this.settings = settings;
+        this.correlations = correlations;
+        this.merge = new ObjectMerge(settings.safeguards());
+        this.settledNanos = now.nanosAfterMillis(settings.settleMillis());
+        this.dueNanos = now.nanos();
+    }
+
+    int partition() {
+        return partition;
+    }
+
+    boolean isDue(Now now) {
+        return phase == Phase.WAITING && now.hasReached(dueNanos);
+    }
+
+    boolean isUnderWay() {
+        return phase == Phase.ASKING || phase == Phase.STORING;
+    }
+
+    boolean isRestored() {
+        return phase == Phase.RESTORED;
+    }
+
+    /// Whether a reply with this correlation is for it.
+    boolean isAsked(long about) {
+        return isUnderWay() && about == correlation;
+    }
+
+    /// Begins a round.
+    ///
+    /// @param replicas of its partition, this node among them
+    void begin(PartitionMap.ReplicaSet replicas, Now now, Outputs<?> out) {
+        List<NodeId> others =
+                replicas.nodes().stream().filter(node -> !node.equals(self)).toList();
+        int enough = settings.safeguards().has(Safeguard.RESTORE_FROM_ENOUGH)
+                ? Quorums.meeting(
+                        replicas.nodes().size(), settings.namespaces().of(key).writeQuorum())
+                : 1;
+        needed = Math.min(others.size(), Math.max(1, enough));
+        poll = new Poll(others, needed, Patience.steady(settings.answerMillis(), 1));
+        epoch = replicas.epoch();
+        phase = Phase.ASKING;
+        held = StoredObject.ABSENT;
+        poll.ask(new ReplicaRequest.Read(routing(), key, Integer.MAX_VALUE), now, out);
+    }
+
+    private Routing routing() {
+        correlation = correlations.next();
+        return new Routing(correlation, partition, epoch);
+    }
+
+    void on(NodeId from, ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
+        if (phase == Phase.ASKING && poll.includes(from)) {
+            heard(from, reply, now, out);
+        } else if (phase == Phase.STORING && from.equals(self)) {
+            stored(reply, now, out);
+        }
+    }
+
+    private void heard(NodeId from, ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
+        if (reply instanceof ReplicaReply.Held(_, var object)) {
+            poll.agree(from);
+            held = merge.merge(held, object);
+        } else {
+            poll.decline(from);
+        }
+        storeWhenHeard(now, out);
+    }
+
+    /// More than enough are waited for: only who has heard all others knows all of the row.
+    private void storeWhenHeard(Now now, Outputs<RestoreNotice> out) {
+        if (poll.isOver() && poll.isEnough()) {
+            boolean isAll = poll.isUnanimous() && now.hasReached(settledNanos);
+            phase = Phase.STORING;
+            dueNanos = now.nanosAfterMillis(settings.answerMillis());
+            out.send(self, new ReplicaRequest.Restore(routing(), key, held, isAll));
+        } else if (poll.isOver()) {
+            again(now, out);
+        }
+    }
+
+    /// Who lacks data elsewhere takes it in, and does not vouch for it.
+    private void stored(ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
+        boolean isRefused = reply instanceof ReplicaReply.Refused(_, var reason) && reason != Refusal.BOOTSTRAPPING;
+        if (isRefused || reply instanceof ReplicaReply.StaleEpoch) {
+            again(now, out);
+        } else {
+            phase = Phase.RESTORED;
+            out.publish(new RestoreNotice.Restored(partition, key));
+        }
+    }
+
+    private void again(Now now, Outputs<RestoreNotice> out) {
+        phase = Phase.WAITING;
+        dueNanos = now.nanosAfterMillis(settings.againMillis());
+        out.publish(new RestoreNotice.Deferred(partition, key, poll.agreed(), needed));
+    }
+
+    void tick(Now now, Outputs<RestoreNotice> out) {
+        if (phase == Phase.ASKING) {
+            poll.tick(now);
+            storeWhenHeard(now, out);
+        } else if (phase == Phase.STORING && now.hasReached(dueNanos)) {
+            again(now, out);
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.murmur.leaderless.repair.restore;
+
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.Key;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+
+/// The inputs of [RestoreMachine].
+public sealed interface RestoreInput extends Message {
+
+    /// A row is damaged. Reported each time it is read.
+    record Damaged(int partition, Key key) implements RestoreInput {}
+
+    /// A replica answered. Answers to other requests are ignored.
+    record Replied(NodeId from, ReplicaReply reply) implements RestoreInput {}
+
+    /// Time has passed.
+    ///
+    /// @param mayAct false while this node lacks data: then it fetches everything from other replicas anyway
+    record Ticked(boolean mayAct) implements RestoreInput {}
+}

@@ -1,0 +1,12 @@
+/// Repairs damaged rows with the data of other replicas.
+///
+/// Scrub, reads and writes report the keys of such rows. Until a row is repaired, its replica neither returns nor
+/// changes it. Any N - W + 1 other replicas together hold every acknowledged write. The lane compares their merged
+/// object with the events that the damaged row contained (`leaderless.replica`, request `Restore`).
+///
+/// Invariants: the new row contains every acknowledged write of its key. An intact row is never replaced. Damaged data
+/// is never sent to another node. Missing index rows are repaired by exchanges instead.
+@NullMarked
+package io.murmur.leaderless.repair.restore;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,123 @@
+package io.murmur.leaderless.repair.scrub;
+
+import io.murmur.cluster.ring.ClusterMachine;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.antientropy.RequestSender;
+import io.murmur.leaderless.antientropy.message.Flaw;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.merkle.MerkleTree;
+import io.murmur.machine.Budget;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.dialogue.Correlations;
+import java.util.List;
+
+/// Reads the partitions of one node, page by page, one partition after another for ever.
+///
+/// Waiting until the next page is due -> Asking this node to read it -> Waiting. Where it begins is drawn for
+/// each start, so that no partition is always the last of a node that is restarted often; nothing else has to
+/// survive.
+public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotice> {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long ANSWER_MILLIS_MAX = 60_000;
+
+    private final NodeId self;
+    private final ScrubSettings settings;
+    private final Budget budget;
+    private final RequestSender requests;
+    private List<Integer> partitions;
+    private int place;
+    private int segment;
+    private boolean isStarted;
+    private long partitionBegunNanos;
+    private long dueNanos;
+
+    /// A walk that has read nothing yet.
+    ///
+    /// @param cluster as it is known at the start; each input brings a newer one
+    /// @param seed draws where it begins
+    public ScrubMachine(ClusterState cluster, ScrubSettings settings, Correlations correlations, long seed) {
+        this.self = cluster.self();
+        this.partitions = cluster.partitions();
+        this.settings = settings;
+        this.budget = new Budget(settings.bytesPerSecond());
+        this.requests = new RequestSender(ANSWER_MILLIS_MAX, 1, correlations);
+        this.place = partitions.isEmpty() ? 0 : (int) Long.remainderUnsigned(seed, partitions.size());
+    }
+
+    @Override
+    public void on(ScrubInput input, ClusterState cluster, Now now, Outputs<ScrubNotice> out) {
+        if (segment > 0 && !cluster.partitions().equals(partitions)) {
+            // The page that is being read may be of another partition than the next one.
+            segment = 0;
+        }
+        partitions = cluster.partitions();
+        switch (input) {
+            case ScrubInput.Ticked(var clients) -> {
+                budget.tick(clients);
+                tick(now, out);
+            }
+            case ScrubInput.Answered(var reply) -> answered(reply, now, out);
+        }
+    }
+
+    private void tick(Now now, Outputs<ScrubNotice> out) {
+        if (!isStarted) {
+            isStarted = true;
+            partitionBegunNanos = now.nanos();
+            dueNanos = now.nanosAfterMillis(settings.everyMillis() / Math.max(1, partitions.size()));
+        }
+        boolean isDue = !requests.isWaiting(now) && now.hasReached(dueNanos) && budget.hasRoom(now);
+        if (isDue && !partitions.isEmpty()) {
+            ask(now, out);
+        }
+    }
+
+    private void ask(Now now, Outputs<ScrubNotice> out) {
+        if (segment == 0) {
+            partitionBegunNanos = now.nanos();
+        }
+        int partition = partitions.get(place % partitions.size());
+        int bytes = budget.begin(settings.pageBytes(), now);
+        requests.ask(self, new SyncRequest.Inspect(requests.correlation(), partition, segment, bytes), now, out);
+    }
+
+    private void answered(SyncReply reply, Now now, Outputs<ScrubNotice> out) {
+        if (!requests.isAnsweredBy(self, reply)) {
+            return;
+        }
+        budget.end(now);
+        dueNanos = now.nanos();
+        if (reply instanceof SyncReply.Inspected page && page.nextSegment() > segment) {
+            take(page, now, out);
+        } else {
+            // Nothing of use was said, and this partition stays unread; the next may be better.
+            nextPartition(now);
+        }
+        tick(now, out);
+    }
+
+    private void take(SyncReply.Inspected page, Now now, Outputs<ScrubNotice> out) {
+        budget.spend(page.bytes());
+        out.publish(new ScrubNotice.Read(page.rows(), page.bytes()));
+        for (Flaw flaw : page.flaws()) {
+            out.publish(new ScrubNotice.Found(page.partition(), flaw));
+        }
+        segment = page.nextSegment();
+        if (segment >= MerkleTree.SEGMENTS) {
+            out.publish(new ScrubNotice.Finished(page.partition()));
+            nextPartition(now);
+        }
+    }
+
+    private void nextPartition(Now now) {
+        place++;
+        segment = 0;
+        long share = settings.everyMillis() / Math.max(1, partitions.size()) * NANOS_PER_MILLI;
+        long due = partitionBegunNanos + share;
+        dueNanos = now.hasReached(due) ? now.nanos() : due;
+    }
+}

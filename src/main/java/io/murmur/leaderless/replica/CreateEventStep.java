@@ -1,0 +1,83 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import org.jspecify.annotations.Nullable;
+
+/// Decides one write: refuse, recognise a repetition, or make new events. What they make of the key is up to the
+/// [Mutation].
+final class CreateEventStep {
+
+    private final BatchDraft draft;
+    private final NamespaceSource namespaces;
+    private final Terms.Rules rules;
+    private final DotAssignment naming;
+
+    CreateEventStep(BatchDraft draft, NamespaceSource namespaces, Terms.Rules rules) {
+        this.draft = draft;
+        this.namespaces = namespaces;
+        this.rules = rules;
+        this.naming = new DotAssignment(draft, namespaces);
+    }
+
+    void step(ReplicaDraft replica, Loaded loaded, ReplicaRequest.CreateEvent request, Now now) {
+        StoredObject current = draft.objectOf(request.key(), loaded);
+        CausalPast past = request.past() == null ? knownHere(current, request.mutation()) : request.past();
+        if (wasDoneBefore(replica, current, request)) {
+            draft.replyAfterDurable(
+                    loaded.from(),
+                    new ReplicaReply.Repeated(
+                            request.routing().correlation(), current, current.isAliveAt(now.wallMillis())));
+            return;
+        }
+        Terms terms = new Terms(
+                rules,
+                namespaces.of(request.key()).conflict(),
+                replica.self(),
+                request.operation(),
+                request.attempt(),
+                past,
+                now.wallMillis());
+        Mutation mutation = request.mutation();
+        Refusal refusal = refusalOf(replica, request, past);
+        refusal = refusal == null ? mutation.refusalOf(current, terms) : refusal;
+        if (refusal != null) {
+            draft.refuse(loaded, refusal);
+            return;
+        }
+        NewEvents events = naming.name(replica, request, mutation.events(request.attempt()), now);
+        naming.record(loaded, request, mutation.applyTo(current, events, terms), events, now);
+    }
+
+    private @Nullable Refusal refusalOf(ReplicaDraft replica, ReplicaRequest.CreateEvent request, CausalPast past) {
+        if (mustBeLookedUp(request)) {
+            return Refusal.LOOKED_UP;
+        }
+        return past.context().counterOf(replica.self()) > replica.lastCounter() ? Refusal.FOREIGN_CONTEXT : null;
+    }
+
+    /// Only a write of the whole key replaces increments, so only it needs their totals.
+    private static CausalPast knownHere(StoredObject current, Mutation mutation) {
+        return mutation.isOfWholeKey() ? current.past() : CausalPast.of(current.context());
+    }
+
+    private boolean wasDoneBefore(ReplicaDraft replica, StoredObject current, ReplicaRequest.CreateEvent request) {
+        return request.attempt().isFirst() && replica.remembers(request.operation(), current);
+    }
+
+    private boolean mustBeLookedUp(ReplicaRequest.CreateEvent request) {
+        return request.attempt() == Attempt.HANDED_OVER
+                && draft.wasLookedUp(request.operation())
+                && rules.safeguards().has(Safeguard.HEED_LOOKING_UP);
+    }
+}

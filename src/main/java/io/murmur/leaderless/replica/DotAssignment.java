@@ -1,0 +1,91 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.replica.event.ReplicaNotice;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Changed;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.HybridTime;
+import io.murmur.machine.Now;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Assigns dots to the events of a write, records the new object, and replies.
+final class DotAssignment {
+
+    private static final int SIBLINGS_WARN = 10;
+
+    private final BatchDraft draft;
+    private final NamespaceSource namespaces;
+
+    DotAssignment(BatchDraft draft, NamespaceSource namespaces) {
+        this.draft = draft;
+        this.namespaces = namespaces;
+    }
+
+    NewEvents name(ReplicaDraft replica, ReplicaRequest.CreateEvent request, int count, Now now) {
+        List<Dot> dots = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            dots.add(replica.create());
+        }
+        long time = HybridTime.next(replica.hybridTime(), now.ownMillis());
+        replica.hybridTime(time);
+        replica.saw(request.operation());
+        return new NewEvents(dots, time);
+    }
+
+    void record(Loaded loaded, ReplicaRequest.CreateEvent request, Changed changed, NewEvents events, Now now) {
+        RowChange row = new RowChange(request.routing().partition(), request.key(), changed.before(), changed.after())
+                .by(Provenance.Way.WRITTEN, now);
+        List<Dot> applied = new ArrayList<>(events.dots());
+        applied.addAll(row.dotsGone());
+        Namespace namespace = namespaces.of(request.key());
+        draft.noteEnd(
+                row, draft.change(row, applied, events.hybridTime(), List.of(request.operation()), namespace.synced()));
+        if (!namespace.pushes(1)) {
+            draft.noteUnpushed(row.partition());
+        }
+        boolean existed = row.before().isAliveAt(now.wallMillis());
+        reply(
+                loaded,
+                new ReplicaReply.EventCreated(
+                        request.routing().correlation(),
+                        row.after(),
+                        applied,
+                        existed,
+                        changed.found(),
+                        row.before().context()));
+        warn(row);
+    }
+
+    private void reply(Loaded loaded, ReplicaReply.EventCreated reply) {
+        // The reply waits until the events are durable. A causal context covers all events of an actor up to the given
+        // one. If an event left this node and was then lost here, the next write would claim to have seen it, and make
+        // other replicas drop it.
+        draft.replyAfterDurable(loaded.from(), reply);
+        draft.replyStored(loaded, StoredObject.ABSENT);
+    }
+
+    private void warn(RowChange row) {
+        int siblings = siblingsOf(row.after());
+        if (siblings >= SIBLINGS_WARN) {
+            draft.publishNow(
+                    new ReplicaNotice.ManySiblings(row.partition(), row.key().toString(), siblings));
+        }
+    }
+
+    private static int siblingsOf(StoredObject object) {
+        int count = 0;
+        for (Sibling sibling : object.siblings()) {
+            count += sibling.isOneOfMany() ? 0 : 1;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,112 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.replica.event.ReplicaEvent;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.machine.InvariantViolation;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The state of all replicas of a lane. Mutable, owned by the lane. Only [#evolve] changes it, except for the
+/// operations looked up, which are not journaled. Its encoding is the lane's snapshot (`src/docs/formats.md`, "Lane
+/// snapshot").
+public final class LaneState {
+
+    private static final int FORMAT_WITHOUT_TREES = 1;
+    private static final int FORMAT = 2;
+    /// Ends with the numbers of keys in databases 1 to 15. Written only if there are any, so that earlier versions can
+    /// read the others.
+    private static final int FORMAT_WITH_DATABASES = 3;
+
+    private final ActorId self;
+    private final SortedMap<Integer, ReplicaState> replicas = new TreeMap<>();
+    private final OperationWindow lookedUp;
+
+    /// A lane with empty replicas.
+    public LaneState(ActorId self, Collection<Integer> partitions, ReplicaLimits limits) {
+        this(self, partitions, limits, new OperationWindow(limits.windowSize()));
+    }
+
+    /// A lane with empty replicas, for a process that may have answered lookups before.
+    ///
+    /// @param lookedUp operations looked up since the process started; neither journal nor snapshot contain them
+    public LaneState(ActorId self, Collection<Integer> partitions, ReplicaLimits limits, OperationWindow lookedUp) {
+        this.self = self;
+        this.lookedUp = lookedUp;
+        for (Integer partition : partitions) {
+            replicas.put(partition, new ReplicaState(partition, self, limits));
+        }
+    }
+
+    void evolve(ReplicaEvent event) {
+        ReplicaState replica = replicas.get(event.partition());
+        if (replica == null) {
+            throw new InvariantViolation("an event of a partition this lane does not have: " + event);
+        }
+        replica.evolve(event);
+    }
+
+    /// The replica of `partition`; null if this lane does not have it.
+    public @Nullable ReplicaState replica(int partition) {
+        return replicas.get(partition);
+    }
+
+    public Collection<ReplicaState> replicas() {
+        return Collections.unmodifiableCollection(replicas.values());
+    }
+
+    /// Operations that a coordinator has looked up here to find out whether they were executed. A forwarded first
+    /// attempt that arrives afterwards is refused. Lookups of an earlier process are not needed: requests forwarded
+    /// to that process are dropped.
+    OperationWindow lookedUp() {
+        return lookedUp;
+    }
+
+    public ActorId self() {
+        return self;
+    }
+
+    public byte[] toBytes() {
+        BytesWriter out = new BytesWriter(256);
+        boolean hasDatabases = replicas.values().stream().anyMatch(ReplicaState::hasOtherDatabases);
+        out.u8(hasDatabases ? FORMAT_WITH_DATABASES : FORMAT);
+        self.writeTo(out);
+        out.varint(replicas.size());
+        for (ReplicaState replica : replicas.values()) {
+            replica.writeTo(out);
+        }
+        if (hasDatabases) {
+            replicas.values().forEach(replica -> replica.writeOtherDatabasesTo(out));
+        }
+        return out.toByteArray();
+    }
+
+    /// Decodes a snapshot into this state. Replicas that are not in the snapshot stay unchanged.
+    ///
+    /// @throws MalformedBytes when the bytes are not a snapshot of a lane
+    public void restore(byte[] snapshot, ReplicaLimits limits) {
+        BytesReader in = new BytesReader(snapshot);
+        int format = in.u8();
+        if (format < FORMAT_WITHOUT_TREES || format > FORMAT_WITH_DATABASES) {
+            throw new MalformedBytes("lane snapshots of format " + format + " are not known to this version");
+        }
+        ActorId writtenAs = ActorId.readFrom(in);
+        int count = in.count(in.remaining());
+        List<ReplicaState> restored = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            restored.add(ReplicaState.readFrom(in, writtenAs, self, limits, format != FORMAT_WITHOUT_TREES));
+        }
+        if (format == FORMAT_WITH_DATABASES) {
+            restored.forEach(replica -> replica.readOtherDatabasesFrom(in));
+        }
+        restored.forEach(replica -> replicas.put(replica.partition(), replica));
+        in.expectEnd();
+    }
+}

@@ -1,0 +1,211 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.ReplicaEvent;
+import io.murmur.leaderless.replica.event.ReplicaNotice;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.ObjectDigest;
+import io.murmur.leaderless.value.ObjectMerge;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.HybridTime;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Decides the requests that purge deleted keys: the vote of one replica, and the purge that follows when all have
+/// voted. See [PurgeRule].
+final class PurgeStep {
+
+    private static final long SEQUENCE_MASK = OperationId.firstSequenceAt(1) - 1;
+
+    private final BatchDraft draft;
+    private final NamespaceSource namespaces;
+    private final ClusterState cluster;
+    private final ReplicaLimits limits;
+    private final Safeguards safeguards;
+
+    PurgeStep(
+            BatchDraft draft,
+            NamespaceSource namespaces,
+            ClusterState cluster,
+            ReplicaLimits limits,
+            Safeguards safeguards) {
+        this.cluster = cluster;
+        this.limits = limits;
+        this.draft = draft;
+        this.namespaces = namespaces;
+        this.safeguards = safeguards;
+    }
+
+    void vote(ReplicaDraft replica, Loaded loaded, ReplicaRequest.PurgeVote request, Now now) {
+        StoredObject current = draft.objectOf(request.key(), loaded);
+        boolean holds = isThat(current, request.digest()) && mayGo(current, replica, now);
+        boolean needsSync = !namespaces.of(request.key()).synced() && safeguards.has(Safeguard.VOUCH_IS_SYNCED);
+        if (holds && needsSync) {
+            draft.record(new Recorded(new ReplicaEvent.Voted(request.routing().partition()), null, true));
+        }
+        draft.replyAfterDurable(
+                loaded.from(),
+                new ReplicaReply.PurgeVoted(
+                        request.routing().correlation(),
+                        holds,
+                        cluster.incarnationsOf(request.routing().partition())));
+        if (!holds && isThat(current, request.digest()) && PurgeRule.isDead(current, now.wallMillis())) {
+            noteMissed(replica, current);
+        }
+    }
+
+    /// If the writer of the missing events no longer exists, no node may have them. The key then waits until they
+    /// are declared void.
+    private void noteMissed(ReplicaDraft replica, StoredObject current) {
+        PartitionClock clock = replica.state().clock();
+        for (ActorId actor : PurgeRule.missed(current, clock)) {
+            draft.publishAfterDurable(
+                    new ReplicaNotice.EventsMissed(replica.state().partition(), actor, clock.missingOf(actor)));
+        }
+    }
+
+    /// Answers whether events can be declared void, as far as this replica knows.
+    ///
+    /// Only the writer's own node can say that the writer creates no more events: it now writes under another
+    /// incarnation. The node's clock no longer covers its earlier events, but an old copy of its data directory may
+    /// contain them. A node that holds nothing for other replicas has none of these events.
+    void voteVoid(ReplicaDraft replica, Loaded loaded, ReplicaRequest.VoidVote request, boolean isReplica) {
+        boolean hasEnded = !request.actor().equals(replica.self()) || !safeguards.has(Safeguard.VOID_WHAT_HAS_ENDED);
+        boolean isNowhere =
+                (loaded.damage() == null && (isReplica || replica.state().tree().root() == 0))
+                        || !safeguards.has(Safeguard.VOID_WHAT_IS_NOWHERE);
+        boolean hasNone = PurgeRule.hasNone(draft.clockOf(replica), request.actor(), request.from(), request.to());
+        boolean holds = hasEnded && isNowhere && (!isReplica || hasNone);
+        int partition = request.routing().partition();
+        draft.replyAfterDurable(
+                loaded.from(),
+                new ReplicaReply.PurgeVoted(request.routing().correlation(), holds, cluster.incarnationsOf(partition)));
+    }
+
+    private boolean mayGo(StoredObject current, ReplicaDraft replica, Now now) {
+        PartitionClock clock = replica.state().clock();
+        boolean isKnown = safeguards.has(Safeguard.VOUCH_WITHOUT_GAPS)
+                ? PurgeRule.mayGo(current, clock, now.wallMillis())
+                : PurgeRule.isDead(current, now.wallMillis());
+        return isKnown && timeAfter(current, replica, now) >= latest(current);
+    }
+
+    /// Writes after the purge must be later than the deletes, which may still exist at another replica. Under
+    /// last-writer-wins they would otherwise hide the new value.
+    private long timeAfter(StoredObject purged, ReplicaDraft replica, Now now) {
+        return HybridTime.observe(replica.hybridTime(), latest(purged), now.wallMillis(), limits.clockGuardMillis());
+    }
+
+    private static long latest(StoredObject object) {
+        return object.siblings().stream().mapToLong(Sibling::hybridTime).max().orElse(0);
+    }
+
+    private static boolean isThat(StoredObject current, long digest) {
+        return current.isKnown() && ObjectDigest.contentOf(current) == digest;
+    }
+
+    /// Purges a key, or first deletes its expired value.
+    ///
+    /// If a value has expired because of a separate expiry event, the two must not be purged as they are. A replica
+    /// that has not heard of the purge could bring both back, and the next event of the expiry's writer would then
+    /// cover the expiry but not the value. So the replica that starts the purge first replaces them with a delete,
+    /// and the others vote on that.
+    ///
+    /// @param closedForCreating why this node may not create events at the moment; null if it may
+    void purge(
+            ReplicaDraft replica,
+            Loaded loaded,
+            ReplicaRequest.Purge request,
+            @Nullable Refusal closedForCreating,
+            Now now) {
+        StoredObject current = draft.objectOf(request.key(), loaded);
+        boolean mayGo = isThat(current, request.digest()) && mayGo(current, replica, now);
+        boolean isDeletedFirst = isEndedFromBeside(current) && safeguards.has(Safeguard.DELETE_WHAT_HAS_ENDED);
+        boolean isMine = loaded.from().equals(replica.self().node());
+        if (mayGo && isDeletedFirst && isMine && closedForCreating != null) {
+            draft.refuse(loaded, closedForCreating);
+            return;
+        }
+        if (mayGo && !isDeletedFirst) {
+            purge(replica, request, current, now);
+        } else if (mayGo && isMine) {
+            delete(replica, request.key(), current, now);
+        }
+        if (mayGo && isMine && current.isAlive()) {
+            draft.publishAfterDurable(new ReplicaNotice.KeyExpired(request.key()));
+        }
+        draft.replyStored(loaded, StoredObject.ABSENT);
+    }
+
+    private static boolean isEndedFromBeside(StoredObject object) {
+        return object.isAlive() && object.siblings().stream().anyMatch(Sibling::isExpiry);
+    }
+
+    /// The delete gets the time of what it deletes. No client asked for it, so under last-writer-wins it must not
+    /// hide a concurrent write that this replica does not know.
+    private void delete(ReplicaDraft replica, Key key, StoredObject current, Now now) {
+        Dot dot = replica.create();
+        replica.hybridTime(timeAfter(current, replica, now));
+        // An operation id that no client has. It is never used twice, because the dot is not.
+        long sequence = OperationId.firstSequenceAt(now.ownMillis()) | (dot.counter() & SEQUENCE_MASK);
+        OperationId operation = new OperationId(dot.actor().incarnation(), sequence);
+        replica.saw(operation);
+        StoredObject after = new ObjectMerge(safeguards)
+                .write(current, current.past(), new Sibling(dot, latest(current), operation, null));
+        List<Dot> applied = new ArrayList<>(List.of(dot));
+        current.siblings().forEach(sibling -> applied.add(sibling.dot()));
+        RowChange row = new RowChange(replica.state().partition(), key, current, after);
+        boolean synced = namespaces.of(key).synced();
+        draft.noteEnd(row, draft.change(row, applied, replica.hybridTime(), List.of(operation), synced));
+    }
+
+    private void purge(ReplicaDraft replica, ReplicaRequest.Purge request, StoredObject current, Now now) {
+        int partition = request.routing().partition();
+        replica.purged(timeAfter(current, replica, now));
+        RowChange row = new RowChange(partition, request.key(), current, StoredObject.ABSENT);
+        draft.record(new Recorded(
+                new ReplicaEvent.Purged(
+                        partition, request.key().hash(), request.digest(), replica.hybridTime(), row.count()),
+                row,
+                namespaces.of(request.key()).synced()));
+    }
+
+    void release(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Release request, Now now) {
+        StoredObject current = draft.objectOf(request.key(), loaded);
+        if (isThat(current, request.digest())) {
+            var purge = new ReplicaRequest.Purge(request.routing(), request.key(), request.digest());
+            purge(replica, purge, current, now);
+        }
+        draft.replyStored(loaded, StoredObject.ABSENT);
+    }
+
+    /// Removes events from a key. The rest stays; its context is still right without them.
+    void removePurged(Loaded loaded, ReplicaRequest.RemovePurged request) {
+        StoredObject current = draft.objectOf(request.key(), loaded);
+        List<Sibling> left = new ArrayList<>(current.siblings());
+        left.removeIf(sibling -> request.dots().contains(sibling.dot()));
+        if (left.size() < current.siblings().size()) {
+            StoredObject after = left.isEmpty() ? StoredObject.ABSENT : current.only(left);
+            int partition = request.routing().partition();
+            RowChange row = new RowChange(partition, request.key(), current, after);
+            draft.change(
+                    row, List.of(), 0, List.of(), namespaces.of(request.key()).synced());
+        }
+        draft.replyStored(loaded, StoredObject.ABSENT);
+    }
+}

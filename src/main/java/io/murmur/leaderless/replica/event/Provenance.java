@@ -1,0 +1,59 @@
+package io.murmur.leaderless.replica.event;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import java.util.List;
+
+/// How a replica got the current state of a key. For information only: no decision depends on it.
+///
+/// @param wallMillis when, by the clock of the replica's node
+public record Provenance(Way way, long wallMillis) {
+
+    private static final List<Way> WAYS = List.of(Way.values());
+
+    public Provenance {
+        // A wrong clock may be before 1970.
+        wallMillis = Math.max(0, wallMillis);
+    }
+
+    /// How the last change arrived.
+    public enum Way {
+        /// This node coordinated the write.
+        WRITTEN(0),
+        /// The coordinator of the write sent it.
+        SENT(1),
+        /// A read or write found this replica behind and repaired it, or it came by hinted handoff.
+        BROUGHT(2),
+        /// This node fetched it: in an exchange, or because it was told of an asynchronous write.
+        FETCHED(3),
+        /// The row was damaged, and was restored from other replicas.
+        RESTORED(4);
+
+        private final int code;
+
+        Way(int code) {
+            this.code = code;
+        }
+
+        private static Way of(int code) {
+            for (Way way : WAYS) {
+                if (way.code == code) {
+                    return way;
+                }
+            }
+            throw new MalformedBytes("arrivals of kind " + code + " are not known to this version");
+        }
+    }
+
+    public void writeTo(BytesWriter out) {
+        out.u8(way.code).varint(wallMillis);
+    }
+
+    /// Decodes it.
+    ///
+    /// @throws MalformedBytes when this version does not know the bytes
+    public static Provenance readFrom(BytesReader in) {
+        return new Provenance(Way.of(in.u8()), in.varint());
+    }
+}

@@ -1,0 +1,118 @@
+package io.murmur.leaderless.value;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.encoding.KeyType;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.Value;
+import org.jspecify.annotations.Nullable;
+
+/// The element of a collection that an event is about. The event supersedes only what its writer had seen of the same
+/// element. So when an addition and a removal are concurrent, the element stays in the collection. This is an
+/// observed-remove set without tombstones (Bieniusa et al., INRIA RR-8083) that uses the causal context of the object.
+///
+/// @param type the type of the collection; never [KeyType#STRING]
+/// @param name the member or field; null for a removal. A removal no longer names the removed elements, but its event
+///     must stay in the object: otherwise replicas that lack the event would not ask for it.
+public record Element(KeyType type, @Nullable Value name) implements Part {
+
+    /// The code of this kind of part in the encoded object.
+    public static final int KIND = 6;
+
+    private static final int TYPE = 3;
+    private static final int HAS_VALUE = 4;
+    private static final int EXPIRES = 8;
+    private static final int REMOVED = 16;
+
+    /// The code of a collection type in the encoded object, 1 to 3.
+    public static int codeOf(KeyType type) {
+        return switch (type) {
+            case STRING -> throw new InvariantViolation("a string has no elements");
+            case SET -> 1;
+            case HASH -> 2;
+            case SORTED_SET -> 3;
+        };
+    }
+
+    /// The collection type with this code.
+    ///
+    /// @throws MalformedBytes when this version does not know the code
+    public static KeyType typeOf(int code) {
+        return switch (code) {
+            case 1 -> KeyType.SET;
+            case 2 -> KeyType.HASH;
+            case 3 -> KeyType.SORTED_SET;
+            default -> throw new MalformedBytes("elements of type " + code + " are not known to this version");
+        };
+    }
+
+    /// Marks an event that reverts a change of something other than an element. Such an event needs a part, too.
+    public static final Element TAKEN_BACK = new Element(KeyType.SET, null);
+
+    @Override
+    public boolean isRemoval() {
+        return name == null;
+    }
+
+    /// Whether this is an element, not a removal, of a collection of this type.
+    public boolean isIn(KeyType collection) {
+        return name != null && type == collection;
+    }
+
+    @Override
+    public int kind() {
+        return KIND;
+    }
+
+    @Override
+    public Element element() {
+        return this;
+    }
+
+    @Override
+    public int length() {
+        return name == null ? 0 : name.length();
+    }
+
+    @Override
+    public void writeTo(Sibling sibling, BytesWriter out) {
+        writeContent(sibling, out.u8(KIND));
+    }
+
+    /// Writes the content of a sibling that holds this element. A member of a set has no value. A removal has neither
+    /// name nor value.
+    public BytesWriter writeContent(Sibling sibling, BytesWriter out) {
+        Value value = sibling.value();
+        Expiry expiry = sibling.expiry();
+        out.u8(codeOf(type)
+                | (value == null ? 0 : HAS_VALUE)
+                | (expiry == null ? 0 : EXPIRES)
+                | (name == null ? REMOVED : 0));
+        if (expiry != null) {
+            out.i64(expiry.atMillis());
+        }
+        if (name != null) {
+            out.bytes(name.bytes());
+        }
+        return value == null ? out : out.shared(value.bytes());
+    }
+
+    /// Reads what [#writeContent] has written for `event`.
+    ///
+    /// @throws MalformedBytes when the bytes are not an element
+    public static Sibling readContent(Sibling event, BytesReader in) {
+        int flags = in.u8();
+        KeyType type = typeOf(flags & TYPE);
+        boolean hasValue = (flags & HAS_VALUE) != 0;
+        boolean isRemoval = (flags & REMOVED) != 0;
+        boolean isWhole = isRemoval ? (flags & ~TYPE) == REMOVED : hasValue == (type != KeyType.SET);
+        if (!isWhole || flags >= 2 * REMOVED) {
+            throw new MalformedBytes("an element has flags " + flags + " that are not known to this version");
+        }
+        Expiry expiry = (flags & EXPIRES) == 0 ? null : Expiry.at(in.i64());
+        Value name = isRemoval ? null : Value.ofOwned(in.bytes());
+        Value value = hasValue ? Value.ofOwned(in.bytes()) : null;
+        return event.with(value, expiry, new Element(type, name));
+    }
+}

@@ -1,0 +1,176 @@
+package io.murmur.leaderless.value;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// The superseded increments of elements: for each element and actor, the actor's running total at the superseded
+/// event. [Totals] does the same for whole keys (`src/docs/design-types.md`, "Counters in fields and scores").
+///
+/// A key can have many elements, so entries must be removable. Each entry belongs to the event that superseded the
+/// increment, and merges like a sibling: a replica that knows this event but does not hold the entry has seen it
+/// removed. An actor removes its own entry once its count has ended, because only the actor itself could continue that
+/// count. Immutable.
+///
+/// @param entries in canonical order
+public record ElementTotals(List<Entry> entries) {
+
+    /// For a key that has no superseded increments of elements.
+    public static final ElementTotals NONE = new ElementTotals(List.of());
+
+    /// The running total that the actor of `event` had added to `element` by that event.
+    ///
+    /// @param by the event that superseded it; for an increment that is still alive, the increment itself
+    public record Entry(Element element, Dot event, long total, Dot by) {}
+
+    private static final Comparator<Entry> BY_COUNT = Comparator.comparing(
+                    (Entry entry) -> entry.element().type())
+            .thenComparing(entry -> nameOf(entry.element()))
+            .thenComparing(entry -> entry.event().actor());
+    private static final Comparator<Entry> ORDER =
+            BY_COUNT.thenComparingLong(entry -> entry.event().counter()).thenComparing(Entry::by);
+    private static final int ENTRY_BYTES_MIN = 1 + 1 + 2 * (ActorId.BYTES + 1) + Long.BYTES;
+
+    public ElementTotals {
+        entries = List.copyOf(entries);
+    }
+
+    private static Value nameOf(Element element) {
+        return Objects.requireNonNull(element.name());
+    }
+
+    public boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    /// The superseded part of one actor's count; 0 if nothing of it was superseded.
+    ///
+    /// @param since the event counter at which the count began
+    public long of(Element element, ActorId actor, long since) {
+        Entry latest = latestOf(element, actor);
+        return latest == null || latest.event.counter() < since ? 0 : latest.total;
+    }
+
+    /// Whether this increment of the element is superseded.
+    public boolean covers(Element element, Dot event) {
+        Entry latest = latestOf(element, event.actor());
+        return latest != null && latest.event.counter() >= event.counter();
+    }
+
+    private @Nullable Entry latestOf(Element element, ActorId actor) {
+        if (entries.isEmpty()) {
+            return null;
+        }
+        Dot any = new Dot(actor, 1);
+        Entry wanted = new Entry(element, any, 0, any);
+        int at = Collections.binarySearch(entries, wanted, BY_COUNT);
+        while (at >= 0 && at + 1 < entries.size() && BY_COUNT.compare(entries.get(at + 1), wanted) == 0) {
+            at++;
+        }
+        return at < 0 ? null : entries.get(at);
+    }
+
+    /// The least upper bound of both.
+    ///
+    /// @param known the causal context that belongs to this
+    /// @param otherKnown the causal context that belongs to `other`
+    ElementTotals merge(VersionVector known, ElementTotals other, VersionVector otherKnown) {
+        if (equals(other)) {
+            return this;
+        }
+        TreeSet<Entry> merged = new TreeSet<>(ORDER);
+        addSurvivors(this, other, otherKnown, merged);
+        addSurvivors(other, this, known, merged);
+        return new ElementTotals(List.copyOf(merged));
+    }
+
+    private static void addSurvivors(
+            ElementTotals from, ElementTotals other, VersionVector otherKnown, TreeSet<Entry> merged) {
+        TreeSet<Entry> held = new TreeSet<>(ORDER);
+        held.addAll(other.entries);
+        for (Entry entry : from.entries) {
+            if (held.contains(entry) || !otherKnown.covers(entry.by)) {
+                merged.add(entry);
+            }
+        }
+    }
+
+    /// These entries and those of increments that are still alive. A writer receives both, so that it knows what it
+    /// supersedes.
+    ElementTotals and(Collection<Entry> standing) {
+        TreeSet<Entry> all = new TreeSet<>(ORDER);
+        all.addAll(entries);
+        all.addAll(standing);
+        return new ElementTotals(List.copyOf(all));
+    }
+
+    /// These entries after the event `by` has superseded `more`. Only the latest entry of each count is kept.
+    ///
+    /// @param alive the siblings that remain; an entry of the actor of `by` is kept only if its count continues in
+    ///     one of them
+    ElementTotals after(Dot by, Collection<Entry> more, List<Sibling> alive) {
+        if (entries.isEmpty() && more.isEmpty()) {
+            return this;
+        }
+        TreeMap<Entry, Entry> latest = new TreeMap<>(BY_COUNT);
+        for (Entry entry : entries) {
+            latest.merge(entry, entry, ElementTotals::later);
+        }
+        for (Entry entry : more) {
+            Entry superseded = new Entry(entry.element, entry.event, entry.total, by);
+            latest.merge(superseded, superseded, ElementTotals::later);
+        }
+        List<Entry> left = new ArrayList<>(latest.values());
+        left.removeIf(entry -> entry.event.actor().equals(by.actor())
+                && alive.stream()
+                        .noneMatch(sibling -> entry.element.equals(sibling.element()) && goesOn(sibling, entry)));
+        return new ElementTotals(left);
+    }
+
+    private static boolean goesOn(Sibling sibling, Entry entry) {
+        RunningTotal amount = sibling.amountInElement();
+        return amount != null && sibling.isOf(entry.event.actor()) && amount.since() <= entry.event.counter();
+    }
+
+    private static Entry later(Entry one, Entry other) {
+        return other.event.counter() > one.event.counter() ? other : one;
+    }
+
+    void writeTo(BytesWriter out) {
+        out.varint(entries.size());
+        for (Entry entry : entries) {
+            out.u8(Element.codeOf(entry.element.type()));
+            out.bytes(nameOf(entry.element).bytes());
+            entry.event.writeTo(out);
+            out.i64(entry.total);
+            entry.by.writeTo(out);
+        }
+    }
+
+    static ElementTotals readFrom(BytesReader in) {
+        int count = in.count(in.remaining() / ENTRY_BYTES_MIN);
+        List<Entry> entries = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            Element element = new Element(Element.typeOf(in.u8()), Value.ofOwned(in.bytes()));
+            Entry entry = new Entry(element, Dot.readFrom(in), in.i64(), Dot.readFrom(in));
+            if (i > 0 && ORDER.compare(entries.get(i - 1), entry) >= 0) {
+                throw new MalformedBytes("the totals of elements are not in order");
+            }
+            entries.add(entry);
+        }
+        return new ElementTotals(entries);
+    }
+}

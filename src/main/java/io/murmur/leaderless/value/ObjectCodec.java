@@ -1,0 +1,168 @@
+package io.murmur.leaderless.value;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/// The canonical encoding of a [StoredObject]. It is the same on disk and on the wire (`src/docs/formats.md`,
+/// "Object").
+///
+/// Each sibling has a CRC32C of its own, which every decoding checks. So corruption is found at the first read and
+/// does not spread to other replicas.
+public final class ObjectCodec {
+
+    /// The decoder refuses objects with more siblings than this. The limit is far above what one replica accepts
+    /// (`murmur.replica.elements-max`, at most 10,000, and `murmur.replica.siblings-max`), because a merge is never
+    /// refused: up to 64 replicas may each have reached their limit before they merge.
+    public static final int SIBLINGS_MAX = 1 << 20;
+
+    static final int TYPE_REGISTER = 1;
+    private static final int FLAG_SUPERSEDED = 2;
+    private static final int SIBLING_DELETE = 0;
+    private static final int SIBLING_VALUE = 1;
+    private static final int SIBLING_ENDING_VALUE = 2;
+    private static final int SIBLING_EXPIRY = 3;
+    private static final int SIBLING_BYTES_MIN = 32;
+
+    /// Reads the parts of all data types.
+    @FunctionalInterface
+    public interface PartReader {
+
+        /// Reads the content of a sibling that has a part, as [Part#writeTo] has written it.
+        ///
+        /// @param kind the kind, which has been read already
+        /// @throws MalformedBytes when this version does not know the kind
+        Sibling read(int kind, Sibling event, BytesReader in);
+    }
+
+    private ObjectCodec() {}
+
+    static byte[] encode(StoredObject object) {
+        BytesWriter out = new BytesWriter(64 + sizeOfValues(object));
+        out.u8(TYPE_REGISTER);
+        out.u8(object.superseded().isEmpty() ? 0 : FLAG_SUPERSEDED);
+        object.context().writeTo(out);
+        out.varint(object.siblings().size());
+        for (Sibling sibling : object.siblings()) {
+            int start = out.size();
+            sibling.dot().writeTo(out);
+            out.i64(sibling.hybridTime());
+            sibling.operation().writeTo(out);
+            writeContent(sibling, out);
+            out.i32(out.crc32c(start));
+        }
+        if (!object.superseded().isEmpty()) {
+            int start = out.size();
+            object.superseded().writeTo(out);
+            out.i32(out.crc32c(start));
+        }
+        return out.toByteArray();
+    }
+
+    private static void writeContent(Sibling sibling, BytesWriter out) {
+        Part part = sibling.part();
+        if (part != null) {
+            part.writeTo(sibling, out);
+            return;
+        }
+        Value value = sibling.value();
+        Expiry expiry = sibling.expiry();
+        VersionVector appliesTo = expiry == null ? null : expiry.appliesTo();
+        if (value != null && expiry != null) {
+            out.u8(SIBLING_ENDING_VALUE).i64(expiry.atMillis()).shared(value.bytes());
+        } else if (value != null) {
+            out.u8(SIBLING_VALUE).shared(value.bytes());
+        } else if (expiry != null && appliesTo != null) {
+            appliesTo.writeTo(out.u8(SIBLING_EXPIRY).i64(expiry.atMillis()).i64(expiry.saidMillis()));
+        } else {
+            out.u8(SIBLING_DELETE);
+        }
+    }
+
+    /// Reads an object from exactly `encoded`. The object keeps this array as its encoded form.
+    ///
+    /// @param parts the reader for the parts of all known data types
+    /// @throws MalformedBytes when the bytes are not an object or a checksum does not match
+    public static StoredObject decode(byte[] encoded, PartReader parts) {
+        BytesReader in = new BytesReader(encoded);
+        int type = in.u8();
+        if (type != TYPE_REGISTER) {
+            throw new MalformedBytes("objects of type " + type + " are not known to this version");
+        }
+        int flags = in.u8();
+        if ((flags & ~FLAG_SUPERSEDED) != 0) {
+            throw new MalformedBytes("an object has flags " + flags + " that are not known to this version");
+        }
+        VersionVector context = VersionVector.readFrom(in);
+        List<Sibling> siblings = siblings(in, encoded, context, parts);
+        Totals superseded = (flags & FLAG_SUPERSEDED) == 0 ? Totals.EMPTY : supersededFrom(in, encoded, context);
+        in.expectEnd();
+        return StoredObject.decoded(context, siblings, superseded, encoded);
+    }
+
+    private static List<Sibling> siblings(BytesReader in, byte[] encoded, VersionVector context, PartReader parts) {
+        int count = in.count(Math.min(SIBLINGS_MAX, in.remaining() / SIBLING_BYTES_MIN));
+        List<Sibling> siblings = new ArrayList<>(count);
+        CRC32C checksum = new CRC32C();
+        for (int i = 0; i < count; i++) {
+            int start = in.position();
+            Dot dot = Dot.readFrom(in);
+            Sibling sibling = withContent(dot, in.i64(), OperationId.readFrom(in), in, parts);
+            checksum.reset();
+            checksum.update(encoded, start, in.position() - start);
+            if (in.i32() != (int) checksum.getValue()) {
+                throw new MalformedBytes("the checksum of sibling " + dot + " does not fit its bytes");
+            }
+            if (!context.covers(dot) || (i > 0 && siblings.get(i - 1).dot().compareTo(dot) >= 0)) {
+                throw new MalformedBytes("sibling " + dot + " is out of order or outside of its context");
+            }
+            siblings.add(sibling);
+        }
+        return List.copyOf(siblings);
+    }
+
+    private static Totals supersededFrom(BytesReader in, byte[] encoded, VersionVector context) {
+        int start = in.position();
+        Totals superseded = Totals.readFrom(in);
+        CRC32C checksum = new CRC32C();
+        checksum.update(encoded, start, in.position() - start);
+        if (in.i32() != (int) checksum.getValue()) {
+            throw new MalformedBytes("the checksum of what was superseded of a counter does not fit its bytes");
+        }
+        if (superseded.isEmpty()) {
+            throw new MalformedBytes("an object has totals of nobody, which are not written");
+        }
+        return CausalPast.said(context, superseded).totals();
+    }
+
+    private static Sibling withContent(
+            Dot dot, long hybridTime, OperationId operation, BytesReader in, PartReader parts) {
+        int kind = in.u8();
+        return switch (kind) {
+            case SIBLING_DELETE -> new Sibling(dot, hybridTime, operation, null);
+            case SIBLING_VALUE -> new Sibling(dot, hybridTime, operation, Value.ofOwned(in.bytes()));
+            case SIBLING_ENDING_VALUE -> {
+                Expiry expiry = Expiry.at(in.i64());
+                yield new Sibling(dot, hybridTime, operation, Value.ofOwned(in.bytes()), expiry);
+            }
+            case SIBLING_EXPIRY ->
+                new Sibling(
+                        dot, hybridTime, operation, null, new Expiry(in.i64(), in.i64(), VersionVector.readFrom(in)));
+            default -> parts.read(kind, new Sibling(dot, hybridTime, operation, null), in);
+        };
+    }
+
+    private static int sizeOfValues(StoredObject object) {
+        int size = object.context().size() * 24;
+        for (Sibling sibling : object.siblings()) {
+            size += 80 + BytesWriter.copiedOf(sibling.length());
+        }
+        return size;
+    }
+}

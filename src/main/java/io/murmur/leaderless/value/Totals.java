@@ -1,0 +1,121 @@
+package io.murmur.leaderless.value;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The superseded increments of a counter: for each actor, its running total at the latest superseded event.
+///
+/// An actor that has not yet received the superseding write continues from its old total. Its later totals then
+/// include increments that were superseded, and readers subtract the entry here. Totals form a lattice: merging keeps
+/// the entry with the later event of each actor. Immutable.
+///
+/// @param entries at most one per actor, ordered by actor
+/// @param ofElements the same for increments of elements
+public record Totals(List<Entry> entries, ElementTotals ofElements) {
+
+    /// For a key that was never incremented.
+    public static final Totals EMPTY = new Totals(List.of(), ElementTotals.NONE);
+
+    private static final int ENTRY_BYTES_MIN = ActorId.BYTES + 1 + Long.BYTES;
+
+    /// The running total of an actor at its event `dot`.
+    public record Entry(Dot dot, long total) {}
+
+    public Totals {
+        entries = List.copyOf(entries);
+    }
+
+    public boolean isEmpty() {
+        return entries.isEmpty() && ofElements.isEmpty();
+    }
+
+    /// The entry of one actor; null if there is none.
+    public @Nullable Entry of(ActorId actor) {
+        for (Entry entry : entries) {
+            if (entry.dot.actor().equals(actor)) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    /// The least upper bound of both.
+    ///
+    /// @param known the causal context that belongs to this
+    /// @param otherKnown the causal context that belongs to `other`
+    public Totals merge(VersionVector known, Totals other, VersionVector otherKnown) {
+        if (equals(other)) {
+            return this;
+        }
+        Totals merged = this;
+        for (Entry entry : other.entries) {
+            merged = merged.with(entry);
+        }
+        return merged.with(ofElements.merge(known, other.ofElements, otherKnown));
+    }
+
+    /// These totals with other totals of elements.
+    Totals with(ElementTotals others) {
+        return others.equals(ofElements) ? this : new Totals(entries, others);
+    }
+
+    /// These totals with one more entry, unless they hold a later one of the same actor.
+    public Totals with(Entry added) {
+        List<Entry> merged = new ArrayList<>(entries.size() + 1);
+        Entry latest = added;
+        for (Entry entry : entries) {
+            if (!entry.dot.actor().equals(added.dot.actor())) {
+                merged.add(entry);
+            } else if (entry.dot.counter() >= added.dot.counter()) {
+                latest = entry;
+            }
+        }
+        int at = 0;
+        while (at < merged.size() && merged.get(at).dot.compareTo(latest.dot) < 0) {
+            at++;
+        }
+        merged.add(at, latest);
+        return new Totals(merged, ofElements);
+    }
+
+    /// Writes the binary form. Totals of elements follow a 0, which is otherwise never written. So a version that does
+    /// not know them refuses the bytes.
+    public void writeTo(BytesWriter out) {
+        if (!ofElements.isEmpty()) {
+            ofElements.writeTo(out.u8(0));
+        }
+        out.varint(entries.size());
+        for (Entry entry : entries) {
+            entry.dot.writeTo(out);
+            out.i64(entry.total);
+        }
+    }
+
+    /// Reads the binary form.
+    ///
+    /// @throws MalformedBytes when the bytes are not totals or not in order
+    public static Totals readFrom(BytesReader in) {
+        int count = in.count(in.remaining() / ENTRY_BYTES_MIN);
+        ElementTotals ofElements = ElementTotals.NONE;
+        if (count == 0) {
+            ofElements = ElementTotals.readFrom(in);
+            count = in.count(in.remaining() / ENTRY_BYTES_MIN);
+        }
+        List<Entry> entries = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            Entry entry = new Entry(Dot.readFrom(in), in.i64());
+            if (i > 0 && entries.get(i - 1).dot.actor().compareTo(entry.dot.actor()) >= 0) {
+                throw new MalformedBytes("the totals of a counter are not in the order of their actors");
+            }
+            entries.add(entry);
+        }
+        return new Totals(entries, ofElements);
+    }
+}

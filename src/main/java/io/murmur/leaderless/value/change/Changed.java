@@ -1,0 +1,20 @@
+package io.murmur.leaderless.value.change;
+
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Value;
+import java.util.List;
+
+/// The state of a key at one replica before and after a change.
+///
+/// @param found the elements named by the change that existed before it
+public record Changed(StoredObject before, StoredObject after, List<Value> found) {
+
+    public Changed {
+        found = List.copyOf(found);
+    }
+
+    /// The result of a change that names no elements.
+    public Changed(StoredObject before, StoredObject after) {
+        this(before, after, List.of());
+    }
+}

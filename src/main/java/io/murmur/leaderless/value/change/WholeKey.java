@@ -1,0 +1,76 @@
+package io.murmur.leaderless.value.change;
+
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The rules for writes that affect the whole key: values, deletes and expiries.
+final class WholeKey {
+
+    private WholeKey() {}
+
+    static @Nullable Refusal refusalOf(Mutation.OfWholeKey write, StoredObject current, Terms terms) {
+        boolean isExpiry = write instanceof Mutation.Expire;
+        if (isExpiry && terms.attempt().isFirst() && !current.isAliveAt(terms.wallMillis())) {
+            return Refusal.NO_SUCH_KEY;
+        }
+        return siblingsLeft(current, terms.past().context()) >= terms.rules().siblingsMax()
+                ? Refusal.TOO_MANY_SIBLINGS
+                : null;
+    }
+
+    private static int siblingsLeft(StoredObject current, VersionVector known) {
+        int left = 0;
+        for (Sibling sibling : current.siblings()) {
+            left += sibling.isOneOfMany() || known.covers(sibling.dot()) ? 0 : 1;
+        }
+        return left;
+    }
+
+    static StoredObject applyTo(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
+        Sibling written = written(write, current, events, terms);
+        if (written.isExpiry()) {
+            return terms.merge().expire(current, written, terms.wallMillis());
+        }
+        CausalPast past = terms.past();
+        if (written.isDelete() && !terms.has(Safeguard.DELETE_HAS_DOT)) {
+            List<Sibling> left = new ArrayList<>(current.siblings());
+            left.removeIf(sibling -> past.context().covers(sibling.dot()));
+            return StoredObject.of(current.context().merge(past.context()), left);
+        }
+        return terms.merge().write(current, past, written);
+    }
+
+    private static Sibling written(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
+        Value value = write.value();
+        long end = write.end();
+        boolean ends = value != null && end != Lifetime.PLAIN;
+        Expiry expiry = !ends ? null : end == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(end);
+        if (write instanceof Mutation.Expire) {
+            VersionVector appliesTo = current.context().merge(terms.past().context());
+            expiry = new Expiry(end, saidMillis(current, appliesTo, terms.wallMillis()), appliesTo);
+        }
+        return new Sibling(events.first(), events.hybridTime(), terms.operation(), value, expiry);
+    }
+
+    /// When an expiry event counts as issued. If it follows an earlier one that has not passed yet, it takes over the
+    /// time of that one: the values have not expired in between.
+    private static long saidMillis(StoredObject current, VersionVector appliesTo, long wallMillis) {
+        long said = wallMillis;
+        for (Sibling sibling : current.siblings()) {
+            Expiry before = sibling.expiry();
+            boolean isFollowed = before != null && !before.hasPassed(wallMillis);
+            if (sibling.isExpiry() && before != null && isFollowed && appliesTo.covers(sibling.dot())) {
+                said = Math.min(said, before.saidMillis());
+            }
+        }
+        return said;
+    }
+}

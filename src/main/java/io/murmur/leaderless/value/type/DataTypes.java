@@ -1,0 +1,51 @@
+package io.murmur.leaderless.value.type;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.ObjectCodec;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.TypeChange;
+import io.murmur.leaderless.value.type.collection.CountedElement;
+import io.murmur.leaderless.value.type.collection.ElementChange;
+import io.murmur.leaderless.value.type.counter.Amount;
+import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
+import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAddition;
+
+/// The registry of all data types. It maps the kind codes in encoded objects and messages to the parts and
+/// changes of each type. A code is never reused, and a version that does not know a code refuses the bytes.
+public final class DataTypes {
+
+    private DataTypes() {}
+
+    /// Reads an object from exactly `encoded`. The object keeps this array as its encoded form.
+    ///
+    /// @throws MalformedBytes when the bytes are not an object or a checksum does not match
+    public static StoredObject readObject(byte[] encoded) {
+        return ObjectCodec.decode(encoded, DataTypes::readPart);
+    }
+
+    /// Reads what [io.murmur.leaderless.value.Part#writeTo] has written.
+    private static Sibling readPart(int kind, Sibling event, BytesReader in) {
+        return switch (kind) {
+            case Amount.KIND, Amount.KIND_WITH_EXPIRY -> Amount.read(kind, event, in);
+            case Element.KIND -> Element.readContent(event, in);
+            case HyperLogLogAddition.KIND -> HyperLogLogAddition.read(event, in);
+            case CountedElement.KIND -> CountedElement.read(event, in);
+            default -> throw new MalformedBytes("siblings of kind " + kind + " are not known to this version");
+        };
+    }
+
+    /// Reads a change that [TypeChange#writeTo] has written. Counter changes are not read here: messages mark
+    /// them with flags of their own.
+    ///
+    /// @throws MalformedBytes when the bytes are not a change, or its type is not known to this version
+    public static TypeChange readChange(BytesReader in) {
+        int kind = in.u8();
+        return switch (kind) {
+            case HyperLogLogAdd.KIND -> HyperLogLogAdd.read(in);
+            default -> ElementChange.read(kind, in);
+        };
+    }
+}

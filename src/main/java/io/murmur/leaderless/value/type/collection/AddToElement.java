@@ -1,0 +1,129 @@
+package io.murmur.leaderless.value.type.collection;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.RunningTotal;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Effect;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.type.counter.Amount;
+import io.murmur.leaderless.value.type.counter.CounterAdd;
+import io.murmur.leaderless.value.type.counter.CounterView;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Value;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Increments the number in an element. A missing element counts as 0.
+///
+/// @param type a hash or a sorted set
+/// @param amount negative to subtract
+/// @param before as in [CounterAdd]
+public record AddToElement(
+        KeyType type, Value name, long amount, @Nullable Dot before) implements ElementChange {
+
+    static final int ADDED = 8;
+    private static final int ADDED_BEFORE = 16;
+
+    public AddToElement(KeyType type, Value name, long amount) {
+        this(type, name, amount, null);
+    }
+
+    /// The incremented element.
+    public Element element() {
+        return new Element(type, name);
+    }
+
+    @Override
+    public List<Value> names() {
+        return List.of(name);
+    }
+
+    @Override
+    public AddToElement anew(Dot event) {
+        return new AddToElement(type, name, amount, event);
+    }
+
+    @Override
+    public boolean isIncrement() {
+        return true;
+    }
+
+    @Override
+    public @Nullable Refusal refusalOfElements(StoredObject current, Terms terms) {
+        Sibling shown = CollectionView.find(current, element(), terms.wallMillis());
+        Refusal noNumber = shown == null || type == KeyType.SORTED_SET
+                ? null
+                : CounterAdd.refusalOf(CounterView.numberOf(shown.value()), amount);
+        return noNumber == null ? CollectionStep.refusalOfRoom(names(), current, terms) : noNumber;
+    }
+
+    /// An increment replaces only the previous running total of the same actor. The rest of the element stays.
+    @Override
+    public boolean replaces(Sibling sibling, Terms terms) {
+        return sibling.amountInElement() != null && sibling.isOf(terms.self());
+    }
+
+    /// The new running total. A second attempt adds the amount again only if the first one is no longer counted.
+    @Override
+    public List<Sibling> written(StoredObject current, NewEvents events, Terms terms) {
+        RunningTotal own = ElementSum.countOf(current, element(), terms.self(), terms.wallMillis());
+        boolean isAdded = ElementSum.isCounted(current, element(), own, before) && terms.has(Safeguard.ADD_ONCE);
+        Amount after = Amount.after(own, isAdded ? 0 : amount, events.first(), terms.wallMillis());
+        return List.of(new Sibling(
+                events.first(),
+                events.hybridTime(),
+                terms.operation(),
+                null,
+                CollectionStep.expiryOfElements(type, current, terms),
+                new CountedElement(element(), after)));
+    }
+
+    @Override
+    public boolean hasMade(Sibling sibling, Effect effect) {
+        return element().equals(sibling.element()) && effect.isCountedIn(sibling);
+    }
+
+    @Override
+    public boolean isIncomplete(Effect effect) {
+        return new CollectionEffect(this, effect).hasExpired();
+    }
+
+    @Override
+    public boolean isMisplaced(StoredObject others, ConflictRule rule, long wallMillis) {
+        return CollectionEffect.isOtherThan(type, others, rule, wallMillis);
+    }
+
+    /// The new number as [ElementSum#shownAs] encodes it.
+    @Override
+    public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
+        return ElementSum.shownAs(type, CollectionView.find(effect.inTurn(), element(), effect.wallMillis()));
+    }
+
+    @Override
+    public void writeTo(BytesWriter out) {
+        out.u8(Element.codeOf(type) | ADDED | (before == null ? 0 : ADDED_BEFORE));
+        out.bytes(name.bytes()).i64(amount);
+        if (before != null) {
+            before.writeTo(out);
+        }
+    }
+
+    static AddToElement read(int kind, BytesReader in) {
+        KeyType type = Element.typeOf(kind & ~(ADDED | ADDED_BEFORE));
+        if (type == KeyType.SET) {
+            throw new MalformedBytes("a member of a set holds no number to add to");
+        }
+        Value name = Value.ofOwned(in.bytes());
+        return new AddToElement(type, name, in.i64(), (kind & ADDED_BEFORE) == 0 ? null : Dot.readFrom(in));
+    }
+}

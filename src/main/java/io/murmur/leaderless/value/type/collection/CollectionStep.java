@@ -1,0 +1,125 @@
+package io.murmur.leaderless.value.type.collection;
+
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Changed;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Value;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Carries out a change of elements at the replica that creates its events.
+record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
+
+    Changed applyTo(NewEvents events) {
+        SortedSet<Value> names = new TreeSet<>(change.names());
+        boolean takesBack = terms.attempt() == Attempt.TAKE_BACK;
+        boolean takesExpiredAway = !terms.attempt().isFirst() || !terms.has(Safeguard.LEARN_OF_ELEMENTS);
+        ElementChange done = takesBack ? new RemoveElements(change.type(), change.names()) : change;
+        Predicate<Sibling> taken = takesBack
+                ? sibling -> sibling.element() != null && sibling.operation().equals(terms.operation())
+                : sibling -> sibling.isDelete()
+                        || (hasExpired(sibling)
+                                ? takesExpiredAway
+                                : nameIn(names, change.type(), sibling) != null && change.replaces(sibling, terms));
+        Predicate<Sibling> lost = lostToLastWriter();
+        NewEvents later =
+                events.laterThan(current, sibling -> sibling.isValue() && !isElementOf(change.type(), sibling));
+        StoredObject after = terms.merge()
+                .change(
+                        current,
+                        sibling -> sibling.isRemoval() || taken.test(sibling) || lost.test(sibling),
+                        done.written(current, later, terms));
+        return new Changed(current, after, List.copyOf(found(names)));
+    }
+
+    private SortedSet<Value> found(SortedSet<Value> names) {
+        SortedSet<Value> found = new TreeSet<>();
+        for (Sibling sibling : current.siblings()) {
+            Value name = nameIn(names, change.type(), sibling);
+            if (name != null && current.endOf(sibling) > terms.wallMillis()) {
+                found.add(name);
+            }
+        }
+        return found;
+    }
+
+    /// The name of the sibling's element if it is one of `names`; otherwise null.
+    static @Nullable Value nameIn(Set<Value> names, KeyType type, Sibling sibling) {
+        Element element = sibling.element();
+        Value name = element == null || element.type() != type ? null : element.name();
+        return name != null && names.contains(name) ? name : null;
+    }
+
+    /// Whether a sibling has expired and may be removed. Increments of the key are kept: their actor may not know of
+    /// the removal and would continue the count.
+    private boolean hasExpired(Sibling sibling) {
+        return sibling.isValue() && sibling.amount() == null && current.endOf(sibling) <= terms.wallMillis();
+    }
+
+    /// Under last-writer-wins, selects the plain values and deletes that the last writer hides. Every write removes
+    /// them, because they would become visible again if the last writer's event were removed later.
+    private Predicate<Sibling> lostToLastWriter() {
+        if (terms.conflict() != ConflictRule.LAST_WRITER) {
+            return _ -> false;
+        }
+        Sibling last = current.siblings().stream()
+                .filter(CollectionStep::isPlain)
+                .max(Sibling::compareAsWriters)
+                .orElse(null);
+        return last == null
+                ? _ -> false
+                : sibling -> isPlain(sibling) && !sibling.dot().equals(last.dot());
+    }
+
+    private static boolean isPlain(Sibling sibling) {
+        return sibling.part() == null && !sibling.isExpiry();
+    }
+
+    private static boolean isElementOf(KeyType type, Sibling sibling) {
+        Element element = sibling.element();
+        return element != null && element.type() == type;
+    }
+
+    /// The current expiry of the elements, for one that is added to them; null if they do not expire. All elements
+    /// share their expiry, but not the expiry of a value of another type. An expiry event applies to the whole key.
+    static @Nullable Expiry expiryOfElements(KeyType type, StoredObject current, Terms terms) {
+        List<Sibling> elements = current.siblings().stream()
+                .filter(sibling -> sibling.isExpiry() || isElementOf(type, sibling))
+                .toList();
+        return terms.expiryOf(elements.size() == current.siblings().size() ? current : current.only(elements));
+    }
+
+    /// Why the collection has no room for these elements; null if it has. Counts distinct names, because one element
+    /// may have several events: from concurrent writers and from increments.
+    static @Nullable Refusal refusalOfRoom(Collection<Value> names, StoredObject current, Terms terms) {
+        int elementsMax = terms.rules().elementsMax();
+        if (current.siblings().size() + names.size() <= elementsMax) {
+            return null;
+        }
+        TreeSet<Value> living = new TreeSet<>();
+        for (Sibling sibling : current.siblings()) {
+            Element element = sibling.element();
+            Value name = element == null ? null : element.name();
+            if (name != null && current.endOf(sibling) > terms.wallMillis()) {
+                living.add(name);
+            }
+        }
+        int before = living.size();
+        living.addAll(names);
+        return living.size() == before || living.size() <= elementsMax ? null : Refusal.TOO_MANY_ELEMENTS;
+    }
+}

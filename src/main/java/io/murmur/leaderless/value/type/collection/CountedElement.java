@@ -1,0 +1,64 @@
+package io.murmur.leaderless.value.type.collection;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.RunningTotal;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.type.counter.Amount;
+import io.murmur.machine.Value;
+
+/// The running total of one actor's increments of an element. It exists beside the element's value or without one, as
+/// an [Amount] does for a whole key (`src/docs/design-types.md`, "Counters in fields and scores").
+public record CountedElement(Element element, Amount amount) implements RunningTotal {
+
+    public static final int KIND = 8;
+
+    private static final int TYPE = 3;
+    private static final int EXPIRES = 8;
+
+    @Override
+    public long total() {
+        return amount.total();
+    }
+
+    @Override
+    public long since() {
+        return amount.since();
+    }
+
+    @Override
+    public long sinceMillis() {
+        return amount.sinceMillis();
+    }
+
+    @Override
+    public int kind() {
+        return KIND;
+    }
+
+    @Override
+    public int length() {
+        return element.length();
+    }
+
+    @Override
+    public void writeTo(Sibling sibling, BytesWriter out) {
+        amount.writeTo(element.writeContent(sibling, out.u8(KIND)));
+    }
+
+    /// Reads the content of `event`.
+    public static Sibling read(Sibling event, BytesReader in) {
+        int flags = in.u8();
+        KeyType type = Element.typeOf(flags & TYPE);
+        if ((flags & ~(TYPE | EXPIRES)) != 0 || type == KeyType.SET) {
+            throw new MalformedBytes("an increment of an element has flags " + flags + ", not known to this version");
+        }
+        Expiry expiry = (flags & EXPIRES) == 0 ? null : Expiry.at(in.i64());
+        Element element = new Element(type, Value.ofOwned(in.bytes()));
+        return event.with(null, expiry, new CountedElement(element, Amount.readFrom(event.dot(), in)));
+    }
+}

@@ -1,0 +1,105 @@
+package io.murmur.leaderless.value.type.collection;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.RunningTotal;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.type.counter.CounterView;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Value;
+import org.jspecify.annotations.Nullable;
+
+/// Adds the increments of one element to its value and subtracts their superseded part (`src/docs/design-types.md`,
+/// "Counters in fields and scores").
+///
+/// The result is a 64-bit integer in a hash and a score in a sorted set. The whole sum is added to a score at once, so
+/// the order of increments does not affect rounding.
+///
+/// Mutable: use one instance per read.
+public final class ElementSum {
+
+    private final Element element;
+    private long sum;
+    private @Nullable Sibling last;
+
+    /// A sum without increments.
+    ElementSum(Element element) {
+        this.element = element;
+    }
+
+    boolean isEmpty() {
+        return last == null;
+    }
+
+    /// Adds the running total of one actor.
+    void add(StoredObject object, Sibling sibling) {
+        RunningTotal amount = sibling.amountInElement();
+        if (amount != null) {
+            sum += amount.total()
+                    - object.superseded().ofElements().of(element, sibling.dot().actor(), amount.since());
+            last = last == null ? sibling : Sibling.later(last, sibling);
+        }
+    }
+
+    /// The element as readers see it. A value that is not a number stays as it is.
+    ///
+    /// @param put the value without increments; null if there is none
+    @Nullable
+    Sibling addedTo(@Nullable Sibling put) {
+        Sibling shown = put == null ? last : put;
+        if (shown == null) {
+            return null;
+        }
+        if (element.type() == KeyType.SORTED_SET) {
+            return shown.showing(scoreOf(put == null ? sum : scoreOf(put.value()) + sum));
+        }
+        Long number = put == null ? Long.valueOf(0) : CounterView.numberOf(put.value());
+        return number == null ? shown : shown.showing(Value.of(Long.toString(number + sum)));
+    }
+
+    private static Value scoreOf(double score) {
+        return Value.ofOwned(new BytesWriter(Double.BYTES)
+                .i64(Double.doubleToLongBits(score + 0.0))
+                .toByteArray());
+    }
+
+    private static double scoreOf(@Nullable Value value) {
+        return value == null ? 0 : Double.longBitsToDouble(new BytesReader(value.bytes()).i64());
+    }
+
+    /// The visible number of an element in 64 bits. In a hash it is the integer, or 0 if the value is not a number. In
+    /// a sorted set it is the bit pattern of the score.
+    public static long shownAs(KeyType type, @Nullable Sibling shown) {
+        Value value = shown == null ? null : shown.value();
+        if (type == KeyType.SORTED_SET) {
+            return Double.doubleToLongBits(scoreOf(value));
+        }
+        Long number = CounterView.numberOf(value);
+        return number == null ? 0 : number;
+    }
+
+    /// The actor's latest count that has not expired. The next increment continues it. Null if the next increment
+    /// starts a new count.
+    public static @Nullable RunningTotal countOf(StoredObject object, Element element, ActorId self, long wallMillis) {
+        RunningTotal last = null;
+        for (Sibling sibling : object.siblings()) {
+            RunningTotal amount = sibling.amountInElement();
+            boolean isOwn = amount != null && sibling.isOf(self) && element.equals(sibling.element());
+            last = isOwn && object.endOf(sibling) > wallMillis ? amount : last;
+        }
+        return last;
+    }
+
+    /// Whether the increment of `event` is included in the actor's current count and not superseded.
+    public static boolean isCounted(
+            StoredObject object, Element element, @Nullable RunningTotal own, @Nullable Dot event) {
+        return own != null
+                && event != null
+                && own.since() <= event.counter()
+                && !object.superseded().ofElements().covers(element, event);
+    }
+}

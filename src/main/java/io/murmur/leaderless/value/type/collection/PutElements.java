@@ -1,0 +1,108 @@
+package io.murmur.leaderless.value.type.collection;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Effect;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Adds elements to a collection or overwrites them.
+///
+/// @param entries at least one, without duplicate names
+public record PutElements(KeyType type, List<Entry> entries) implements ElementChange {
+
+    /// An element and its value.
+    ///
+    /// @param value null for a member of a set
+    public record Entry(Value name, @Nullable Value value) {}
+
+    public PutElements {
+        entries = List.copyOf(entries);
+    }
+
+    @Override
+    public List<Value> names() {
+        return entries.stream().map(Entry::name).toList();
+    }
+
+    @Override
+    public int events(Attempt attempt) {
+        return attempt == Attempt.TAKE_BACK ? 1 : entries.size();
+    }
+
+    @Override
+    public @Nullable Refusal refusalOfElements(StoredObject current, Terms terms) {
+        return CollectionStep.refusalOfRoom(names(), current, terms);
+    }
+
+    @Override
+    public List<Sibling> written(StoredObject current, NewEvents events, Terms terms) {
+        Expiry expiry = CollectionStep.expiryOfElements(type, current, terms);
+        List<Sibling> written = new ArrayList<>(entries.size());
+        for (int i = 0; i < entries.size(); i++) {
+            Entry entry = entries.get(i);
+            Element element = new Element(type, entry.name());
+            written.add(new Sibling(
+                    events.dots().get(i), events.hybridTime(), terms.operation(), entry.value(), expiry, element));
+        }
+        return written;
+    }
+
+    /// Whether a second round is needed. Remaining events of the same element do not matter in a set, because its
+    /// members have no values.
+    @Override
+    public boolean isIncomplete(Effect effect) {
+        CollectionEffect elements = new CollectionEffect(this, effect);
+        return (type != KeyType.SET && elements.isLeftOver()) || elements.hasExpired();
+    }
+
+    @Override
+    public boolean isMisplaced(StoredObject others, ConflictRule rule, long wallMillis) {
+        return CollectionEffect.isOtherThan(type, others, rule, wallMillis);
+    }
+
+    /// The number of elements that did not exist before. If concurrent changes add the same element and see each
+    /// other, only the one with the earliest time counts it as new.
+    @Override
+    public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
+        return (long) entries.size()
+                - new CollectionEffect(this, effect)
+                        .before(found, effect::isEarlier)
+                        .size();
+    }
+
+    @Override
+    public void writeTo(BytesWriter out) {
+        out.u8(Element.codeOf(type)).varint(entries.size());
+        for (Entry entry : entries) {
+            out.bytes(entry.name().bytes());
+            Value value = entry.value();
+            if (value != null) {
+                out.shared(value.bytes());
+            }
+        }
+    }
+
+    static PutElements read(KeyType type, BytesReader in) {
+        int count = in.count(in.remaining());
+        List<Entry> entries = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            Value name = Value.ofOwned(in.bytes());
+            entries.add(new Entry(name, type == KeyType.SET ? null : Value.ofOwned(in.bytes())));
+        }
+        return new PutElements(type, entries);
+    }
+}

@@ -1,0 +1,87 @@
+package io.murmur.leaderless.value.type.collection;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Effect;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Removes elements from a collection.
+///
+/// @param names at least one, without duplicates
+public record RemoveElements(KeyType type, List<Value> names) implements ElementChange {
+
+    static final int REMOVED = 4;
+
+    public RemoveElements {
+        names = List.copyOf(names);
+    }
+
+    @Override
+    public boolean isRemoval() {
+        return true;
+    }
+
+    @Override
+    public long end() {
+        return Lifetime.PLAIN;
+    }
+
+    @Override
+    public @Nullable Refusal refusalOfElements(StoredObject current, Terms terms) {
+        return null;
+    }
+
+    @Override
+    public List<Sibling> written(StoredObject current, NewEvents events, Terms terms) {
+        Element removal = new Element(type, null);
+        return List.of(new Sibling(events.first(), events.hybridTime(), terms.operation(), null, null, removal));
+    }
+
+    @Override
+    public boolean isIncomplete(Effect effect) {
+        return new CollectionEffect(this, effect).isLeftOver();
+    }
+
+    /// The number of removed elements.
+    @Override
+    public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
+        return new CollectionEffect(this, effect).before(found, _ -> true).size();
+    }
+
+    /// In the second round the coordinator's replica has also found the elements that only others had held, unless
+    /// another removal came first.
+    @Override
+    public long numberAgain(long first, Effect effect, ConflictRule rule, Collection<Value> found) {
+        return found.size();
+    }
+
+    @Override
+    public void writeTo(BytesWriter out) {
+        out.u8(Element.codeOf(type) | REMOVED).varint(names.size());
+        for (Value name : names) {
+            out.bytes(name.bytes());
+        }
+    }
+
+    static RemoveElements read(KeyType type, BytesReader in) {
+        int count = in.count(in.remaining());
+        List<Value> names = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            names.add(Value.ofOwned(in.bytes()));
+        }
+        return new RemoveElements(type, names);
+    }
+}

@@ -1,0 +1,95 @@
+package io.murmur.leaderless.value.type.counter;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.PartWords;
+import io.murmur.leaderless.value.RunningTotal;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Value;
+import org.jspecify.annotations.Nullable;
+
+/// The running total of one actor's increments of a key.
+public record Amount(long total, long since, long sinceMillis) implements RunningTotal {
+
+    public static final int KIND = 4;
+    public static final int KIND_WITH_EXPIRY = 5;
+
+    @Override
+    public int kind() {
+        return KIND;
+    }
+
+    @Override
+    public PartWords words() {
+        return new PartWords(
+                "added in all",
+                "writer",
+                "the sum of what %s added",
+                "what %s added",
+                "is counted",
+                "hidden: the value is no number");
+    }
+
+    @Override
+    public int length() {
+        return 0;
+    }
+
+    /// False, because a key has at most one per actor, just as it has one value per concurrent writer.
+    @Override
+    public boolean isOneOfMany() {
+        return false;
+    }
+
+    @Override
+    public @Nullable Value addedTo(@Nullable Value plain, StoredObject object, long wallMillis) {
+        Long number = plain == null ? Long.valueOf(0) : CounterView.numberOf(plain);
+        return number == null ? null : Value.of(Long.toString(number + CounterView.sum(object, wallMillis)));
+    }
+
+    @Override
+    public void writeTo(Sibling sibling, BytesWriter out) {
+        Expiry expiry = sibling.expiry();
+        if (expiry == null) {
+            out.u8(KIND);
+        } else {
+            out.u8(KIND_WITH_EXPIRY).i64(expiry.atMillis());
+        }
+        writeTo(out);
+    }
+
+    /// Writes the numbers without the kind.
+    public void writeTo(BytesWriter out) {
+        out.i64(total).varint(since).i64(sinceMillis);
+    }
+
+    /// Reads the numbers of the increment `event`.
+    ///
+    /// @throws MalformedBytes when the count began after the event
+    public static Amount readFrom(Dot event, BytesReader in) {
+        Amount amount = new Amount(in.i64(), in.varint(), in.i64());
+        if (amount.since == 0 || amount.since > event.counter()) {
+            throw new MalformedBytes("increment " + event + " is of a count that began at " + amount.since);
+        }
+        return amount;
+    }
+
+    /// Reads the content of `event`.
+    public static Sibling read(int kind, Sibling event, BytesReader in) {
+        Expiry expiry = kind == KIND ? null : Expiry.at(in.i64());
+        return event.with(null, expiry, readFrom(event.dot(), in));
+    }
+
+    /// The running total after `event` has added `more`.
+    ///
+    /// @param before the count to continue; null to start a new one
+    public static Amount after(@Nullable RunningTotal before, long more, Dot event, long wallMillis) {
+        return before == null
+                ? new Amount(more, event.counter(), wallMillis)
+                : new Amount(before.total() + more, before.since(), before.sinceMillis());
+    }
+}

@@ -1,0 +1,137 @@
+package io.murmur.leaderless.value.type.counter;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.RunningTotal;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Changed;
+import io.murmur.leaderless.value.change.Effect;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.change.TypeChange;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Increments a key. A missing key counts as 0 (`src/docs/design-types.md`, "Counters").
+///
+/// @param amount negative to subtract
+/// @param before the event with which the first attempt added the amount; null on the first attempt. The amount is
+///     added again only if that event is no longer counted.
+public record CounterAdd(long amount, @Nullable Dot before) implements TypeChange {
+
+    public CounterAdd(long amount) {
+        this(amount, null);
+    }
+
+    @Override
+    public CounterAdd anew(Dot event) {
+        return new CounterAdd(amount, event);
+    }
+
+    @Override
+    public boolean isIncrement() {
+        return true;
+    }
+
+    @Override
+    public int events(Attempt attempt) {
+        return 1;
+    }
+
+    @Override
+    public @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
+        KeyType type = current.typeAt(terms.conflict(), terms.wallMillis());
+        if (type != null && type != KeyType.STRING) {
+            return Refusal.WRONG_TYPE;
+        }
+        Long shown = CounterView.shown(current, terms.conflict(), terms.wallMillis());
+        return refusalOf(shown, isAdded(current, terms) ? 0 : amount);
+    }
+
+    /// Why `amount` must not be added to `number`; null if it may be.
+    ///
+    /// @param number the visible number; null if the value is not a number
+    public static @Nullable Refusal refusalOf(@Nullable Long number, long amount) {
+        if (number == null) {
+            return Refusal.NOT_A_NUMBER;
+        }
+        long sum = number + amount;
+        boolean overflows = ((number ^ sum) & (amount ^ sum)) < 0;
+        return overflows ? Refusal.OUT_OF_RANGE : null;
+    }
+
+    @Override
+    public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
+        Sibling own = countOf(current, terms);
+        boolean isAdded = isAdded(current, terms);
+        Amount after = Amount.after(
+                own == null ? null : own.amount(), isAdded ? 0 : amount, events.first(), terms.wallMillis());
+        Sibling added = new Sibling(
+                events.first(), events.hybridTime(), terms.operation(), null, terms.expiryOf(current), after);
+        StoredObject standing = isAdded ? current : without(before, current);
+        return new Changed(current, terms.merge().add(standing, added, terms.wallMillis()));
+    }
+
+    /// Whether an earlier attempt has added the amount and is still counted.
+    private boolean isAdded(StoredObject current, Terms terms) {
+        Sibling own = before == null ? null : countOf(current, terms);
+        RunningTotal total = own == null ? null : own.amount();
+        if (before == null || total == null || !terms.has(Safeguard.ADD_ONCE)) {
+            return false;
+        }
+        Totals.Entry superseded = current.superseded().of(before.actor());
+        return total.since() <= before.counter()
+                && (superseded == null || superseded.dot().counter() < before.counter());
+    }
+
+    /// The actor's latest count; null if it has expired, so that the next increment starts a new one.
+    private static @Nullable Sibling countOf(StoredObject current, Terms terms) {
+        Sibling last = null;
+        for (Sibling sibling : current.siblings()) {
+            last = sibling.amount() != null && sibling.isOf(terms.self()) ? sibling : last;
+        }
+        return last == null || current.endOf(last) <= terms.wallMillis() ? null : last;
+    }
+
+    /// Removes the expired count that includes the first attempt. Otherwise the increment would count twice if the
+    /// expiry of that count were extended later.
+    private static StoredObject without(@Nullable Dot event, StoredObject current) {
+        if (event == null) {
+            return current;
+        }
+        List<Sibling> left = new ArrayList<>(current.siblings());
+        left.removeIf(sibling -> sibling.includes(event));
+        return current.only(left);
+    }
+
+    @Override
+    public boolean hasMade(Sibling sibling, Effect effect) {
+        return effect.isCountedIn(sibling);
+    }
+
+    /// The visible sum; 0 if the value is not a number.
+    @Override
+    public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
+        Long shown = CounterView.shown(effect.inTurn(), rule, effect.wallMillis());
+        return shown == null ? 0 : shown;
+    }
+
+    /// Writes no kind, because messages mark counter changes with flags of their own.
+    @Override
+    public void writeTo(BytesWriter out) {
+        out.i64(amount);
+        if (before != null) {
+            before.writeTo(out);
+        }
+    }
+}

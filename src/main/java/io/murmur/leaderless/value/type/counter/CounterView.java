@@ -1,0 +1,59 @@
+package io.murmur.leaderless.value.type.counter;
+
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.leaderless.value.RunningTotal;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.machine.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The value of a counter as readers see it. It is the sum of all actors' running totals without their superseded
+/// part, added to the plain value of the key if that is a number.
+public final class CounterView {
+
+    private static final int DIGITS_MAX = 20;
+
+    private CounterView() {}
+
+    /// The sum of the increments.
+    ///
+    /// @param wallMillis the time at which expiry is judged
+    public static long sum(StoredObject object, long wallMillis) {
+        long sum = 0;
+        for (Sibling sibling : object.siblings()) {
+            RunningTotal amount = sibling.amount();
+            if (amount != null && object.endOf(sibling) > wallMillis) {
+                sum += amount.total() - supersededOf(object, sibling, amount);
+            }
+        }
+        return sum;
+    }
+
+    private static long supersededOf(StoredObject object, Sibling sibling, RunningTotal amount) {
+        Totals.Entry superseded = object.superseded().of(sibling.dot().actor());
+        return superseded == null || superseded.dot().counter() < amount.since() ? 0 : superseded.total();
+    }
+
+    /// The number that a reader sees: 0 if the key does not exist, null if its value is not a number.
+    public static @Nullable Long shown(StoredObject object, ConflictRule rule, long wallMillis) {
+        List<Sibling> visible = object.visible(rule, wallMillis);
+        return visible.isEmpty() ? Long.valueOf(0) : numberOf(visible.getFirst().value());
+    }
+
+    /// The value as a number; null unless it has exactly the form that `Long.toString` writes.
+    public static @Nullable Long numberOf(@Nullable Value value) {
+        if (value == null || value.length() == 0 || value.length() > DIGITS_MAX) {
+            return null;
+        }
+        String text = new String(value.bytes(), StandardCharsets.ISO_8859_1);
+        try {
+            long number = Long.parseLong(text);
+            return text.equals(Long.toString(number)) ? number : null;
+        } catch (NumberFormatException _) {
+            return null;
+        }
+    }
+}

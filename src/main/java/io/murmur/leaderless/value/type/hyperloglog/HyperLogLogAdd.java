@@ -1,0 +1,118 @@
+package io.murmur.leaderless.value.type.hyperloglog;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.hyperloglog.HyperLogLog;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Part;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Changed;
+import io.murmur.leaderless.value.change.Effect;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.change.TypeChange;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Value;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Adds elements to a HyperLogLog (`src/docs/design-types.md`, "HyperLogLogs").
+///
+/// The first event holds only the added elements and stays beside the existing ones, because other replicas may
+/// have deleted some of those. The second event knows the combined state of several replicas. It replaces all
+/// existing additions, expired ones included, with the union of those that remain. If the key turns out to be
+/// of another type, the second event reverts the first instead.
+public record HyperLogLogAdd(HyperLogLog seen) implements TypeChange {
+
+    public static final int KIND = 0;
+
+    /// An addition merges all existing ones when their number reaches a multiple of this.
+    public static final int UNITED_AFTER = 8;
+
+    @Override
+    public int events(Attempt attempt) {
+        return 1;
+    }
+
+    @Override
+    public @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
+        return terms.attempt().isFirst() && isMisplaced(current, terms.conflict(), terms.wallMillis())
+                ? Refusal.WRONG_TYPE
+                : null;
+    }
+
+    @Override
+    public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
+        boolean takesBack = terms.attempt() == Attempt.TAKE_BACK;
+        boolean unites = terms.attempt() == Attempt.SUPERSEDE || !terms.has(Safeguard.UNITE_AFTER_ASKING);
+        Predicate<Sibling> superseded = takesBack
+                ? sibling -> sibling.operation().equals(terms.operation())
+                : sibling -> unites && sibling.part() instanceof HyperLogLogAddition;
+        HyperLogLog all =
+                unites ? HyperLogLog.union(List.of(seen, HyperLogLogAddition.in(current, terms.wallMillis()))) : seen;
+        Part part = takesBack ? Element.TAKEN_BACK : new HyperLogLogAddition(all);
+        // The event must be later than all elements of collections. Otherwise a hidden collection would
+        // determine the type of the key.
+        NewEvents later = events.laterThan(current, sibling -> sibling.element() != null && sibling.isValue());
+        Sibling written = new Sibling(
+                later.first(),
+                later.hybridTime(),
+                terms.operation(),
+                null,
+                takesBack ? null : terms.expiryOf(withoutOthers(current)),
+                part);
+        return new Changed(
+                current,
+                terms.merge()
+                        .change(current, sibling -> sibling.isRemoval() || superseded.test(sibling), List.of(written)));
+    }
+
+    /// The key without collections and counters, whose expiry does not apply to a HyperLogLog. An expiry event
+    /// applies to the whole key.
+    private static StoredObject withoutOthers(StoredObject current) {
+        List<Sibling> left = current.siblings().stream()
+                .filter(sibling -> sibling.element() == null && sibling.amount() == null)
+                .toList();
+        return left.size() == current.siblings().size() ? current : current.only(left);
+    }
+
+    /// Whether a second round is needed to merge the additions. Only one in [#UNITED_AFTER] additions does so,
+    /// or one that finds an expired addition.
+    @Override
+    public boolean isIncomplete(Effect effect) {
+        long standing = effect.object().siblings().stream()
+                .filter(sibling -> sibling.part() instanceof HyperLogLogAddition)
+                .count();
+        return standing % UNITED_AFTER == 0
+                || effect.hasExpired(sibling -> sibling.part() instanceof HyperLogLogAddition);
+    }
+
+    @Override
+    public boolean isMisplaced(StoredObject others, ConflictRule rule, long wallMillis) {
+        return HyperLogLogView.isSomethingElse(others, rule, wallMillis);
+    }
+
+    /// 1 if the change created the key or altered the sketch, otherwise 0.
+    @Override
+    public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
+        StoredObject before = effect.before();
+        HyperLogLog shown = HyperLogLogView.of(before, rule, effect.wallMillis());
+        return !before.isAliveAt(effect.wallMillis()) || (shown != null && !shown.includes(seen)) ? 1 : 0;
+    }
+
+    @Override
+    public void writeTo(BytesWriter out) {
+        seen.writeTo(out.u8(KIND));
+    }
+
+    /// Reads the rest of a change after its kind.
+    public static HyperLogLogAdd read(BytesReader in) {
+        return new HyperLogLogAdd(HyperLogLog.readFrom(in));
+    }
+}

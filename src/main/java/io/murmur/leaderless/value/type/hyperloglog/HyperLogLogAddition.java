@@ -1,0 +1,97 @@
+package io.murmur.leaderless.value.type.hyperloglog;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.encoding.hyperloglog.HyperLogLog;
+import io.murmur.encoding.hyperloglog.RedisForm;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Part;
+import io.murmur.leaderless.value.PartWords;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One addition to a HyperLogLog. It holds the added elements, and also those of earlier additions if its writer
+/// merged them. Readers see the union of all additions.
+///
+/// @param seen the sketch; empty if the key was created without an element
+public record HyperLogLogAddition(HyperLogLog seen) implements Part {
+
+    public static final int KIND = 7;
+
+    private static final int EXPIRES = 1;
+
+    /// The sketch of a sibling; null if the sibling is not an addition to a HyperLogLog.
+    public static @Nullable HyperLogLog of(Sibling sibling) {
+        return sibling.part() instanceof HyperLogLogAddition(var seen) ? seen : null;
+    }
+
+    /// The union of all additions that have not expired.
+    ///
+    /// @param wallMillis the time at which expiry is judged
+    public static HyperLogLog in(StoredObject object, long wallMillis) {
+        List<HyperLogLog> all = new ArrayList<>();
+        for (Sibling sibling : object.siblings()) {
+            HyperLogLog seen = of(sibling);
+            if (seen != null && object.endOf(sibling) > wallMillis) {
+                all.add(seen);
+            }
+        }
+        return all.isEmpty() ? HyperLogLog.EMPTY : HyperLogLog.union(all);
+    }
+
+    @Override
+    public int kind() {
+        return KIND;
+    }
+
+    @Override
+    public PartWords words() {
+        return new PartWords(
+                "seen, about " + seen.estimate(),
+                "addition",
+                "the union of %s",
+                "what %s saw",
+                "is united",
+                "hidden: the value is no HyperLogLog");
+    }
+
+    @Override
+    public int length() {
+        return seen.length();
+    }
+
+    @Override
+    public @Nullable Value addedTo(@Nullable Value plain, StoredObject object, long wallMillis) {
+        HyperLogLog added = in(object, wallMillis);
+        if (plain == null) {
+            return Value.ofOwned(RedisForm.write(added));
+        }
+        HyperLogLog before = RedisForm.read(plain.bytes());
+        return before == null ? null : Value.ofOwned(RedisForm.write(HyperLogLog.union(List.of(before, added))));
+    }
+
+    @Override
+    public void writeTo(Sibling sibling, BytesWriter out) {
+        Expiry expiry = sibling.expiry();
+        out.u8(KIND).u8(expiry == null ? 0 : EXPIRES);
+        if (expiry != null) {
+            out.i64(expiry.atMillis());
+        }
+        seen.writeTo(out);
+    }
+
+    /// Reads the content of `event`.
+    public static Sibling read(Sibling event, BytesReader in) {
+        int flags = in.u8();
+        if ((flags & ~EXPIRES) != 0) {
+            throw new MalformedBytes("registers have flags " + flags + " that are not known to this version");
+        }
+        Expiry expiry = flags == 0 ? null : Expiry.at(in.i64());
+        return event.with(null, expiry, new HyperLogLogAddition(HyperLogLog.readFrom(in)));
+    }
+}

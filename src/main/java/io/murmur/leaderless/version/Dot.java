@@ -1,0 +1,38 @@
+package io.murmur.leaderless.version;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.Invariant;
+
+/// Identifies one write event of a partition. A dot is never reused.
+///
+/// @param counter 1 for the first event of `actor` in the partition
+public record Dot(ActorId actor, long counter) implements Comparable<Dot> {
+
+    public Dot {
+        Invariant.check(counter > 0, "counters start at 1");
+    }
+
+    public void writeTo(BytesWriter out) {
+        actor.writeTo(out);
+        out.varint(counter);
+    }
+
+    /// Decodes a dot.
+    ///
+    /// @throws io.murmur.bytes.MalformedBytes when the bytes are not a dot
+    public static Dot readFrom(BytesReader in) {
+        return new Dot(ActorId.readFrom(in), Counters.readPositive(in));
+    }
+
+    @Override
+    public int compareTo(Dot other) {
+        int byActor = actor.compareTo(other.actor);
+        return byActor != 0 ? byActor : Long.compare(counter, other.counter);
+    }
+
+    @Override
+    public String toString() {
+        return actor + ":" + counter;
+    }
+}

@@ -1,0 +1,47 @@
+package io.murmur.machine.trace;
+
+import java.util.Locale;
+
+/// Where an operation spends time.
+public enum Stage {
+    /// In the Redis server, waiting for earlier commands of its connection.
+    DOOR_LINE(TimeKind.WAITING),
+    /// In the Redis server: reading the command, or creating the reply.
+    DOOR(TimeKind.PROCESSING),
+    /// In the Redis server, after the outcome has arrived: the connection's thread is busy.
+    DOOR_RETURN(TimeKind.WAITING),
+    /// In the queue of the coordinator.
+    COORDINATOR_QUEUE(TimeKind.WAITING),
+    /// At the coordinator, which handles the batch with the operation or an answer to it.
+    COORDINATOR(TimeKind.PROCESSING),
+    /// On the way to another node and back.
+    LINK(TimeKind.NETWORK),
+    /// In the queue of a replica, and until the write of its batch to the disk begins.
+    REPLICA_QUEUE(TimeKind.WAITING),
+    /// At a replica, which reads, decides, writes and syncs.
+    REPLICA(TimeKind.PROCESSING),
+    /// At the node to which the operation was forwarded: all waiting time, unless its spans are known.
+    OWNER_QUEUE(TimeKind.WAITING),
+    /// At the node to which the operation was forwarded: all processing time, unless its spans are known.
+    OWNER(TimeKind.PROCESSING),
+    /// At the leader of a `raft` partition, until a majority of its replicas has on disk what a command changed, or
+    /// has confirmed that it still leads.
+    MAJORITY(TimeKind.NETWORK),
+    /// Waiting for nodes that did not answer, until a timeout.
+    SILENCE(TimeKind.WAITING);
+
+    private final TimeKind part;
+
+    Stage(TimeKind part) {
+        this.part = part;
+    }
+
+    public TimeKind part() {
+        return part;
+    }
+
+    /// The name in commands.
+    public String text() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,188 @@
+package io.murmur.machine.transfer;
+
+import io.murmur.bytes.ByteSlice;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.transfer.message.ChunkMessage;
+import io.murmur.machine.transfer.message.ChunkMessage.Offered;
+import io.murmur.machine.transfer.message.ChunkMessage.Sent;
+import io.murmur.machine.transfer.message.ChunkMessage.Stopped;
+import io.murmur.machine.transfer.message.StopReason;
+import io.murmur.machine.transfer.message.TransferId;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Receives large messages in pieces, within a memory limit.
+///
+/// States of a transfer: waiting for memory -> admitted, with credit for pieces -> ended: complete, damaged,
+/// withdrawn, or forgotten after a silence. Every offer and every piece is answered with a grant: what has
+/// arrived, and what may be sent.
+public final class ChunkReceiver {
+
+    private final TransferLimits limits;
+    private final long boot;
+    /// In the order of their offers.
+    private final LinkedHashMap<TransferId, Incoming> transfers = new LinkedHashMap<>();
+    /// The last ended transfers, each with the answer to what comes late. Thanks to them no message is received
+    /// twice.
+    private final LinkedHashMap<TransferId, ChunkMessage.ToSender> ended = new LinkedHashMap<>();
+
+    /// @param boot random for each start of this process
+    public ChunkReceiver(TransferLimits limits, long boot) {
+        this.limits = limits;
+        this.boot = boot;
+    }
+
+    /// Handles a message from a sender.
+    public void on(NodeId from, ChunkMessage.ToReceiver message, Now now, Outputs<TransferResult> out) {
+        TransferId id = message.transfer();
+        Incoming transfer = transfers.get(id);
+        ChunkMessage.ToSender end = ended.get(id);
+        if (transfer != null) {
+            onKnown(transfer, message, now, out);
+        } else if (message instanceof Stopped) {
+            // Never answered: it may be the answer to a grant that came late.
+        } else if (end != null) {
+            out.send(from, end);
+        } else if (message instanceof Offered offered) {
+            offered(from, offered, now, out);
+        } else if (message instanceof Sent) {
+            out.send(from, lost(id));
+        }
+    }
+
+    private void onKnown(Incoming transfer, ChunkMessage.ToReceiver message, Now now, Outputs<TransferResult> out) {
+        switch (message) {
+            case Offered _ -> {
+                transfer.heard(now);
+                out.send(transfer.from(), transfer.grant());
+            }
+            case Sent sent -> {
+                if (transfer.take(sent)) {
+                    transfer.heard(now);
+                    taken(transfer, now, out);
+                }
+            }
+            case Stopped _ -> {
+                end(transfer, lost(transfer.id()));
+                admit(out);
+            }
+        }
+    }
+
+    private void offered(NodeId from, Offered offered, Now now, Outputs<TransferResult> out) {
+        TransferId id = offered.transfer();
+        if (offered.targetBoot() != boot) {
+            out.send(from, new Stopped(id, StopReason.OTHER_BOOT));
+        } else if (offered.bytes() > limits.messageBytesMax()) {
+            out.send(from, new Stopped(id, StopReason.TOO_LARGE));
+        } else {
+            Incoming transfer = new Incoming(from, offered, limits.credit().windowPieces(), now);
+            if (waiting(from) < limits.waitingPerPeerMax()) {
+                transfers.put(id, transfer);
+                admit(out);
+            }
+            if (!transfer.isAdmitted()) {
+                out.send(from, transfer.grant());
+            }
+        }
+    }
+
+    /// Gives memory to waiting offers. The sender that has least comes first, with its oldest offer. If that
+    /// does not fit yet, all others wait, so that every offer is admitted in the end.
+    private void admit(Outputs<TransferResult> out) {
+        Incoming next = next();
+        while (next != null && limits.incoming().hasRoomFor(next.bytes(), held(_ -> true))) {
+            next.admit();
+            out.send(next.from(), next.grant());
+            next = next();
+        }
+    }
+
+    /// The next offer to be admitted. A sender whose share is full is passed over.
+    private @Nullable Incoming next() {
+        Set<NodeId> senders = new TreeSet<>();
+        Incoming next = null;
+        long least = Long.MAX_VALUE;
+        for (Incoming each : transfers.values()) {
+            if (!each.isAdmitted() && senders.add(each.from())) {
+                var held = held(transfer -> transfer.from().equals(each.from()));
+                if (held.getSum() < least && limits.incoming().hasShareFor(each.bytes(), held)) {
+                    next = each;
+                    least = held.getSum();
+                }
+            }
+        }
+        return next;
+    }
+
+    private LongSummaryStatistics held(Predicate<Incoming> which) {
+        return transfers.values().stream()
+                .filter(transfer -> transfer.isAdmitted() && which.test(transfer))
+                .mapToLong(Incoming::bytes)
+                .summaryStatistics();
+    }
+
+    private void taken(Incoming transfer, Now now, Outputs<TransferResult> out) {
+        ByteSlice whole = transfer.whole();
+        if (whole == null) {
+            out.send(transfer.from(), transfer.grant());
+            return;
+        }
+        boolean isDamaged = transfer.isDamaged(whole);
+        ChunkMessage.ToSender answer = isDamaged ? new Stopped(transfer.id(), StopReason.DAMAGED) : transfer.grant();
+        end(transfer, answer);
+        out.send(transfer.from(), answer);
+        if (!isDamaged) {
+            out.answer(
+                    transfer.id().number(),
+                    new TransferResult.Arrived(transfer.from(), whole, transfer.remainingMillis(now)));
+        }
+        admit(out);
+    }
+
+    /// Time has passed: forgets transfers of which nothing was heard for long.
+    public void tick(Now now, Outputs<TransferResult> out) {
+        for (Incoming transfer : List.copyOf(transfers.values())) {
+            if (transfer.isSilent(now, limits.timeouts().silenceMillis())) {
+                end(transfer, lost(transfer.id()));
+            }
+        }
+        admit(out);
+    }
+
+    private static Stopped lost(TransferId id) {
+        return new Stopped(id, StopReason.UNKNOWN_TRANSFER);
+    }
+
+    private void end(Incoming transfer, ChunkMessage.ToSender answer) {
+        transfers.remove(transfer.id());
+        ended.put(transfer.id(), answer);
+        if (ended.size() > limits.endedMax()) {
+            ended.pollFirstEntry();
+        }
+    }
+
+    /// Whether ticks are needed.
+    public boolean hasWork() {
+        return !transfers.isEmpty();
+    }
+
+    /// The waiting offers, and the messages that arrive.
+    Collection<Incoming> transfers() {
+        return transfers.values();
+    }
+
+    private long waiting(NodeId from) {
+        return transfers.values().stream()
+                .filter(transfer -> !transfer.isAdmitted() && transfer.from().equals(from))
+                .count();
+    }
+}

@@ -1,0 +1,110 @@
+package io.murmur.machine.transfer;
+
+import io.murmur.bytes.ByteSlice;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.transfer.message.ChunkMessage.Granted;
+import io.murmur.machine.transfer.message.ChunkMessage.Offered;
+import io.murmur.machine.transfer.message.ChunkMessage.Sent;
+import io.murmur.machine.transfer.message.TransferId;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+
+/// A message being received: waiting for memory, then admitted, then complete.
+///
+/// Its memory is allocated with the first piece, so an offer that is never followed by a piece costs nothing.
+final class Incoming {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private final NodeId from;
+    private final Offered offered;
+    private final int windowPieces;
+    private final long offeredNanos;
+    private final BitSet arrived = new BitSet();
+    private byte @Nullable [] message;
+    private boolean admitted;
+    private long heardNanos;
+
+    Incoming(NodeId from, Offered offered, int windowPieces, Now now) {
+        this.from = from;
+        this.offered = offered;
+        this.windowPieces = windowPieces;
+        this.offeredNanos = now.nanos();
+        this.heardNanos = now.nanos();
+    }
+
+    NodeId from() {
+        return from;
+    }
+
+    TransferId id() {
+        return offered.transfer();
+    }
+
+    int bytes() {
+        return offered.bytes();
+    }
+
+    boolean isAdmitted() {
+        return admitted;
+    }
+
+    void admit() {
+        admitted = true;
+    }
+
+    void heard(Now now) {
+        heardNanos = now.nanos();
+    }
+
+    boolean isSilent(Now now, long silenceMillis) {
+        return now.nanos() - heardNanos >= silenceMillis * NANOS_PER_MILLI;
+    }
+
+    int remainingMillis(Now now) {
+        long passedMillis = (now.nanos() - offeredNanos) / NANOS_PER_MILLI;
+        return offered.remainingMillis() == Offered.UNLIMITED
+                ? Offered.UNLIMITED
+                : (int) Math.max(0, offered.remainingMillis() - passedMillis);
+    }
+
+    /// The state for the sender: it may send a few pieces after the first missing one.
+    Granted grant() {
+        int received = arrived.nextClearBit(0);
+        long[] beyond = arrived.get(received + 1, received + 1 + Long.SIZE).toLongArray();
+        int upToPiece = admitted ? Math.min(offered.pieces(), received + windowPieces) : 0;
+        return new Granted(id(), received, beyond.length == 0 ? 0 : beyond[0], upToPiece);
+    }
+
+    /// Stores a piece. Returns whether it belongs to this message: a defect of the sender must not do harm.
+    boolean take(Sent sent) {
+        int index = sent.index();
+        boolean fits = admitted
+                && index >= 0
+                && index < offered.pieces()
+                && sent.piece().length() == offered.lengthOf(index);
+        if (fits) {
+            byte[] target = message == null ? new byte[offered.bytes()] : message;
+            message = target;
+            sent.piece().copyTo(target, index * offered.pieceBytes());
+            arrived.set(index);
+        }
+        return fits;
+    }
+
+    /// The message; null while pieces are missing.
+    @Nullable
+    ByteSlice whole() {
+        return message == null || arrived.cardinality() < offered.pieces() ? null : ByteSlice.ofOwned(message);
+    }
+
+    boolean isDamaged(ByteSlice whole) {
+        return whole.crc32c() != offered.checksum();
+    }
+
+    /// Size of the allocated memory.
+    int allocatedBytes() {
+        return message == null ? 0 : message.length;
+    }
+}

@@ -1,0 +1,6 @@
+/// The messages for transferring a large message in pieces. Entry: [ChunkMessage]. `io.murmur.wire.message`
+/// encodes them.
+@NullMarked
+package io.murmur.machine.transfer.message;
+
+import org.jspecify.annotations.NullMarked;

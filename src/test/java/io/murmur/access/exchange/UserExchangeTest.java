@@ -1,0 +1,80 @@
+package io.murmur.access.exchange;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.access.rules.UserRecord;
+import io.murmur.access.rules.UserTable;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/// What a node asks before it accepts clients, and what it sends to whom. Faults are in `UserSimulationTest`.
+final class UserExchangeTest {
+
+    private static final NodeId ANT = new NodeId(1);
+    private static final NodeId BEE = new NodeId(2);
+    private static final UserTable ALICE = user("alice");
+
+    private final List<Message> said = new ArrayList<>();
+    private final Outputs<Void> outputs = new Outputs<>() {
+        @Override
+        public void send(NodeId to, Message message, int waitsMillis) {
+            said.add(message);
+        }
+
+        @Override
+        public void publish(Message event) {
+            said.add(event);
+        }
+    };
+    private final UserExchange exchange =
+            new UserExchange(() -> List.of(ANT, BEE), new SplittableRandom(1), Safeguards.ALL);
+
+    private static UserTable user(String name) {
+        return UserTable.EMPTY.with(name, new UserRecord("on", 1, BEE));
+    }
+
+    private List<Message> after(UserInput input) {
+        said.clear();
+        exchange.on(input, new Now(0, 0), outputs);
+        return List.copyOf(said);
+    }
+
+    private static UserInput told(NodeId from, boolean isAll, UserTable users, UserTable own) {
+        return new UserInput.Received(from, new UserMessage.Tell(7, isAll, users), own);
+    }
+
+    @Test
+    void opensWhenAllMembersInReachHaveAnswered() {
+        assertEquals(
+                2,
+                after(new UserInput.Opening(UserTable.EMPTY, List.of(ANT, BEE))).size());
+        assertEquals(List.of(), after(told(ANT, false, UserTable.EMPTY, UserTable.EMPTY)));
+        assertEquals(1, after(new UserInput.Ticked(UserTable.EMPTY)).size(), "asks again who has not answered");
+        assertEquals(
+                List.of(new UserNotice.Learnt(ALICE), new UserNotice.Compared()),
+                after(told(BEE, true, ALICE, UserTable.EMPTY)));
+    }
+
+    @Test
+    void opensAtOnceWhenNobodyIsInReach() {
+        assertEquals(List.of(new UserNotice.Compared()), after(new UserInput.Opening(ALICE, List.of())));
+    }
+
+    @Test
+    void sendsOnlyWhatTheOtherNodeLacks() {
+        UserTable bob = user("bob");
+        assertEquals(
+                List.of(new UserNotice.Learnt(ALICE.merge(bob)), new UserMessage.Tell(7, false, bob)),
+                after(told(ANT, true, ALICE, bob)));
+        assertEquals(
+                List.of(new UserMessage.Tell(8, false, UserTable.EMPTY)),
+                after(new UserInput.Received(ANT, new UserMessage.Compare(8, UserExchange.hashOf(ALICE)), ALICE)));
+    }
+}

@@ -1,0 +1,101 @@
+package io.murmur.cluster.bootstrap.durable;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.plan.PlannedCluster;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.version.Foreign;
+import io.murmur.machine.NodeId;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/// The binary form of an epoch, which must never change.
+final class ClusterFormatTest {
+
+    private static final NodeId A = new NodeId(0xA1);
+    private static final NodeId B = new NodeId(0xB1);
+    private static final ClusterId CLUSTER = new ClusterId(0, 0x77);
+    private static final ClusterTerms TERMS = new ClusterTerms(List.of("a", "b", "c"), List.of("c"), 2, 2, "w=2");
+    private static final String FORMED_AS = "00000000000000000000000000000077" + "03016101620163010163020203773d32";
+
+    private static void assertGolden(String golden, FormedCluster formed) {
+        assertEquals(golden, HexFormat.of().formatHex(formed.encode()));
+        assertEquals(formed, FormedCluster.decode(HexFormat.of().parseHex(golden)));
+    }
+
+    /// These bytes are those of the releases that knew no later epoch.
+    @Test
+    void storesTheFirstEpochAsEarlierVersionsDid() {
+        assertGolden(
+                FORMED_AS + "02" + "016100000000000000a1" + "016200000000000000b1"
+                        + "1f010102020200000000000000a100000000000000b10100010101006ff2473e" + "01",
+                FormedCluster.first(
+                        CLUSTER, TERMS, List.of(new FormedCluster.Member("a", A), new FormedCluster.Member("b", B))));
+    }
+
+    @Test
+    void keepsTheBinaryFormatOfLaterEpochs() {
+        PartitionMap map = TestCluster.map(4, List.of(A, B), List.of(B, A));
+        PartitionMap target = TestCluster.map(1, List.of(A), List.of(A));
+        var rules = new FormedCluster.Rules(1, "w=1");
+        var plan = new Planning.Plan(
+                List.of(new Planning.Change(Planning.Kind.REPLICAS, "", "1", rules)),
+                target,
+                rules,
+                List.of(A),
+                2,
+                0x55,
+                true);
+        FormedCluster formed = new FormedCluster(
+                CLUSTER,
+                TERMS,
+                List.of(new FormedCluster.Member("a", A, "h:1", true, "z", 300, FormedCluster.State.LEAVING)),
+                map,
+                new FormedCluster.Rules(2, "w=2"),
+                new FormedCluster.Stewards(List.of(A), 0x66, 3),
+                List.of(new FormedCluster.Lost(new FormedCluster.Member("b", B), "d")),
+                new Planning(List.of(new Planning.Change(Planning.Kind.JOIN, "e", "")), plan, "x"));
+        String member = "03683a31" + "01" + "017a" + "ac02" + "02";
+        String stewards = "01" + "00000000000000a1" + "0000000000000066" + "03";
+        String lost = "01" + "016200000000000000b1" + "00" + "00" + "00" + "64" + "01" + "0164";
+        String draft = "01" + "046a6f696e" + "0165" + "00" + "00";
+        String running = "01" + "01" + "087265706c69636173" + "00" + "0131" + "01" + "0103773d31" + hexOf(target)
+                + "0103773d31" + "0100000000000000a1" + "02" + "0000000000000055" + "01";
+        assertGolden(
+                FORMED_AS + "01" + "016100000000000000a1" + hexOf(map) + "05" + member + "0203773d32" + stewards + lost
+                        + draft + running + "0178",
+                formed);
+    }
+
+    private static String hexOf(PartitionMap map) {
+        return HexFormat.of().formatHex(Foreign.bytesOf(out -> out.bytes(map.encode())));
+    }
+
+    @Test
+    void readsEachEpochOfAHistoryAndNoPartOfOne() {
+        for (FormedCluster formed : PlannedCluster.history()) {
+            Foreign.assertRoundTrip(
+                    formed, out -> ClusterFormat.write(formed, out), ClusterFormat::read, "epoch " + formed.epoch());
+        }
+    }
+
+    @Test
+    void refusesChangedBytesOrReadsAValidEpoch() {
+        List<byte[]> epochs =
+                PlannedCluster.history().stream().map(FormedCluster::encode).toList();
+        for (int seed = 0; seed < 10_000; seed++) {
+            FormedCluster formed;
+            try {
+                formed = FormedCluster.decode(Foreign.changed(epochs.get(seed % epochs.size()), new Random(seed)));
+            } catch (MalformedBytes refused) {
+                continue;
+            }
+            assertEquals(formed, FormedCluster.decode(formed.encode()), "seed " + seed);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.murmur.cluster.bootstrap.heartbeat;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/// Whether a data directory contains the writes that others remember, judged by its list of starts.
+class DataDirectoryStartsTest {
+
+    private static DataDirectoryStarts starts(DataDirectoryStarts before, long boot, long chain) {
+        return before.with(new DataDirectoryStarts.Start(boot, chain));
+    }
+
+    @Test
+    void lacksWritesAfterTheProgressOfTheNextStart() {
+        DataDirectoryStarts starts = starts(starts(DataDirectoryStarts.NONE, 1, 0), 2, 13);
+        assertFalse(starts.lack(1, 13));
+        assertTrue(starts.lack(1, 14));
+        assertFalse(starts.lack(2, 1_000), "the process that runs knows best");
+    }
+
+    @Test
+    void lacksWritesOfAnUnknownProcess() {
+        DataDirectoryStarts starts = starts(DataDirectoryStarts.NONE, 1, 0);
+        assertTrue(starts.lack(2, 1));
+        assertFalse(starts.lack(2, 0), "it made nothing");
+        assertFalse(DataDirectoryStarts.NONE.lack(2, 1), "nothing is known");
+    }
+
+    /// The data directory was restored to 13 writes, grew to 20, and started again before another node could
+    /// report the missing ones.
+    @Test
+    void lacksThemAlsoAfterLaterProgress() {
+        DataDirectoryStarts original = starts(starts(DataDirectoryStarts.NONE, 1, 0), 2, 13);
+        DataDirectoryStarts oldCopy = starts(starts(original, 3, 13), 4, 20);
+        assertTrue(oldCopy.lack(2, 19));
+        assertFalse(oldCopy.lack(1, 13));
+    }
+
+    /// A data directory must never be reported as lacking its own writes. Missing writes are noticed as long as
+    /// the starts since the copy was made are kept.
+    @Test
+    void neverReportsItsOwnWritesAsMissing() {
+        for (long seed = 0; seed < 200; seed++) {
+            Random random = new Random(seed);
+            DataDirectoryStarts starts = DataDirectoryStarts.NONE;
+            List<DataDirectoryStarts.Start> heard = new ArrayList<>();
+            long chain = 0;
+            for (long boot = 1; boot < 60; boot++) {
+                starts = starts(starts, boot, chain);
+                for (DataDirectoryStarts.Start remembered : heard) {
+                    assertFalse(starts.lack(remembered.boot(), remembered.chain()), "seed " + seed + " boot " + boot);
+                }
+                chain += random.nextInt(3);
+                heard.add(new DataDirectoryStarts.Start(boot, chain));
+            }
+            DataDirectoryStarts diverged = starts(starts, 100, chain);
+            DataDirectoryStarts original = starts(starts, 101, chain);
+            assertTrue(diverged.lack(101, chain + 1), "seed " + seed);
+            assertTrue(original.lack(100, chain + 1), "seed " + seed);
+            assertEquals(16, original.all().size());
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.murmur.cluster.bootstrap.recovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.bootstrap.recovery.RecoveryLedger.Finding;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/// Node C has lost its disk for good. A recovery declares A and B the remaining members.
+class RecoveryLedgerTest {
+
+    private static final ClusterId CLUSTER = new ClusterId(1, 2);
+    private static final NodeId A = new NodeId(0xA);
+    private static final NodeId B = new NodeId(0xB);
+    private static final NodeId C = new NodeId(0xC);
+    private static final Recovery NONE = Recovery.none(CLUSTER);
+    private static final Recovery FIRST = recovery(1, 7, Map.of(A, 1L, B, 1L));
+
+    private static Recovery recovery(long number, long mark, Map<NodeId, Long> remaining) {
+        return new Recovery(CLUSTER, number, mark, new TreeMap<>(remaining), new TreeMap<>());
+    }
+
+    private static RecoveryLedger ledger(NodeId self, Recovery known) {
+        return new RecoveryLedger(self, 1, known, Safeguards.ALL);
+    }
+
+    private static void follow(RecoveryLedger ledger, NodeId from, long incarnation, Recovery told) {
+        if (ledger.hear(from, incarnation, told, false) instanceof Finding.News(var recovery)) {
+            ledger.keep(recovery);
+        }
+    }
+
+    @Test
+    void aRemainingMemberAdoptsTheRecovery() {
+        RecoveryLedger b = ledger(B, NONE);
+        assertTrue(b.admits(C, 1));
+        assertEquals(new Finding.News(FIRST), b.hear(A, 1, FIRST, false));
+        assertTrue(b.admits(C, 1), "not before it is kept");
+        b.keep(FIRST);
+        assertFalse(b.admits(C, 1));
+        assertTrue(b.admits(A, 1));
+    }
+
+    @Test
+    void refusesADiskThatWasDeclaredLost() {
+        RecoveryLedger a = ledger(A, FIRST);
+        follow(a, C, 1, NONE);
+        assertFalse(a.admits(C, 1));
+        assertInstanceOf(Finding.Lost.class, ledger(C, NONE).hear(A, 1, FIRST, false));
+        RecoveryLedger withoutSafeguard =
+                new RecoveryLedger(A, 1, FIRST, Safeguards.without(Safeguard.REFUSE_DECLARED_LOST));
+        assertTrue(withoutSafeguard.admits(C, 1));
+    }
+
+    /// It was started with `--accept-loss`, so it drops what the others have seen deleted before it answers. So a node
+    /// comes back with any old disk or backup, whether the recovery names it or gave it up.
+    @Test
+    void aDataDirectoryThatIsBeingFilledAdoptsTheRecovery() {
+        RecoveryLedger a = ledger(A, FIRST);
+        for (NodeId node : List.of(B, C)) {
+            RecoveryLedger restored = new RecoveryLedger(node, 9, NONE, Safeguards.ALL);
+            assertInstanceOf(Finding.Lost.class, restored.hear(A, 1, FIRST, false));
+            assertEquals(new Finding.News(FIRST), restored.hear(A, 1, FIRST, true));
+            assertFalse(a.admits(node, 9));
+            follow(a, node, 9, FIRST);
+            assertTrue(a.admits(node, 9));
+        }
+    }
+
+    /// The recovery names this node with a disk restored from a backup. Its lost disk must be refused.
+    @Test
+    void refusesAnotherDataDirectoryOfARemainingMember() {
+        assertFalse(ledger(A, FIRST).admits(B, 2));
+    }
+
+    @Test
+    void aBlankDiskReplacesALostOneOnlyOnce() {
+        RecoveryLedger a = ledger(A, FIRST);
+        assertTrue(a.known().isVacant(C));
+        follow(a, C, 5, FIRST);
+        assertTrue(a.admits(C, 5));
+        assertFalse(a.known().isVacant(C));
+        RecoveryLedger afterRestart = ledger(A, a.known());
+        assertTrue(afterRestart.admits(C, 5));
+        assertFalse(afterRestart.admits(C, 1));
+        RecoveryLedger b = ledger(B, FIRST);
+        follow(b, A, 1, a.known());
+        assertFalse(b.known().isVacant(C), "the others hear of it");
+    }
+
+    /// The node has lost data again, and its message shows that it knows the recovery.
+    @Test
+    void admitsALaterIncarnationOfARemainingMember() {
+        RecoveryLedger a = ledger(A, FIRST);
+        assertFalse(a.admits(B, 9));
+        follow(a, B, 9, FIRST);
+        assertTrue(a.admits(B, 9));
+    }
+
+    @Test
+    void oneOfTwoConcurrentRecoveriesWins() {
+        Recovery greater = recovery(1, 8, Map.of(A, 1L));
+        assertEquals(new Finding.News(greater), ledger(A, FIRST).hear(B, 1, greater, false));
+        assertInstanceOf(Finding.Nothing.class, ledger(A, greater).hear(B, 1, FIRST, false));
+        assertInstanceOf(Finding.Lost.class, ledger(B, FIRST).hear(A, 1, greater, false));
+    }
+
+    @Test
+    void ignoresRecoveriesOfOtherClusters() {
+        Recovery foreign = new Recovery(new ClusterId(3, 4), 9, 9, new TreeMap<>(), new TreeMap<>());
+        assertInstanceOf(Finding.Nothing.class, ledger(A, FIRST).hear(B, 1, foreign, false));
+    }
+
+    /// A backup from before the recovery hears of it as news, however long ago it has ended.
+    @Test
+    void aRecoveryFillsNoNodeThatHasLostDataAgain() {
+        assertTrue(FIRST.fills(A, 1));
+        assertTrue(FIRST.fills(C, 5));
+        assertTrue(FIRST.with(C, 5).fills(C, 5));
+        assertFalse(FIRST.with(C, 5).fills(C, 6));
+        assertFalse(FIRST.fills(A, 2));
+    }
+}

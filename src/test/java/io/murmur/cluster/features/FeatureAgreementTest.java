@@ -1,0 +1,85 @@
+package io.murmur.cluster.features;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.machine.NodeId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FeatureAgreementTest {
+
+    private static final NodeId BEE = new NodeId(2);
+    private static final NodeId CAT = new NodeId(3);
+    private static final LevelTold NEW = new LevelTold(1, 0, false);
+
+    private final FeatureAgreement agreement = new FeatureAgreement(List.of(BEE, CAT), 0, false);
+
+    @Test
+    void enablesAFeatureWhenAllMembersSupportIt() {
+        agreement.told(BEE, 7, NEW);
+        assertFalse(agreement.has(Feature.LARGE_VALUES));
+        agreement.told(CAT, 8, NEW);
+        assertTrue(agreement.has(Feature.LARGE_VALUES));
+        assertEquals(new LevelTold(Feature.OWN_LEVEL, 1, false), agreement.own());
+    }
+
+    @Test
+    void aSingleNodeEnablesAllFeaturesAtOnce() {
+        assertTrue(new FeatureAgreement(List.of(), 0, false).has(Feature.LARGE_VALUES));
+    }
+
+    @Test
+    void aProcessWithoutALevelCountsAsTheFirstRelease() {
+        agreement.told(BEE, 7, NEW);
+        agreement.greeted(BEE, 9);
+        agreement.told(CAT, 8, NEW);
+        assertFalse(agreement.has(Feature.LARGE_VALUES), "BEE went back to the first release before all were new");
+    }
+
+    @Test
+    void aHeartbeatWithoutALevelKeepsTheLevelOfTheProcess() {
+        agreement.told(BEE, 7, NEW);
+        agreement.greeted(BEE, 7);
+        agreement.told(CAT, 8, NEW);
+        assertTrue(agreement.has(Feature.LARGE_VALUES));
+    }
+
+    @Test
+    void keepsAnEnabledFeatureAfterARestart() {
+        FeatureAgreement restarted = new FeatureAgreement(List.of(BEE, CAT), 1, false);
+        restarted.greeted(BEE, 7);
+        assertTrue(restarted.has(Feature.LARGE_VALUES));
+    }
+
+    @Test
+    void learnsFromAPeerThatAFeatureIsEnabled() {
+        agreement.told(BEE, 7, new LevelTold(1, 1, false));
+        assertTrue(agreement.has(Feature.LARGE_VALUES), "CAT was a part of it, or BEE would not say so");
+    }
+
+    @Test
+    void switchesDatabasesOnOnlyWhenAllMembersSupportThem() {
+        agreement.told(BEE, 7, new LevelTold(2, 0, false));
+        agreement.told(CAT, 8, NEW);
+        assertFalse(agreement.switchDatabasesOn());
+        agreement.told(CAT, 9, new LevelTold(2, 0, false));
+        assertFalse(agreement.hasDatabases(), "nobody has switched them on");
+        assertTrue(agreement.switchDatabasesOn());
+        assertEquals(new LevelTold(Feature.OWN_LEVEL, 2, true), agreement.own());
+    }
+
+    @Test
+    void learnsFromAPeerThatDatabasesAreSwitchedOn() {
+        agreement.told(BEE, 7, new LevelTold(2, 2, true));
+        assertTrue(agreement.hasDatabases());
+        assertTrue(new FeatureAgreement(List.of(BEE, CAT), 2, true).hasDatabases());
+    }
+
+    @Test
+    void ignoresNodesThatAreNoMembers() {
+        agreement.told(new NodeId(9), 7, new LevelTold(1, 1, false));
+        assertFalse(agreement.has(Feature.LARGE_VALUES));
+    }
+}

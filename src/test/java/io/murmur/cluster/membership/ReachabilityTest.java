@@ -1,0 +1,188 @@
+package io.murmur.cluster.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.bootstrap.heartbeat.Contact;
+import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
+import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// When a member counts as reachable.
+class ReachabilityTest {
+
+    private static Member knowing(String... others) {
+        Member a = Member.started("a", 3);
+        for (String other : others) {
+            a.hear(Member.heartbeat(other, 20));
+        }
+        a.forget();
+        return a;
+    }
+
+    @Test
+    void reachesAMemberThatSendsHeartbeatsAndHearsThisNode() {
+        Member a = Member.started("a", 3);
+        a.hear(Member.heartbeat(Member.peer("b", 20), new Contact(false, true, Member.BOOT, PeerProgress.NOTHING)));
+
+        assertEquals(
+                new MemberView(Member.idOf("b"), "b", Member.peer("b", 20), true, Member.serversOf("b"), true, true),
+                a.viewOf("b"));
+        assertFalse(a.sees("c"));
+    }
+
+    @Test
+    void losesASilentMember() {
+        Member a = knowing("b");
+        a.pass(1_500);
+        assertTrue(a.sees("b"));
+        a.pass(50);
+        assertFalse(a.sees("b"));
+    }
+
+    /// The last frames of the process may arrive after the notice of its end.
+    @Test
+    void losesAMemberWhoseProcessHasEndedAtOnce() {
+        Member a = knowing("b", "c");
+        a.tell(new MembershipInput.ProcessEnded(Member.idOf("b"), 20));
+        a.tell(new MembershipInput.FramesHeard(List.of(Member.idOf("b"))));
+        assertFalse(a.sees("b"));
+        assertTrue(a.sees("c"));
+        a.hear(Member.heartbeat("b", 21));
+        assertTrue(a.sees("b"));
+    }
+
+    @Test
+    void ignoresTheEndOfAnEarlierProcessOfAMember() {
+        Member a = knowing("b");
+        a.tell(new MembershipInput.ProcessEnded(Member.idOf("b"), 19));
+        assertTrue(a.sees("b"));
+    }
+
+    @Test
+    void keepsTheAddressOfASilentMember() {
+        Member a = knowing("b");
+        a.pass(60_000);
+        assertEquals(Member.peer("b", 20), a.viewOf("b").peer());
+        assertEquals(Member.serversOf("b"), a.viewOf("b").endpoints());
+    }
+
+    @Test
+    void keepsAMemberReachableWhileItsFramesArrive() {
+        Member a = knowing("b", "c");
+        for (int i = 0; i < 10; i++) {
+            a.pass(1_000);
+            a.tell(new MembershipInput.FramesHeard(List.of(Member.idOf("b"))));
+        }
+        assertTrue(a.sees("b"));
+        assertFalse(a.sees("c"));
+    }
+
+    @Test
+    void reachesAMemberAgainAtItsFirstFrame() {
+        Member a = knowing("b");
+        a.pass(5_000);
+        a.tell(new MembershipInput.FramesHeard(List.of(Member.idOf("b"), Member.idOf("b"))));
+        assertTrue(a.sees("b"));
+    }
+
+    @Test
+    void framesDoNotIntroduceAMember() {
+        Member a = Member.started("a", 3);
+        a.tell(new MembershipInput.FramesHeard(List.of(Member.idOf("b"), Member.idOf("a"))));
+        assertFalse(a.sees("b"));
+        assertNull(a.viewOf("b").peer());
+    }
+
+    /// Messages to the other member are lost, so it is heard but does not hear this node.
+    @Test
+    void losesAMemberThatDoesNotHearThisNode() {
+        Member a = knowing("b");
+        Heartbeat deaf =
+                Member.heartbeat(Member.peer("b", 20), new Contact(false, false, Contact.NOBODY, PeerProgress.NOTHING));
+        a.hear(deaf);
+        assertTrue(a.sees("b"), "what it says may be old");
+        a.pass(800);
+        a.hear(deaf);
+        assertFalse(a.sees("b"));
+        a.tell(new MembershipInput.FramesHeard(List.of(Member.idOf("b"))));
+        assertFalse(a.sees("b"));
+        a.hear(Member.heartbeat("b", 20));
+        assertTrue(a.sees("b"));
+    }
+
+    /// A heartbeat sent before this node restarted says that its previous process is heard.
+    @Test
+    void ignoresHeartbeatsAddressedToItsPreviousProcess() {
+        Member a = Member.started("a", 3);
+        a.hear(Member.heartbeat(
+                Member.peer("b", 20), new Contact(false, false, Member.BOOT - 1, PeerProgress.NOTHING)));
+        assertFalse(a.sees("b"));
+    }
+
+    @Test
+    void publishesOneViewPerChangeOfAFlappingMember() {
+        Member a = knowing("b");
+        a.pass(1_550);
+        a.hear(Member.heartbeat("b", 20));
+        long version = a.view().version();
+        for (int i = 1; i <= 5; i++) {
+            a.pass(1_550);
+            assertFalse(a.sees("b"));
+            assertEquals(version + 2L * i - 1, a.view().version());
+            a.sent();
+            a.hear(Member.heartbeat("b", 20));
+            assertTrue(a.sees("b"));
+            assertEquals(version + 2L * i, a.view().version());
+            assertEquals(List.of(), a.sent());
+        }
+    }
+
+    @Test
+    void publishesNothingWhileNothingChanges() {
+        Member a = knowing("b", "c");
+        for (int i = 0; i < 40; i++) {
+            a.pass(250);
+            a.hear(Member.heartbeat("b", 20), i % 7 - 20);
+            a.hear(Member.heartbeat("c", 20), i % 5 - 20);
+        }
+        assertEquals(1, a.notices(PeerProgressTable.class).size(), "what was heard first is kept");
+        assertEquals(List.of(), a.notices(MembershipNotice.class));
+    }
+
+    /// No heartbeat was handled during the pause. That must not count as silence of the other members.
+    @Test
+    void keepsMembersReachableAfterItsOwnPause() {
+        Member a = knowing("b", "c");
+        a.standStill(10_000);
+        a.tell(new MembershipInput.Ticked(Member.DATA_DIRECTORY, false));
+        assertTrue(a.sees("b"));
+        a.pass(1_550);
+        assertFalse(a.sees("b"));
+    }
+
+    /// The others missed this node's heartbeats during its pause and say so. This node must not refuse its
+    /// clients because of that.
+    @Test
+    void doesNotMistakeItsOwnPauseForANetworkPartition() {
+        Member a = knowing("b");
+        a.standStill(3_000);
+        a.hear(Member.heartbeat(Member.peer("b", 20), new Contact(false, false, Contact.NOBODY, PeerProgress.NOTHING)));
+        assertTrue(a.sees("b"));
+        a.pass(500);
+        a.hear(Member.heartbeat("b", 20));
+        assertTrue(a.sees("b"));
+    }
+
+    @Test
+    void staysWithoutALostMemberAfterItsOwnPause() {
+        Member a = knowing("b");
+        a.pass(1_550);
+        a.standStill(10_000);
+        a.tell(new MembershipInput.Ticked(Member.DATA_DIRECTORY, false));
+        assertFalse(a.sees("b"));
+    }
+}

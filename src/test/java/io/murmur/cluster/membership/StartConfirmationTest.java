@@ -1,0 +1,115 @@
+package io.murmur.cluster.membership;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.bootstrap.heartbeat.Contact;
+import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import org.junit.jupiter.api.Test;
+
+/// A started node answers and acknowledges only when others had a chance to object, and one of them has confirmed that
+/// it is the only process of its node.
+class StartConfirmationTest {
+
+    private static final long UNREACHABLE_MILLIS = MembershipLimits.DEFAULT.unreachableMillis();
+
+    private static boolean answers(Member member) {
+        return member.viewOf("a").answers();
+    }
+
+    @Test
+    void answersAtOnceWhenAllOthersHearIt() {
+        Member a = Member.started("a", 3);
+        assertFalse(answers(a));
+        a.hear(Member.heartbeat("b", 20));
+        assertFalse(answers(a));
+        a.hear(Member.heartbeat(Member.peer("c", 30), new Contact(false, false, 999, PeerProgress.NOTHING)));
+        assertFalse(answers(a), "that may have been said before a was started, or to another process");
+        a.sent();
+        a.hear(Member.heartbeat("c", 30));
+        assertTrue(answers(a));
+        assertTrue(a.sent().stream()
+                .allMatch(sent -> sent.heartbeat().dataDirectory().answers()));
+    }
+
+    @Test
+    void answersAfterAWhileWhenOneOtherHearsIt() {
+        Member a = Member.started("a", 3);
+        a.hear(Member.heartbeat("b", 20));
+        a.pass(UNREACHABLE_MILLIS - 100);
+        assertFalse(answers(a), "c may still object");
+        a.pass(100);
+        assertTrue(answers(a));
+    }
+
+    @Test
+    void neverAnswersWhileNobodyHearsIt() {
+        Member a = Member.started("a", 3);
+        a.pass(600_000);
+        assertFalse(answers(a));
+        a.hear(Member.heartbeat("b", 20));
+        assertTrue(answers(a), "the others had time to object");
+        Member withoutSafeguard = new Member("a", 3, Safeguards.without(Safeguard.CONFIRM_START));
+        withoutSafeguard.tell(new MembershipInput.Started(Member.DATA_DIRECTORY));
+        withoutSafeguard.pass(UNREACHABLE_MILLIS);
+        assertTrue(answers(withoutSafeguard));
+    }
+
+    /// The others hear the original, and say so to whoever is at its address.
+    @Test
+    void isNotConfirmedByThoseWhoHearTheOriginal() {
+        Member a = Member.started("a", 3);
+        for (String name : new String[] {"b", "c"}) {
+            a.hear(Member.heartbeat(Member.peer(name, 20), new Contact(false, false, 999, PeerProgress.NOTHING)));
+        }
+        a.pass(600_000);
+        assertFalse(answers(a));
+    }
+
+    @Test
+    void goesOnAnsweringWhenTheOthersFallSilent() {
+        Member a = Member.started("a", 2);
+        a.hear(Member.heartbeat("b", 20));
+        a.pass(600_000);
+        assertFalse(a.sees("b"));
+        assertTrue(answers(a));
+    }
+
+    @Test
+    void answersAloneWhereAnOperatorAllowsIt() {
+        Member a = Member.started("a", 3);
+        a.allowToBeAlone();
+        a.pass(UNREACHABLE_MILLIS - 100);
+        assertFalse(answers(a), "somebody may still object");
+        a.pass(100);
+        assertTrue(answers(a));
+    }
+
+    @Test
+    void aSingleNodeHasNobodyToAsk() {
+        assertTrue(answers(Member.started("a", 1)));
+    }
+
+    @Test
+    void itsOwnPauseDoesNotCountTowardsTheTimeout() {
+        Member a = Member.started("a", 3);
+        a.hear(Member.heartbeat("b", 20));
+        a.standStill(10_000);
+        a.pass(UNREACHABLE_MILLIS - 100);
+        assertFalse(answers(a));
+        a.pass(200);
+        assertTrue(answers(a));
+    }
+
+    @Test
+    void theRuleAlone() {
+        StartConfirmation rule = new StartConfirmation(Safeguards.ALL);
+        assertTrue(rule.isGiven(true, true, false, false));
+        assertFalse(rule.isGiven(false, true, false, true));
+        assertTrue(rule.isGiven(false, true, true, false));
+        assertFalse(rule.isGiven(false, false, true, false));
+        assertTrue(rule.isGiven(false, false, true, true));
+    }
+}

@@ -1,0 +1,28 @@
+package io.murmur.cluster.namespace;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.machine.Key;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class NamespacesTest {
+
+    private static Key in(int database, String name) {
+        return Key.in(database, name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void aKeyHasTheSameNamespaceInEachDatabase() {
+        Namespace fallback = TestNamespace.active("default", 2, 2);
+        Namespace cache = TestNamespace.passive("cache", 1);
+        Namespaces namespaces = new Namespaces(fallback, List.of(cache));
+        for (int database = 0; database < Key.DATABASES; database++) {
+            assertEquals(cache, namespaces.of(in(database, "cache:1")));
+            assertEquals(cache, namespaces.of(in(database, "cache:")));
+            assertEquals(fallback, namespaces.of(in(database, "cache")));
+            assertEquals(fallback, namespaces.of(in(database, "caches:1")));
+        }
+    }
+}

@@ -1,0 +1,375 @@
+package io.murmur.cluster.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
+import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
+import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.bootstrap.durable.Planning.Change;
+import io.murmur.cluster.bootstrap.durable.Planning.Kind;
+import io.murmur.machine.NodeId;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/// Each change that an operator or a new node can ask for, and each refusal.
+final class OrdersTest {
+
+    private final PlannedCluster cluster = new PlannedCluster(4, 3, 16);
+
+    private static Change change(Kind kind, String name) {
+        return new Change(kind, name, "");
+    }
+
+    private static void assertRefused(String reason, Executable order) {
+        String said = String.valueOf(assertThrows(PlanRefused.class, order).getMessage());
+        assertTrue(said.contains(reason), said);
+    }
+
+    private void assertRefused(String reason, Change... changes) {
+        assertRefused(reason, () -> cluster.draft(changes));
+    }
+
+    private void assertOutcome(String outcome) {
+        assertEquals(new Planning(List.of(), null, outcome), cluster.formed().planning());
+    }
+
+    @Test
+    void admitsANodeThatWaitsUntilAPlanGivesItItsShare() {
+        cluster.admit("n5");
+        assertEquals(State.WAITING, cluster.member("n5").state());
+        assertFalse(Steps.isDue(cluster.formed()));
+
+        cluster.carryOut(change(Kind.JOIN, "n5"));
+        assertEquals(State.ACTIVE, cluster.member("n5").state());
+        cluster.names().forEach(name -> assertEquals(9.6, cluster.held(name), 1, name));
+        assertOutcome("The last plan is done: join n5.");
+    }
+
+    @Test
+    void givesANodeItsShareAtOnceUnlessRulesAreChanging() {
+        cluster.commit(cluster.replicas(2));
+        assertRefused("n5 joins afterwards", () -> cluster.admit(cluster.applicant("n5", true)));
+        cluster.settle();
+        cluster.admit(cluster.applicant("n5", true));
+        cluster.settle();
+        assertEquals(6.4, cluster.held("n5"), 1);
+    }
+
+    @Test
+    void refusesApplicantsThatAreNotNewOrHaveNoToken() {
+        NodeId lost = cluster.member("n4").node();
+        NodeId fresh = new NodeId(99);
+        cluster.down.add("n4");
+        cluster.carryOut(change(Kind.LOSE, "n4"));
+        assertNotAdmitted("murmur plan token shows it", new Orders.Applicant("n5", fresh, "new:1", false, false));
+        assertNotAdmitted("was declared lost", new Orders.Applicant("n4", lost, "new:1", true, false));
+        assertNotAdmitted(
+                "is that of n1, or a copy",
+                new Orders.Applicant("n5", cluster.member("n1").node(), "new:1", true, false));
+        assertNotAdmitted("murmur plan replace n1", new Orders.Applicant("n1", fresh, "new:1", true, false));
+        assertNotAdmitted("is the address of n2", new Orders.Applicant("n5", fresh, "N2.example:7355", true, false));
+    }
+
+    private void assertNotAdmitted(String reason, Orders.Applicant applicant) {
+        assertRefused(reason, () -> cluster.admit(applicant));
+    }
+
+    @Test
+    void refusesMoreMembersThanAClusterCanHave() {
+        PlannedCluster full = new PlannedCluster(ClusterTerms.NODES_MAX, 1, 1);
+        assertRefused("at most 1024 members", () -> full.admit("more"));
+    }
+
+    @Test
+    void refusesToJoinWhoIsUnknownActiveOrAway() {
+        assertRefused("n5 has not asked to join yet", change(Kind.JOIN, "n5"));
+        assertRefused("n1 holds data already", change(Kind.JOIN, "n1"));
+        cluster.admit("n5");
+        cluster.down.add("n5");
+        assertRefused("could not fetch its replicas", change(Kind.JOIN, "n5"));
+    }
+
+    @Test
+    void draftsAnAnnouncedNodeAndCommitsWhenItHasCome() {
+        cluster.draft(new Change(Kind.JOIN, "n5", PlannedCluster.addressOf("n5")));
+        assertRefused("n5 has not asked to join yet", () -> cluster.order(Orders::commit));
+        cluster.admit("n5");
+        cluster.order(Orders::commit);
+        cluster.settle();
+        assertOutcome("The last plan is done: join n5=n5.example:7355.");
+    }
+
+    @Test
+    void letsANodeLeaveAndJoinAgainWithItsDataDirectory() {
+        Member was = cluster.member("n1");
+        cluster.carryOut(change(Kind.LEAVE, "n1"));
+        assertEquals(List.of("n2", "n3", "n4"), cluster.names());
+        assertEquals(cluster.formed().nodes(), cluster.formed().stewards().nodes());
+        assertEquals(16, cluster.held("n2"));
+
+        cluster.admit(new Orders.Applicant("n1", was.node(), "n1:1", true, true));
+        cluster.settle();
+        assertEquals(12, cluster.held("n1"));
+    }
+
+    @Test
+    void forgetsAWaitingNodeThatIsAway() {
+        cluster.admit("n5");
+        cluster.down.add("n5");
+        cluster.carryOut(change(Kind.LEAVE, "n5"));
+        assertNull(cluster.formed().member("n5"));
+        assertOutcome("The last plan is done: leave n5.");
+    }
+
+    @Test
+    void refusesToLetLeaveWhoIsUnknownAwayOrNeeded() {
+        assertRefused("n9 is no member of the cluster; its members are n1, n2, n3, n4", change(Kind.LEAVE, "n9"));
+        assertRefused(
+                "needs 3 replicas, and 2 nodes would hold data", change(Kind.LEAVE, "n1"), change(Kind.LEAVE, "n2"));
+        cluster.down.add("n1");
+        assertRefused("say --lost", change(Kind.LEAVE, "n1"));
+    }
+
+    @Test
+    void sharesThePlacesOfALostNode() {
+        NodeId lost = cluster.member("n1").node();
+        cluster.down.add("n1");
+        cluster.carryOut(change(Kind.LOSE, "n1"));
+        assertEquals(Set.of(lost), cluster.formed().lostNodes());
+        assertFalse(cluster.map().names(lost));
+        assertOutcome("The last plan is done: leave n1 --lost.");
+    }
+
+    @Test
+    void refusesToGiveUpANodeThatIsThereOrAMajority() {
+        assertRefused("n1 is there and holds its data", change(Kind.LOSE, "n1"));
+        assertRefused("n1 is there and holds its data", change(Kind.REPLACE, "n1"));
+        cluster.down.addAll(List.of("n1", "n2"));
+        cluster.commit(change(Kind.REPLACE, "n1"));
+        assertRefused("without n2 some partitions have 1 of 3 replicas left", change(Kind.REPLACE, "n2"));
+        assertRefused("murmur recover", change(Kind.LOSE, "n2"));
+    }
+
+    @Test
+    void givesThePlacesOfALostNodeToAnHeirWithoutAToken() {
+        cluster.carryOut(new Change(Kind.ZONE, "n1", "east"), new Change(Kind.WEIGHT, "n1", "80"));
+        List<Integer> places = cluster.map().partitionsOf(cluster.member("n1").node());
+        cluster.down.add("n1");
+        cluster.carryOut(change(Kind.REPLACE, "n1"));
+        assertNotNull(cluster.formed().planning().plan(), "it waits for the heir");
+
+        NodeId heir = new NodeId(99);
+        String address = PlannedCluster.addressOf("n1");
+        cluster.admit(new Orders.Applicant("n1", heir, address, false, false));
+        cluster.settle();
+        assertEquals(new Member("n1", heir, address, false, "east", 80, State.ACTIVE), cluster.member("n1"));
+        assertEquals(places, cluster.map().partitionsOf(heir));
+        assertOutcome("The last plan is done: replace n1.");
+    }
+
+    @Test
+    void givesThePlacesOfALostNodeToOneThatWaits() {
+        List<Integer> places = cluster.map().partitionsOf(cluster.member("n1").node());
+        cluster.admit("n5");
+        cluster.down.add("n1");
+        assertRefused("n2 holds data already", new Change(Kind.REPLACE, "n1", "n2"));
+        cluster.carryOut(new Change(Kind.REPLACE, "n1", "n5"));
+        assertEquals(places, cluster.map().partitionsOf(cluster.member("n5").node()));
+    }
+
+    @Test
+    void sharesThePlacesOfALostNodeWhoseHeirNeverComes() {
+        cluster.down.add("n1");
+        cluster.carryOut(change(Kind.REPLACE, "n1"));
+        cluster.carryOut(change(Kind.LOSE, "n1"));
+        assertEquals(cluster.formed().nodes(), cluster.map().nodes());
+        assertOutcome("The last plan is done: replace n1, leave n1 --lost.");
+    }
+
+    @Test
+    void waitsForNoSecondHeirWhenTheFirstLeavesOrIsLostDuringThePlan() {
+        for (Kind kind : List.of(Kind.LEAVE, Kind.LOSE)) {
+            PlannedCluster other = new PlannedCluster(4, 3, 16);
+            other.down.add("n1");
+            other.commit(change(Kind.REPLACE, "n1"));
+            other.admit("n1");
+            if (kind == Kind.LOSE) {
+                other.down.add("n1");
+            }
+            other.carryOut(change(kind, "n1"));
+            assertFalse(Steps.isDue(other.formed()), kind.word());
+            assertEquals(other.formed().nodes(), other.map().nodes());
+        }
+    }
+
+    @Test
+    void placesByWeight() {
+        cluster.carryOut(new Change(Kind.WEIGHT, "n1", "20"));
+        assertEquals(
+                List.of(3, 15, 15, 15),
+                cluster.names().stream().map(cluster::held).toList());
+        for (String weight : List.of("0", "10001", "-1", "1.5", "", "99999999999")) {
+            assertRefused("a weight is a whole number from 1 to 10000", new Change(Kind.WEIGHT, "n1", weight));
+        }
+    }
+
+    @Test
+    void keepsReplicasAndStewardsOfOneZoneApart() {
+        cluster.carryOut(new Change(Kind.ZONE, "n1", "east"), new Change(Kind.ZONE, "n2", "east"));
+        assertEquals(
+                List.of(8, 8, 16, 16),
+                cluster.names().stream().map(cluster::held).toList());
+        assertEquals(
+                List.of("n1", "n3", "n4"),
+                cluster.formed().stewards().nodes().stream()
+                        .map(cluster.formed()::nameOf)
+                        .toList());
+        assertRefused("the name of a zone", new Change(Kind.ZONE, "n1", "far east"));
+        assertRefused("the name of a zone", new Change(Kind.ZONE, "n1", "z".repeat(64)));
+    }
+
+    @Test
+    void fixesAnAddressThatNoOtherNodeHas() {
+        assertRefused("is the address of n2", new Change(Kind.ADDRESS, "n1", PlannedCluster.addressOf("n2")));
+        cluster.carryOut(new Change(Kind.ADDRESS, "n1", "moved:1"));
+        assertEquals("moved:1", cluster.member("n1").address());
+        assertTrue(cluster.member("n1").isAddressFixed());
+        assertFalse(cluster.member("n2").isAddressFixed());
+    }
+
+    @Test
+    void changesTheNumberOfReplicas() {
+        assertRefused("needs 5 replicas, and 4 nodes would hold data", cluster.replicas(5));
+        for (int count : List.of(4, 1, 3)) {
+            cluster.carryOut(cluster.replicas(count));
+            assertEquals(count, cluster.formed().rules().replicas());
+            cluster.map()
+                    .replicaSets()
+                    .forEach(set -> assertEquals(count, set.nodes().size()));
+        }
+    }
+
+    @Test
+    void changesRulesOneAtATimeAndInANewEpochOfEachPartition() {
+        assertRefused("one at a time", cluster.replicas(2), cluster.namespace("r"));
+        cluster.commit(cluster.namespace("r"));
+        cluster.map().replicaSets().forEach(set -> assertEquals(cluster.formed().epoch(), set.epoch()));
+        assertRefused("while no other plan runs", cluster.replicas(2));
+    }
+
+    @Test
+    void movesNothingToBalanceABalancedCluster() {
+        cluster.carryOut(change(Kind.BALANCE, ""));
+        cluster.map().replicaSets().forEach(set -> assertEquals(1, set.epoch()));
+        assertOutcome("The last plan is done: balance.");
+    }
+
+    @Test
+    void keepsTheLastChangeOfAKindInADraftThatChangesNothingElse() {
+        cluster.draft(new Change(Kind.WEIGHT, "n1", "50"), new Change(Kind.ZONE, "n1", "east"));
+        cluster.draft(new Change(Kind.WEIGHT, "n1", "70"));
+        assertEquals(
+                "[zone n1 east, weight n1 70]",
+                cluster.formed().planning().draft().toString());
+        assertEquals(Member.USUAL_WEIGHT, cluster.member("n1").weight());
+        assertFalse(Steps.isDue(cluster.formed()));
+        assertRefused(
+                "at most 256 changes",
+                IntStream.range(0, 255)
+                        .mapToObj(i -> new Change(Kind.JOIN, "m" + i, "m:" + i))
+                        .toArray(Change[]::new));
+    }
+
+    @Test
+    void refusesToCommitPauseOrAbortNothing() {
+        assertRefused("there is nothing to commit", () -> cluster.order(Orders::commit));
+        assertRefused("no plan is being carried out", () -> cluster.order(Orders::abort));
+        assertRefused(
+                "no plan is being carried out", () -> cluster.order((last, view) -> Orders.pause(last, view, true)));
+    }
+
+    @Test
+    void abortsTheDraftFirstAndThenThePlan() {
+        cluster.admit(cluster.applicant("n5", true));
+        cluster.step("n5");
+        cluster.step("n5");
+        cluster.draft(change(Kind.LEAVE, "n1"));
+        cluster.order(Orders::abort);
+        assertNotNull(cluster.formed().planning().plan());
+
+        cluster.order(Orders::abort);
+        assertOutcome("The last plan was aborted: join n5.");
+        assertEquals(State.WAITING, cluster.member("n5").state());
+        assertFalse(cluster.map().names(cluster.member("n5").node()));
+    }
+
+    @Test
+    void refusesToAbortWhileALostNodeHasReplicas() {
+        cluster.down.add("n1");
+        cluster.commit(change(Kind.LOSE, "n1"));
+        assertRefused("n1 is lost for good", () -> cluster.order(Orders::abort));
+    }
+
+    @Test
+    void keepsAWaitingNodeThatStillHasRowsToHandOver() {
+        cluster.commit(change(Kind.LEAVE, "n1"));
+        while (cluster.held("n1") > 0) {
+            assertTrue(cluster.step("n2") || cluster.step("n3") || cluster.step("n4"));
+        }
+        cluster.order(Orders::abort);
+        assertEquals(State.WAITING, cluster.member("n1").state());
+        cluster.down.add("n1");
+        assertRefused("n1 cannot be reached", () -> cluster.draft(change(Kind.LEAVE, "n1")));
+    }
+
+    @Test
+    void goesBackToTheOldNumberOfReplicasAfterAnAbort() {
+        cluster.commit(cluster.replicas(4));
+        IntStream.range(0, 3).forEach(_ -> cluster.step("n1"));
+        assertEquals(4, cluster.map().replicationFactor());
+        cluster.order(Orders::abort);
+        assertEquals(4, cluster.formed().rules().replicas(), "the greater quorums hold on the way back");
+        cluster.settle();
+        assertEquals(3, cluster.formed().rules().replicas());
+        assertEquals(3, cluster.map().replicationFactor());
+    }
+
+    @Test
+    void replacesAStewardWhoseSeatIsVacant() {
+        NodeId vacant = cluster.member("n1").node();
+        cluster.order((last, view) ->
+                Orders.renew(last, new Viewpoint(view.isReachable(), vacant::equals, view.addresses(), 0)));
+        assertEquals(
+                cluster.formed().nodes().subList(1, 4),
+                cluster.formed().stewards().nodes());
+    }
+
+    /// The rules in force are not what an operator wants to hear of while a plan or a draft replaces them.
+    @Test
+    void namesThePlanOrDraftThatStandsInTheWay() {
+        PlannedCluster three = new PlannedCluster(3, 3, 4);
+        assertEquals(
+                "that is how it is already",
+                Orders.nothingToChange(three.formed()).getMessage());
+        three.draft(three.replicas(1));
+        assertTrue(String.valueOf(Orders.nothingToChange(three.formed()).getMessage())
+                .contains("another change: replicas 1"));
+        three.order(Orders::commit);
+        PlanRefused running = assertThrows(PlanRefused.class, () -> Orders.requireNoPlan(three.formed()));
+        assertTrue(String.valueOf(running.getMessage()).contains("this one does: replicas 1"));
+
+        three.settle();
+        three.admit(three.applicant("n4", true));
+        PlanRefused joining = assertThrows(PlanRefused.class, () -> three.draft(new Change(Kind.JOIN, "n4", "")));
+        assertTrue(String.valueOf(joining.getMessage()).contains("gets its share by the plan that runs"));
+    }
+}

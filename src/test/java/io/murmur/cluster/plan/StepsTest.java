@@ -1,0 +1,173 @@
+package io.murmur.cluster.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
+import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.bootstrap.durable.Planning.Change;
+import io.murmur.cluster.bootstrap.durable.Planning.Kind;
+import io.murmur.cluster.bootstrap.durable.SettingsText;
+import io.murmur.cluster.ring.Moves;
+import io.murmur.machine.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// What nodes propose by themselves, and what they wait for.
+final class StepsTest {
+
+    private static final Moves.Done NOTHING = new Moves.Done(Map.of(), Map.of());
+    private static final Steps.Facts IDLE = new Steps.Facts(NOTHING, 0, Steps.Prefix.UNKNOWN);
+
+    private final PlannedCluster cluster = new PlannedCluster(4, 3, 64);
+
+    private Planning.Plan plan() {
+        return Objects.requireNonNull(cluster.formed().planning().plan());
+    }
+
+    @Test
+    void proposesNothingWithoutAPlanOrBeforeItsPartIsDone() {
+        assertFalse(cluster.step("n1"));
+        cluster.admit(cluster.applicant("n5", true));
+        assertTrue(cluster.step("n5", IDLE), "moves begin");
+        assertFalse(cluster.step("n5", IDLE));
+    }
+
+    @Test
+    void awaitsMoreUntilANodeHasCaughtUpInAllThatComesToIt() {
+        cluster.admit(cluster.applicant("n5", true));
+        NodeId joining = cluster.member("n5").node();
+        assertFalse(Steps.awaitsMore(cluster.formed(), joining, NOTHING), "nothing moves yet");
+
+        cluster.step("n5", IDLE);
+        Map<Integer, Long> caughtUp = new TreeMap<>();
+        Moves.Done done = new Moves.Done(caughtUp, Map.of());
+        for (int partition = 0; partition < 64; partition++) {
+            if (joining.equals(cluster.map().replicaSets().get(partition).catchingUp())) {
+                assertTrue(Steps.awaitsMore(cluster.formed(), joining, done));
+                caughtUp.put(partition, cluster.map().epochOf(partition));
+            }
+        }
+        assertFalse(Steps.awaitsMore(cluster.formed(), joining, done));
+        assertTrue(Steps.awaitsMore(cluster.formed(), cluster.member("n1").node(), NOTHING), "more will leave it");
+    }
+
+    @Test
+    void endsTheMovesUnderWayDuringAPauseAndBeginsNoOthers() {
+        cluster.admit(cluster.applicant("n5", true));
+        cluster.step("n5");
+        cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, true));
+        cluster.settle();
+        assertEquals(Moves.AT_ONCE, cluster.held("n5"));
+        assertEquals(plan().moves() - Moves.AT_ONCE, Moves.left(cluster.map(), plan().target()));
+
+        cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, false));
+        cluster.settle();
+        assertEquals(38.4, cluster.held("n5"), 1);
+    }
+
+    @Test
+    void takesALeavingNodeOutWhenItKeepsNothingInTheLastEpoch() {
+        cluster.commit(new Change(Kind.LEAVE, "n1", ""));
+        NodeId leaving = cluster.member("n1").node();
+        assertFalse(
+                cluster.step("n1", new Steps.Facts(NOTHING, cluster.formed().epoch(), Steps.Prefix.UNKNOWN)),
+                "it has replicas");
+        while (cluster.map().names(leaving)) {
+            Stream.of("n2", "n3", "n4", "n1").forEach(cluster::step);
+        }
+        long epoch = cluster.formed().epoch();
+        assertFalse(cluster.step("n2"), "nobody else takes it out");
+        assertFalse(cluster.step("n1", new Steps.Facts(NOTHING, epoch - 1, Steps.Prefix.UNKNOWN)));
+        assertTrue(cluster.step("n1", new Steps.Facts(NOTHING, epoch, Steps.Prefix.UNKNOWN)));
+        assertNull(cluster.formed().member("n1"));
+        assertFalse(Steps.isDue(cluster.formed()));
+    }
+
+    @Test
+    void putsRulesInForceWhenAllMembersHaveCaughtUp() {
+        cluster.commit(cluster.namespace("r"));
+        cluster.down.add("n4");
+        cluster.settle();
+        assertEquals(List.of(cluster.member("n4").node()), plan().awaited());
+        assertEquals("r", cluster.formed().reservedNamespace());
+        assertFalse(Steps.searches(cluster.formed(), cluster.member("n1").node()));
+
+        cluster.down.clear();
+        assertFalse(cluster.step("n4", IDLE));
+        cluster.prefix = Steps.Prefix.UNKNOWN;
+        cluster.settle();
+        assertEquals(PlannedCluster.SETTINGS, cluster.formed().rules().settings(), "the search has not ended");
+
+        cluster.prefix = Steps.Prefix.FREE;
+        cluster.settle();
+        assertEquals(
+                List.of("default", "r"),
+                SettingsText.namesIn(cluster.formed().rules().settings()));
+    }
+
+    /// The search asks replicas only, so it would miss a key that a substitute keeps for them.
+    @Test
+    void searchesForKeysOnlyWhenNoNodeKeepsSomeForOthers() {
+        // The first plan of a cluster reorders its lists, which would be a step as well.
+        cluster.carryOut(new Planning.Change(Planning.Kind.BALANCE, "", ""));
+        long before = cluster.formed().epoch();
+        cluster.commit(cluster.namespace("r"));
+        Map<Integer, Long> all = new TreeMap<>();
+        IntStream.range(0, cluster.map().partitions().count())
+                .forEach(partition -> all.put(partition, cluster.map().epochOf(partition)));
+        var done = new Moves.Done(all, all);
+        assertFalse(cluster.step("n1", new Steps.Facts(done, before, Steps.Prefix.UNKNOWN)));
+        assertTrue(cluster.step("n1", new Steps.Facts(done, cluster.formed().epoch(), Steps.Prefix.UNKNOWN)));
+    }
+
+    @Test
+    void addsNoNamespaceThatWouldHideKeys() {
+        cluster.prefix = Steps.Prefix.USED;
+        cluster.carryOut(cluster.namespace("r"));
+        assertEquals(PlannedCluster.SETTINGS, cluster.formed().rules().settings());
+        assertEquals(
+                "The last plan has failed: keys begin with \"r:\", so that namespace was not added.",
+                cluster.formed().planning().outcome());
+    }
+
+    @Test
+    void letsRowsBeDroppedThatAnAbortedPlanHasLeft() {
+        cluster.admit(cluster.applicant("n5", true));
+        IntStream.range(0, 3).forEach(_ -> cluster.step("n5"));
+        cluster.order(Orders::abort);
+        assertTrue(Steps.isDue(cluster.formed()));
+        cluster.settle();
+        assertFalse(Steps.isDue(cluster.formed()));
+        assertEquals(Moves.AT_ONCE, cluster.held("n5"));
+        assertEquals(State.ACTIVE, cluster.member("n5").state());
+    }
+
+    @Test
+    void changesAProtocolOnlyAfterAllMembersKnowOfItAndNoKeyWasFound() {
+        cluster.prefix = Steps.Prefix.USED;
+        cluster.carryOut(cluster.defaultWithLeader());
+        assertEquals(
+                "The last plan has failed: the namespace default has keys, so it was not changed.",
+                cluster.formed().planning().outcome());
+
+        cluster.prefix = Steps.Prefix.FREE;
+        cluster.down.add("n3");
+        cluster.carryOut(cluster.defaultWithLeader());
+        assertEquals("default", cluster.formed().reservedNamespace());
+        cluster.order(Orders::abort);
+        assertNull(cluster.formed().reservedNamespace());
+        assertEquals(PlannedCluster.SETTINGS, cluster.formed().rules().settings());
+
+        cluster.down.clear();
+        cluster.carryOut(cluster.defaultWithLeader());
+        assertEquals("default{protocol=raft}", cluster.formed().rules().settings());
+    }
+}

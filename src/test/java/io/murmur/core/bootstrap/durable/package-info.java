@@ -1,5 +1,0 @@
-/// Tests of the bootstrap records in a data directory.
-@NullMarked
-package io.murmur.core.bootstrap.durable;
-
-import org.jspecify.annotations.NullMarked;

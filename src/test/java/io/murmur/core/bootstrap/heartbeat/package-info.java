@@ -1,5 +1,0 @@
-/// Tests of heartbeats, and of the checks with which members accept them.
-@NullMarked
-package io.murmur.core.bootstrap.heartbeat;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Tests of what is judged of messages before a machine sees them.
-@NullMarked
-package io.murmur.core.operation.message;
-
-import org.jspecify.annotations.NullMarked;

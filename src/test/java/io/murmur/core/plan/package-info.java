@@ -1,5 +1,0 @@
-/// Tests of changes of a running cluster, from one epoch to the next.
-@NullMarked
-package io.murmur.core.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Small models of deleted keys and lost data. The tests visit every reachable state.
-@NullMarked
-package io.murmur.core.replica.model;
-
-import org.jspecify.annotations.NullMarked;

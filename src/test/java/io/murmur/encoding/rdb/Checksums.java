@@ -1,0 +1,13 @@
+package io.murmur.encoding.rdb;
+
+import java.nio.ByteBuffer;
+
+/// Gives a payload that a test has changed the right checksum.
+public final class Checksums {
+    private Checksums() {}
+
+    public static void sign(byte[] dump) {
+        int end = dump.length - Long.BYTES;
+        ByteBuffer.wrap(dump).putLong(end, Long.reverseBytes(Crc64.of(dump, end)));
+    }
+}

@@ -1,0 +1,74 @@
+package io.murmur.leaderless.antientropy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Announcements get rare where everybody agrees, and only there.
+final class AnnouncePaceTest {
+
+    private static final NodeId A = new NodeId(1);
+    private static final NodeId B = new NodeId(2);
+    private static final long TICK_MILLIS = 100;
+
+    private final AnnouncePace pace = new AnnouncePace(1_000);
+    private long millis;
+    private long changes;
+
+    @BeforeEach
+    void begin() {
+        pace.begin(0, now());
+    }
+
+    private Now now() {
+        return new Now(millis * 1_000_000, 0);
+    }
+
+    /// At which seconds one was due.
+    private List<Long> turnsUntil(long seconds) {
+        List<Long> turns = new ArrayList<>();
+        for (; millis <= seconds * 1_000; millis += TICK_MILLIS) {
+            if (pace.takeTurn(changes, List.of(A, B), now())) {
+                turns.add(millis / 1_000);
+            }
+        }
+        return turns;
+    }
+
+    @Test
+    void comeEachIntervalWhileSomebodyWasNotHeardToAgree() {
+        pace.agrees(A);
+        assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), turnsUntil(5));
+    }
+
+    @Test
+    void getRareWhereAllAgree() {
+        pace.agrees(A);
+        pace.agrees(B);
+        assertEquals(List.of(0L, 2L, 6L, 14L, 22L, 30L), turnsUntil(30));
+    }
+
+    @Test
+    void comeOftenAgainSinceAReplicaHasChanged() {
+        pace.agrees(A);
+        pace.agrees(B);
+        turnsUntil(15);
+        changes++;
+        assertEquals(List.of(16L, 17L, 18L), turnsUntil(19));
+    }
+
+    @Test
+    void comeOftenAgainSinceSomebodyDiffers() {
+        pace.agrees(A);
+        pace.agrees(B);
+        turnsUntil(15);
+        pace.differs(now());
+        pace.agrees(A);
+        assertEquals(List.of(16L, 17L, 18L), turnsUntil(19));
+    }
+}

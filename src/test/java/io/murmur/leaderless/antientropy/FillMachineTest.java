@@ -1,0 +1,99 @@
+package io.murmur.leaderless.antientropy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.TestNamespace;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.Move;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Output;
+import io.murmur.machine.RecordedOutputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.dialogue.DialogueTable;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/// With how many replicas a node catches up before a move goes on.
+class FillMachineTest {
+
+    private static final NodeId A = new NodeId(0xA);
+    private static final NodeId B = new NodeId(0xB);
+    private static final NodeId C = new NodeId(0xC);
+
+    /// Three replicas become two. A write that B and C have acknowledged would be left on B alone.
+    @Test
+    void replicaThatStaysFetchesWhatItMayHaveMissed() {
+        FillMachine careful = tickedInJointStage(Safeguards.ALL);
+        assertEquals(C, careful.peer());
+        assertEquals(Map.of(), careful.caughtUp());
+        assertEquals(
+                Map.of(0, 3L),
+                tickedInJointStage(Safeguards.without(Safeguard.FILL_FROM_ENOUGH))
+                        .caughtUp());
+    }
+
+    /// With W = 1 it needs both others. It has caught up with C when B, which never answered, is declared lost.
+    @Test
+    void goesOnWhenTheOneThatItStillNeedsIsDeclaredLost() {
+        ClusterState cluster = inJointStage(node -> !node.equals(B));
+        FillMachine machine = machine(1, Safeguards.ALL);
+        run(machine, new FillMachine.Input.Ticked(0, false), cluster);
+        assertEquals(Map.of(), machine.caughtUp());
+
+        run(machine, new FillMachine.Input.Ticked(0, false), cluster.under(cluster.partitionMap(), Set.of(B)));
+        assertEquals(Map.of(0, 3L), machine.caughtUp());
+    }
+
+    /// Answers all questions as nodes do that hold nothing.
+    private static void run(FillMachine machine, FillMachine.Input input, ClusterState cluster) {
+        RecordedOutputs<ExchangeNotice> out = new RecordedOutputs<>();
+        machine.on(input, cluster, new Now(0, 0), out);
+        for (Output<ExchangeNotice> output : out.drain()) {
+            if (output instanceof Output.Send<ExchangeNotice>(var to, SyncRequest request, _)) {
+                SyncReply reply = request instanceof SyncRequest.ShowClocks
+                        ? new SyncReply.ClocksShown(
+                                request.correlation(), List.of(new ReplicaClock(0, 3, 0, 0, new PartitionClock())))
+                        : new SyncReply.MissingSent(
+                                request.correlation(),
+                                List.of(),
+                                List.of(new SyncReply.Looked(0, 0, new PartitionClock(), true, true)));
+                run(machine, new FillMachine.Input.Answered(to, reply), cluster);
+            }
+        }
+    }
+
+    private static ClusterState inJointStage(Predicate<NodeId> isReachable) {
+        var joint = new PartitionMap.ReplicaSet(3, List.of(A, B, C), new Move(Move.Stage.JOINT, 2, null, C));
+        return TestCluster.of(A, new PartitionMap(3, new Partitions(1), List.of(joint)), isReachable);
+    }
+
+    private static FillMachine machine(int writeQuorum, Safeguards safeguards) {
+        return new FillMachine(
+                new ExchangeSettings(500, 150, 200, 4, 256, 1 << 20, 3_000, 64, 256, safeguards),
+                new Namespaces(TestNamespace.active("default", writeQuorum, 2), List.of()),
+                new DialogueTable(1));
+    }
+
+    private static FillMachine tickedInJointStage(Safeguards safeguards) {
+        FillMachine machine = machine(2, safeguards);
+        machine.on(
+                new FillMachine.Input.Ticked(0, false),
+                inJointStage(_ -> true),
+                new Now(0, 0),
+                new RecordedOutputs<>());
+        return machine;
+    }
+}

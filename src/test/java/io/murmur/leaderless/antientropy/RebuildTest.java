@@ -1,0 +1,133 @@
+package io.murmur.leaderless.antientropy;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.cluster.ring.Planner;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// A data directory that lost data is whole when enough others have held the same, partition by partition.
+class RebuildTest {
+
+    private static final NodeId SELF = new NodeId(1);
+    private static final NodeId B = new NodeId(2);
+    private static final NodeId C = new NodeId(3);
+    private static final PartitionMap THREE = Planner.first(List.of(SELF, B, C), new Partitions(2), 3);
+
+    private static final ClusterState CLUSTER = ClusterState.of(SELF, THREE);
+
+    private static ExchangeNotice.Agreed agreed(NodeId peer, Integer... partitions) {
+        return new ExchangeNotice.Agreed(peer, List.of(partitions));
+    }
+
+    /// @param isEnough whether no further peer has to be asked
+    private static ExchangeNotice.PurgedRemoved weeded(NodeId peer, boolean isEnough, Integer... partitions) {
+        return new ExchangeNotice.PurgedRemoved(peer, List.of(partitions), isEnough ? List.of(partitions) : List.of());
+    }
+
+    @Test
+    void twoOthersOfThreeMustAgreeWhenWritesNeedTwo() {
+        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
+        bootstrap.note(agreed(B, 0, 1));
+        bootstrap.note(agreed(B, 0, 1));
+        assertFalse(bootstrap.isDone(CLUSTER));
+        bootstrap.note(agreed(C, 0));
+        assertFalse(bootstrap.isDone(CLUSTER));
+        bootstrap.note(agreed(C, 1, 7));
+        assertTrue(bootstrap.isDone(CLUSTER));
+    }
+
+    /// What only this node has keeps them from being equal, and the others may not fetch it yet.
+    @Test
+    void catchingUpAndCleanupIsEnough() {
+        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
+        bootstrap.note(weeded(B, false, 0, 1));
+        bootstrap.note(new ExchangeNotice.Ended(C, 2));
+        bootstrap.note(weeded(C, true, 0));
+        bootstrap.note(agreed(C, 1));
+        assertTrue(bootstrap.isDone(CLUSTER));
+    }
+
+    /// It may hold what the others have purged.
+    @Test
+    void catchingUpAloneIsNotEnough() {
+        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
+        Rebuild careless = Rebuild.of(() -> 2, Safeguards.without(Safeguard.WEED_AFTER_LOSS));
+        for (Rebuild each : List.of(bootstrap, careless)) {
+            each.note(new ExchangeNotice.CaughtUp(B, List.of(0, 1)));
+            each.note(new ExchangeNotice.CaughtUp(C, List.of(0, 1)));
+        }
+        assertFalse(bootstrap.isDone(CLUSTER));
+        assertTrue(careless.isDone(CLUSTER));
+    }
+
+    /// What B has seen go was kept, since C had to say so, too. Then W rises, and B alone would be enough.
+    @Test
+    void quorumThatChangesMeanwhileTakesAnotherCleanup() {
+        Rebuild careful = Rebuild.of(() -> 3, Safeguards.ALL);
+        Rebuild careless = Rebuild.of(() -> 3, Safeguards.without(Safeguard.WEED_WITH_ENOUGH));
+        List.of(careful, careless).forEach(each -> each.note(weeded(B, false, 0, 1)));
+        assertFalse(careful.isDone(CLUSTER));
+        assertTrue(careless.isDone(CLUSTER));
+
+        careful.note(weeded(B, true, 0, 1));
+        assertTrue(careful.isDone(CLUSTER));
+    }
+
+    @Test
+    void oneOtherIsEnoughWhenWritesNeedAll() {
+        Rebuild bootstrap = Rebuild.of(() -> 3, Safeguards.ALL);
+        bootstrap.note(agreed(C, 0, 1));
+        assertTrue(bootstrap.isDone(CLUSTER));
+    }
+
+    @Test
+    void noMoreThanTheOthersThereAre() {
+        Rebuild bootstrap = Rebuild.of(() -> 1, Safeguards.ALL);
+        bootstrap.note(agreed(C, 0, 1));
+        assertFalse(bootstrap.isDone(CLUSTER));
+        bootstrap.note(agreed(B, 0, 1));
+        assertTrue(bootstrap.isDone(CLUSTER));
+    }
+
+    @Test
+    void aNodeThatIsAloneHasNobodyToAsk() {
+        PartitionMap alone = Planner.first(List.of(SELF), new Partitions(2), 1);
+        assertTrue(Rebuild.of(() -> 1, Safeguards.ALL).isDone(ClusterState.of(SELF, alone)));
+    }
+
+    @Test
+    void theSwitchMakesOneEnough() {
+        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.without(Safeguard.BOOTSTRAP_FROM_ENOUGH));
+        bootstrap.note(agreed(B, 0, 1));
+        assertTrue(bootstrap.isDone(CLUSTER));
+    }
+
+    /// The others may lack data themselves: what clocks do not tell of is found only where they agree.
+    @Test
+    void whoIsLeftWaitsForAllThatAreLeft() {
+        Rebuild bootstrap = Rebuild.among(Set.of(SELF, B, C), C::equals, Safeguards.ALL);
+        Rebuild careless = Rebuild.among(Set.of(B, C), C::equals, Safeguards.without(Safeguard.RECOVER_FROM_ALL));
+        for (Rebuild each : List.of(bootstrap, careless)) {
+            each.note(weeded(B, true, 0, 1));
+            each.note(weeded(C, true, 0, 1));
+        }
+        assertFalse(bootstrap.isDone(CLUSTER));
+        assertTrue(careless.isDone(CLUSTER));
+        bootstrap.note(agreed(B, 0, 1));
+        assertTrue(bootstrap.isDone(CLUSTER));
+    }
+
+    @Test
+    void whoIsLeftAloneHasNobodyToWaitFor() {
+        assertTrue(Rebuild.among(Set.of(SELF), _ -> true, Safeguards.ALL).isDone(CLUSTER));
+    }
+}

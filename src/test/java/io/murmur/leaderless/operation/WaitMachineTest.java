@@ -1,0 +1,101 @@
+package io.murmur.leaderless.operation;
+
+import static io.murmur.leaderless.operation.OperationHarness.A;
+import static io.murmur.leaderless.operation.OperationHarness.B;
+import static io.murmur.leaderless.operation.OperationHarness.C;
+import static io.murmur.leaderless.operation.OperationHarness.CORRELATION;
+import static io.murmur.leaderless.operation.OperationHarness.answered;
+import static io.murmur.leaderless.operation.OperationHarness.asked;
+import static io.murmur.leaderless.operation.OperationHarness.dot;
+import static io.murmur.leaderless.operation.OperationHarness.receivers;
+import static io.murmur.leaderless.operation.OperationHarness.routing;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.ObjectDigest;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.Output;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// How many replicas hold what was written, by inputs and outputs; N = 3, and the client waits 1000 ms at most.
+class WaitMachineTest {
+
+    private static final VersionVector WRITTEN = VersionVector.of(dot(B, 5));
+    private static final ReplicaReply HOLDS = new ReplicaReply.Held(CORRELATION, StoredObject.ABSENT);
+    private static final ReplicaReply BEHIND = new ReplicaReply.HeldBehind(CORRELATION, StoredObject.ABSENT);
+
+    private final OperationHarness stand = new OperationHarness();
+
+    private List<Output<Outcome>> confirm(int replicas, int waitMillis) {
+        var wanted = new ClientOperation.Confirm(5, WRITTEN, replicas, waitMillis);
+        return stand.begin(new WaitMachine(stand.target(), OperationHarness.ticket(), wanted, OperationHarness.LIMITS));
+    }
+
+    private static List<Output<Outcome>> counted(int replicas) {
+        return List.of(answered(new Outcome.Counted(replicas)));
+    }
+
+    @Test
+    void asksAllReplicasAndAnswersWhenSoManyHoldIt() {
+        var question = new ReplicaRequest.ReadAfter(routing(0), Key.of(""), 0, WRITTEN);
+        assertEquals(
+                List.of(asked(A, question, 1000), asked(B, question, 1000), asked(C, question, 1000)), confirm(2, 500));
+        assertEquals(List.of(), stand.reply(B, HOLDS));
+        assertEquals(List.of(), stand.reply(B, HOLDS), "a replica counts once");
+        assertEquals(List.of(), stand.reply(C, BEHIND));
+        var large = new ReplicaReply.HeldDigest(CORRELATION, ObjectDigest.of(OperationHarness.object(A, 1, "v")));
+        assertEquals(counted(2), stand.reply(A, large));
+        assertEquals(List.of(), stand.reply(C, HOLDS));
+        assertTrue(stand.isDone());
+    }
+
+    /// What was written just now is on its way: who is behind is asked again soon, later more rarely.
+    @Test
+    void asksThoseThatAreBehindAgain() {
+        confirm(3, 1000);
+        stand.reply(A, HOLDS);
+        stand.reply(B, BEHIND);
+        stand.reply(C, new ReplicaReply.Refused(CORRELATION, Refusal.BOOTSTRAPPING));
+        assertEquals(List.of(), stand.afterMillis(19));
+        assertEquals(List.of(B, C), receivers(stand.afterMillis(1)));
+        stand.reply(B, HOLDS);
+        assertEquals(List.of(), stand.afterMillis(39));
+        assertEquals(List.of(C), receivers(stand.afterMillis(1)));
+        assertEquals(counted(3), stand.reply(C, HOLDS));
+    }
+
+    @Test
+    void saysHowManyHoldItWhenTheTimeIsOver() {
+        confirm(3, 500);
+        stand.reply(A, HOLDS);
+        stand.reply(B, BEHIND);
+        stand.afterMillis(499);
+        assertFalse(stand.isDone());
+        assertEquals(counted(1), stand.afterMillis(1));
+        assertEquals(List.of(), stand.afterMillis(500));
+    }
+
+    @Test
+    void waitsNoLongerThanItsClient() {
+        confirm(3, Integer.MAX_VALUE);
+        stand.afterMillis(999);
+        assertEquals(counted(0), stand.afterMillis(1));
+    }
+
+    @Test
+    void moreThanAllReplicasAreNotWaitedFor() {
+        confirm(9, 500);
+        stand.reply(A, HOLDS);
+        stand.reply(B, HOLDS);
+        assertEquals(counted(3), stand.reply(C, HOLDS));
+    }
+}

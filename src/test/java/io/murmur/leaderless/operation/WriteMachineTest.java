@@ -1,0 +1,550 @@
+package io.murmur.leaderless.operation;
+
+import static io.murmur.leaderless.operation.OperationHarness.A;
+import static io.murmur.leaderless.operation.OperationHarness.B;
+import static io.murmur.leaderless.operation.OperationHarness.C;
+import static io.murmur.leaderless.operation.OperationHarness.CORRELATION;
+import static io.murmur.leaderless.operation.OperationHarness.KEY;
+import static io.murmur.leaderless.operation.OperationHarness.answered;
+import static io.murmur.leaderless.operation.OperationHarness.asked;
+import static io.murmur.leaderless.operation.OperationHarness.dot;
+import static io.murmur.leaderless.operation.OperationHarness.failed;
+import static io.murmur.leaderless.operation.OperationHarness.merge;
+import static io.murmur.leaderless.operation.OperationHarness.object;
+import static io.murmur.leaderless.operation.OperationHarness.receivers;
+import static io.murmur.leaderless.operation.OperationHarness.routing;
+import static io.murmur.leaderless.operation.OperationHarness.sent;
+import static io.murmur.leaderless.operation.OperationHarness.stored;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.leaderless.operation.message.AttemptCount;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.PeerMessage;
+import io.murmur.leaderless.operation.quorum.Level;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaReply.Memory;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.ObjectMerge;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/// One write by inputs and outputs; N = 3, W = R = 2.
+class WriteMachineTest {
+
+    private static final int FIRST = 0;
+    private static final int SUPERSEDE = 1;
+    private static final int RECALL = 2;
+    private static final OperationId OPERATION = OperationHarness.operation(1);
+    private static final StoredObject WRITTEN = object(A, 1, "v");
+
+    private final OperationHarness stand = new OperationHarness();
+
+    private void begin(@Nullable VersionVector context, boolean repetition) {
+        stand.begin(machine(context, repetition));
+    }
+
+    private WriteMachine machine(@Nullable VersionVector context, boolean repetition) {
+        var put = new ClientOperation.Put(
+                KEY,
+                Mutation.set(Value.of("v")),
+                context == null ? null : CausalPast.of(context),
+                OPERATION,
+                repetition ? AttemptCount.AGAIN : AttemptCount.FIRST,
+                0);
+        return new WriteMachine(
+                stand.target(), OperationHarness.ticket(), put, new Level(2, 2), OperationHarness.SETTINGS);
+    }
+
+    private static ReplicaRequest create(int phase, @Nullable VersionVector context, Attempt attempt) {
+        return new ReplicaRequest.CreateEvent(
+                routing(phase),
+                KEY,
+                Mutation.set(Value.of("v")),
+                context == null ? null : CausalPast.of(context),
+                OPERATION,
+                attempt);
+    }
+
+    private static ReplicaReply created(int phase, StoredObject object, boolean existed) {
+        return new ReplicaReply.EventCreated(
+                CORRELATION | phase,
+                object,
+                List.of(object.siblings().getFirst().dot()),
+                existed);
+    }
+
+    private static ReplicaReply beyond(int phase, VersionVector context) {
+        return new ReplicaReply.Stored(CORRELATION | phase, StoredObject.of(context, List.of()));
+    }
+
+    private static ReplicaReply refused(int phase, Refusal reason) {
+        return new ReplicaReply.Refused(CORRELATION | phase, reason);
+    }
+
+    @Test
+    void asksItsOwnReplicaToCreateThenSendsToTheOthersThenAnswersAfterW() {
+        assertEquals(List.of(asked(A, create(FIRST, null, Attempt.FIRST), 1000)), stand.begin(machine(null, false)));
+        ReplicaRequest frame = merge(FIRST, WRITTEN, dot(A, 1));
+        assertEquals(List.of(sent(B, frame), sent(C, frame)), stand.reply(A, created(FIRST, WRITTEN, true)));
+        assertEquals(List.of(), stand.reply(A, stored(FIRST)));
+        assertFalse(stand.isDone());
+        assertEquals(
+                List.of(answered(new Outcome.Written(CausalPast.of(WRITTEN.context()), true))),
+                stand.reply(C, stored(FIRST)));
+        assertTrue(stand.isDone());
+        assertEquals(List.of(), stand.reply(B, stored(FIRST)));
+        assertEquals(List.of(), stand.afterMillis(2000));
+    }
+
+    /// Two deletes may both miss a value that others hold: their replica finds it for one of them.
+    @Test
+    void aDeleteTakesInWhatOthersHoldBeforeItSupersedesThat() {
+        var put = new ClientOperation.Put(KEY, new Mutation.Delete(), null, OPERATION, AttemptCount.ONLY, 0);
+        stand.begin(new WriteMachine(
+                stand.target(), OperationHarness.ticket(), put, new Level(2, 2), OperationHarness.SETTINGS));
+        StoredObject deleted =
+                StoredObject.of(VersionVector.of(dot(A, 1)), List.of(new Sibling(dot(A, 1), 1_001, OPERATION, null)));
+        stand.reply(A, created(FIRST, deleted, false));
+        stand.reply(A, stored(FIRST));
+        StoredObject theirs = object(B, 4, "v");
+        CausalPast past = deleted.past().merge(theirs.past());
+        var again = new ReplicaRequest.CreateEvent(
+                routing(SUPERSEDE), KEY, new Mutation.Delete(), past, OPERATION, Attempt.SUPERSEDE);
+        assertEquals(
+                List.of(sent(A, merge(FIRST, theirs)), asked(A, again, 1000)),
+                stand.reply(B, new ReplicaReply.Stored(CORRELATION | FIRST, theirs)));
+        StoredObject gone = StoredObject.of(
+                past.context().with(dot(A, 2)), List.of(new Sibling(dot(A, 2), 1_002, OPERATION, null)));
+        stand.reply(A, created(SUPERSEDE, gone, true));
+        stand.reply(A, stored(SUPERSEDE));
+        assertEquals(List.of(answered(new Outcome.Written(gone.past(), true))), stand.reply(B, stored(SUPERSEDE)));
+    }
+
+    @Test
+    void countsEachReplicaOnceAndStrangersNever() {
+        begin(null, false);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        assertEquals(List.of(), stand.reply(B, stored(FIRST)));
+        assertEquals(List.of(), stand.reply(B, stored(FIRST)));
+        assertEquals(List.of(), stand.reply(new NodeId(0xD), stored(FIRST)));
+        assertEquals(List.of(), stand.reply(C, stored(SUPERSEDE)));
+        assertFalse(stand.isDone());
+    }
+
+    @Test
+    void passesTheContextOfTheClientOn() {
+        VersionVector context = VersionVector.of(dot(B, 4));
+        assertEquals(
+                List.of(asked(A, create(FIRST, context, Attempt.FIRST), 1000)), stand.begin(machine(context, false)));
+    }
+
+    @Test
+    void supersedesUnderASecondDotWhatReplicasHeldBeyondAPlainWrite() {
+        begin(null, false);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        stand.reply(A, stored(FIRST));
+        VersionVector held = VersionVector.of(dot(B, 8)).with(dot(C, 2));
+        VersionVector all = held.merge(WRITTEN.context());
+        assertEquals(
+                List.of(asked(A, create(SUPERSEDE, all, Attempt.SUPERSEDE), 1000)),
+                stand.reply(B, beyond(FIRST, held)));
+        StoredObject second = StoredObject.of(all.with(dot(A, 2)), List.of(OperationHarness.sibling(dot(A, 2), "v")));
+        ReplicaRequest frame = merge(SUPERSEDE, second, dot(A, 2));
+        assertEquals(List.of(sent(B, frame), sent(C, frame)), stand.reply(A, created(SUPERSEDE, second, true)));
+        // The acknowledgements of the first round count no more, and late ones say nothing.
+        assertEquals(List.of(), stand.reply(C, stored(FIRST)));
+        assertEquals(List.of(), stand.reply(A, stored(SUPERSEDE)));
+        // One round is enough: what shows up now was not acknowledged before this write began.
+        assertEquals(
+                List.of(answered(new Outcome.Written(CausalPast.of(second.context()), true))),
+                stand.reply(C, beyond(SUPERSEDE, VersionVector.of(dot(C, 9)))));
+    }
+
+    @Test
+    void aWriteWithContextSupersedesOnlyWhatItKnew() {
+        begin(VersionVector.EMPTY, false);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        stand.reply(A, stored(FIRST));
+        assertEquals(
+                List.of(answered(new Outcome.Written(CausalPast.of(WRITTEN.context()), false))),
+                stand.reply(B, beyond(FIRST, VersionVector.of(dot(B, 8)))));
+    }
+
+    @Test
+    void sendsAgainToThoseWhoDidNotAcknowledge() {
+        begin(null, false);
+        assertEquals(List.of(), stand.afterMillis(100));
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        stand.reply(B, stored(FIRST));
+        assertEquals(List.of(), stand.afterMillis(199));
+        assertEquals(List.of(sent(C, merge(FIRST, WRITTEN, dot(A, 1)))), stand.afterMillis(1));
+        assertEquals(List.of(), stand.afterMillis(199));
+        assertEquals(List.of(C), receivers(stand.afterMillis(1)));
+    }
+
+    @Test
+    void doesNotCreateTwiceHoweverLongTheReplicaTakes() {
+        begin(null, false);
+        for (int i = 0; i < 4; i++) {
+            assertEquals(List.of(), stand.afterMillis(200));
+        }
+        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.afterMillis(200));
+    }
+
+    @Test
+    void isUnknownAtTheDeadline() {
+        begin(null, false);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        stand.reply(A, stored(FIRST));
+        assertEquals(List.of(B, C), receivers(stand.afterMillis(999)));
+        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.afterMillis(1));
+        assertEquals(List.of(), stand.reply(B, stored(FIRST)));
+    }
+
+    @Test
+    void aRefusedCreateWasSurelyNotExecuted() {
+        for (Refusal reason : Refusal.values()) {
+            OperationHarness fresh = new OperationHarness();
+            WriteMachine machine = machine(null, false);
+            fresh.begin(machine);
+            Failure failure = Failure.ofCreate(reason);
+            boolean isForwarded = failure.isOfOneNode();
+            if (failure.isOfWhatIsShown()) {
+                continue; // DoubtedRefusalTest has these.
+            }
+            assertEquals(isForwarded ? List.of() : List.of(failed(failure)), fresh.reply(A, refused(FIRST, reason)));
+            assertEquals(isForwarded ? failure : null, machine.refusedHere());
+            assertTrue(machine.isDone());
+        }
+    }
+
+    @Test
+    void waitsForTheNextEpochWhenItsOwnReplicaHasAnother() {
+        WriteMachine machine = machine(null, false);
+        stand.begin(machine);
+        assertFalse(machine.mayGoOnAnew(), "the replica may still create an event");
+        assertEquals(List.of(), stand.reply(A, new ReplicaReply.StaleEpoch(CORRELATION, 5, 8)));
+        assertFalse(machine.isDone());
+        assertFalse(machine.hasEvent());
+        assertTrue(machine.mayGoOnAnew());
+    }
+
+    @Test
+    void aRefusedSecondCreateIsUnknown() {
+        begin(null, false);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        stand.reply(A, stored(FIRST));
+        stand.reply(B, beyond(FIRST, VersionVector.of(dot(B, 8))));
+        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(A, refused(SUPERSEDE, Refusal.DISK_FULL)));
+    }
+
+    /// Somebody said in between when it ends: that is no other value.
+    @Test
+    void aRepetitionLeavesAnExpiryBesideItAlone() {
+        begin(null, true);
+        Sibling expiry = new Sibling(
+                dot(B, 9), 2_000, OperationHarness.operation(88), null, new Expiry(9_000, 1_000, WRITTEN.context()));
+        StoredObject both = new ObjectMerge(Safeguards.ALL).expire(WRITTEN, expiry, 0);
+        for (NodeId replica : List.of(A, B)) {
+            stand.reply(replica, new ReplicaReply.Recalled(CORRELATION | RECALL, ReplicaReply.Memory.SEEN, both));
+        }
+        assertEquals(List.of(), stand.reply(A, stored(RECALL)));
+        assertEquals(
+                List.of(answered(new Outcome.Written(CausalPast.of(both.context()), true))),
+                stand.reply(B, stored(RECALL)));
+    }
+
+    /// It was said of an earlier value, perhaps before this write began.
+    @Test
+    void aRepetitionSupersedesAnExpiryOfAValueThatIsGone() {
+        begin(null, true);
+        Dot gone = dot(C, 3);
+        Sibling expiry = new Sibling(
+                dot(B, 9),
+                2_000,
+                OperationHarness.operation(88),
+                null,
+                new Expiry(9_000, 1_000, VersionVector.of(gone)));
+        VersionVector known = WRITTEN.context().with(gone).with(expiry.dot());
+        StoredObject both = StoredObject.of(known, List.of(WRITTEN.siblings().getFirst(), expiry));
+        for (NodeId replica : List.of(A, B)) {
+            stand.reply(replica, new ReplicaReply.Recalled(CORRELATION | RECALL, ReplicaReply.Memory.SEEN, both));
+        }
+        assertEquals(List.of(), stand.reply(A, stored(RECALL)));
+        assertEquals(
+                List.of(asked(A, create(SUPERSEDE, known, Attempt.SUPERSEDE), 1000)), stand.reply(B, stored(RECALL)));
+    }
+
+    /// Who reads at a majority may have been shown it by two that this node is none of.
+    @Test
+    void aRepetitionAsksMoreThanItselfHoweverManyItsLevelReaches() {
+        ClientOperation.Put put =
+                new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, AttemptCount.AGAIN, 3);
+        Level all = new Level(3, 3);
+        stand.begin(new WriteMachine(stand.target(), OperationHarness.ticket(), put, all, OperationHarness.SETTINGS));
+        assertEquals(List.of(), stand.reply(A, recalled(Memory.NEVER, StoredObject.ABSENT)));
+        assertEquals(
+                List.of(B, C),
+                receivers(stand.reply(B, recalled(Memory.SEEN, WRITTEN))).stream()
+                        .filter(to -> !to.equals(A))
+                        .toList());
+    }
+
+    @Test
+    void aPassiveWriteIsSentToNobody() {
+        var put = new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, AttemptCount.FIRST, 0);
+        Level passive = new Level(1, 1, ConflictRule.SIBLINGS, false);
+        stand.begin(
+                new WriteMachine(stand.target(), OperationHarness.ticket(), put, passive, OperationHarness.SETTINGS));
+        assertEquals(List.of(), stand.reply(A, created(FIRST, WRITTEN, false)));
+        assertEquals(List.of(), stand.afterMillis(200));
+        assertEquals(
+                List.of(answered(new Outcome.Written(CausalPast.of(WRITTEN.context()), false))),
+                stand.reply(A, stored(FIRST)));
+    }
+
+    @Test
+    void asksAnOverloadedReplicaAgain() {
+        begin(null, false);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        stand.reply(A, stored(FIRST));
+        assertEquals(List.of(), stand.reply(B, refused(FIRST, Refusal.OVERLOADED)));
+        assertEquals(List.of(), stand.reply(C, refused(FIRST, Refusal.OVERLOADED)));
+        assertEquals(List.of(B, C), receivers(stand.afterMillis(200)));
+        assertEquals(
+                List.of(answered(new Outcome.Written(CausalPast.of(WRITTEN.context()), false))),
+                stand.reply(C, stored(FIRST)));
+    }
+
+    @Test
+    void isUnknownAsSoonAsWCannotBeReached() {
+        begin(null, false);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        assertEquals(List.of(), stand.reply(B, refused(FIRST, Refusal.DISK_FULL)));
+        assertEquals(List.of(), stand.reply(B, refused(FIRST, Refusal.DISK_FULL)));
+        assertEquals(List.of(), stand.reply(C, new ReplicaReply.StaleEpoch(CORRELATION, 5, 8)), "it may yet agree");
+        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(C, refused(FIRST, Refusal.DISK_FULL)));
+    }
+
+    /// They have purged what this node still holds beside it; an exchange tells them.
+    @Test
+    void offersAgainWhatReplicasHaveSeenBefore() {
+        begin(VersionVector.EMPTY, false);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        stand.reply(A, stored(FIRST));
+        assertEquals(List.of(), stand.reply(B, refused(FIRST, Refusal.SEEN_BEFORE)));
+        assertEquals(List.of(), stand.reply(C, refused(FIRST, Refusal.SEEN_BEFORE)));
+        assertEquals(List.of(B, C), receivers(stand.afterMillis(200)));
+        assertEquals(
+                List.of(answered(new Outcome.Written(CausalPast.of(WRITTEN.context()), false))),
+                stand.reply(B, stored(FIRST)));
+    }
+
+    @Test
+    void oneRefusalOfThreeIsNoReasonToFail() {
+        begin(null, false);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        stand.reply(B, refused(FIRST, Refusal.BOOTSTRAPPING));
+        stand.reply(A, stored(FIRST));
+        assertEquals(
+                List.of(answered(new Outcome.Written(CausalPast.of(WRITTEN.context()), false))),
+                stand.reply(C, stored(FIRST)));
+    }
+
+    @Test
+    void whatTheOwnReplicaHadDoneBeforeIsMadeDurableOnW() {
+        begin(null, false);
+        ReplicaRequest frame = merge(FIRST, WRITTEN);
+        assertEquals(
+                List.of(sent(B, frame), sent(C, frame)),
+                stand.reply(A, new ReplicaReply.Repeated(CORRELATION, WRITTEN, true)));
+        assertEquals(
+                List.of(answered(new Outcome.Written(CausalPast.of(WRITTEN.context()), true))),
+                stand.reply(B, stored(FIRST)));
+    }
+
+    private static ReplicaReply recalled(Memory memory, StoredObject object) {
+        return new ReplicaReply.Recalled(CORRELATION | RECALL, memory, object);
+    }
+
+    @Test
+    void aRepetitionIsLookedUpBeforeItIsCarriedOut() {
+        ReplicaRequest recall = new ReplicaRequest.Recall(routing(RECALL), KEY, OPERATION);
+        assertEquals(
+                List.of(asked(A, recall, 1000), asked(B, recall, 1000), asked(C, recall, 1000)),
+                stand.begin(machine(null, true)));
+        assertEquals(List.of(), stand.reply(A, recalled(Memory.NEVER, StoredObject.ABSENT)));
+        assertEquals(List.of(), stand.reply(A, recalled(Memory.NEVER, StoredObject.ABSENT)));
+        assertEquals(
+                List.of(asked(A, create(FIRST, null, Attempt.FIRST), 1000)),
+                stand.reply(B, recalled(Memory.NEVER, object(C, 3, "other"))));
+        assertEquals(List.of(), stand.reply(C, recalled(Memory.SEEN, WRITTEN)));
+    }
+
+    @Test
+    void asksForMemoriesAgain() {
+        begin(null, true);
+        stand.reply(B, recalled(Memory.NEVER, StoredObject.ABSENT));
+        assertEquals(List.of(A, C), receivers(stand.afterMillis(200)));
+    }
+
+    @Test
+    void aRepetitionThatOneReplicaRemembersIsMadeDurableInstead() {
+        begin(null, true);
+        stand.reply(B, recalled(Memory.SEEN, WRITTEN));
+        ReplicaRequest frame = merge(RECALL, WRITTEN);
+        assertEquals(
+                List.of(sent(B, frame), sent(C, frame), sent(A, frame)),
+                stand.reply(C, recalled(Memory.NEVER, StoredObject.ABSENT)));
+        stand.reply(C, stored(RECALL));
+        assertEquals(
+                List.of(answered(new Outcome.Written(CausalPast.of(WRITTEN.context()), true))),
+                stand.reply(B, stored(RECALL)));
+    }
+
+    @Test
+    void aRepetitionMakesUpForTheSupersedeRoundItsFirstTryMissed() {
+        begin(null, true);
+        StoredObject both = StoredObject.of(
+                VersionVector.of(dot(A, 1)).with(dot(B, 8)),
+                List.of(OperationHarness.sibling(dot(A, 1), "v"), OperationHarness.sibling(dot(B, 8), "old")));
+        stand.reply(B, recalled(Memory.SEEN, both));
+        stand.reply(C, recalled(Memory.SEEN, WRITTEN));
+        stand.reply(B, stored(RECALL));
+        assertEquals(
+                List.of(asked(A, create(SUPERSEDE, both.context(), Attempt.SUPERSEDE), 1000)),
+                stand.reply(A, stored(RECALL)));
+    }
+
+    /// The event was superseded by one of two that stand beside each other: nobody can tell what the round
+    /// should have superseded.
+    @Test
+    void aRepetitionWhoseEventIsGoneBesideSiblingsIsUnknown() {
+        begin(null, true);
+        StoredObject others = StoredObject.of(
+                VersionVector.of(dot(A, 1)).with(dot(B, 8)).with(dot(C, 2)),
+                List.of(OperationHarness.sibling(dot(B, 8), "x"), OperationHarness.sibling(dot(C, 2), "y")));
+        stand.reply(B, recalled(Memory.SEEN, others));
+        stand.reply(C, recalled(Memory.SEEN, others));
+        stand.reply(B, stored(RECALL));
+        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(C, stored(RECALL)));
+    }
+
+    @Test
+    void aRepetitionThatMayBeForgottenIsUnknown() {
+        begin(null, true);
+        assertEquals(List.of(), stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT)));
+        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(B, recalled(Memory.FORGOTTEN, StoredObject.ABSENT)));
+    }
+
+    /// Who was acknowledged before is remembered by one of any two that forget nothing.
+    @Test
+    void oneThatHasForgottenIsMadeUpForByTheOthers() {
+        begin(null, true);
+        stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT));
+        assertEquals(List.of(), stand.reply(B, recalled(Memory.NEVER, StoredObject.ABSENT)));
+        assertEquals(
+                List.of(asked(A, create(FIRST, null, Attempt.FIRST), 1000)),
+                stand.reply(C, recalled(Memory.NEVER, StoredObject.ABSENT)));
+    }
+
+    /// The one that has forgotten may have been the one that knew.
+    @Test
+    void aRepetitionIsCarriedOutAgainWhereWhoeverHasForgottenCounts() {
+        var put = new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, AttemptCount.AGAIN, 0);
+        var counting =
+                new CoordinatorSettings(OperationHarness.LIMITS, Safeguards.without(Safeguard.COUNT_WHO_REMEMBERS));
+        stand.begin(new WriteMachine(stand.target(), OperationHarness.ticket(), put, new Level(2, 2), counting));
+        stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT));
+        assertEquals(
+                List.of(asked(A, create(FIRST, null, Attempt.FIRST), 1000)),
+                stand.reply(B, recalled(Memory.NEVER, StoredObject.ABSENT)));
+    }
+
+    @Test
+    void whileOneHasForgottenAndAnotherIsSilentARepetitionWaits() {
+        begin(null, true);
+        stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT));
+        stand.reply(B, recalled(Memory.NEVER, StoredObject.ABSENT));
+        assertEquals(List.of(C), receivers(stand.afterMillis(200)));
+        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.afterMillis(800));
+    }
+
+    @Test
+    void aRepetitionThatOneRemembersIsNotForgotten() {
+        begin(null, true);
+        stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT));
+        assertEquals(List.of(B, C, A), receivers(stand.reply(B, recalled(Memory.SEEN, WRITTEN))));
+    }
+
+    @Test
+    void aRepetitionTooFewReplicasCanSpeakForIsUnknown() {
+        begin(null, true);
+        assertEquals(List.of(), stand.reply(A, refused(RECALL, Refusal.BOOTSTRAPPING)));
+        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(B, refused(RECALL, Refusal.BOOTSTRAPPING)));
+    }
+
+    private WriteMachine forwarded(AttemptCount tries) {
+        Ticket ticket = new Ticket(new NodeId(0xD), 77, 1_000_000_000, OperationHarness.trace());
+        var put = new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, tries, 0);
+        return new WriteMachine(stand.target(), ticket, put, new Level(3, 1), OperationHarness.SETTINGS);
+    }
+
+    @Test
+    void saysThatATryWasForwarded() {
+        assertEquals(
+                List.of(asked(A, create(FIRST, null, Attempt.HANDED_OVER), 1000)),
+                stand.begin(forwarded(AttemptCount.FIRST)));
+        assertEquals(
+                List.of(asked(A, create(FIRST, null, Attempt.FIRST), 1000)), stand.begin(forwarded(AttemptCount.ONLY)));
+        assertEquals(List.of(A, B, C), receivers(stand.begin(forwarded(AttemptCount.AGAIN))));
+    }
+
+    @Test
+    void whatWasForwardedIsLookedUpIfAnotherTryWas() {
+        stand.begin(forwarded(AttemptCount.FIRST));
+        ReplicaRequest recall = new ReplicaRequest.Recall(routing(RECALL), KEY, OPERATION);
+        assertEquals(
+                List.of(asked(A, recall, 1000), asked(B, recall, 1000), asked(C, recall, 1000)),
+                stand.reply(A, refused(FIRST, Refusal.LOOKED_UP)));
+        stand.reply(A, recalled(Memory.NEVER, StoredObject.ABSENT));
+        stand.reply(B, recalled(Memory.NEVER, StoredObject.ABSENT));
+        assertEquals(
+                List.of(asked(A, create(FIRST, null, Attempt.FIRST), 1000)),
+                stand.reply(C, recalled(Memory.NEVER, StoredObject.ABSENT)));
+    }
+
+    @Test
+    void answersTheCoordinatorThatHandedTheWriteOver() {
+        NodeId asker = new NodeId(0xD);
+        Ticket ticket = new Ticket(asker, 77, 1_000_000_000, OperationHarness.trace());
+        var put = new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, AttemptCount.FIRST, 0);
+        stand.begin(new WriteMachine(stand.target(), ticket, put, new Level(1, 1), OperationHarness.SETTINGS));
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        assertEquals(
+                List.of(sent(
+                        asker,
+                        new PeerMessage.Forwarded(77, new Outcome.Written(CausalPast.of(WRITTEN.context()), false)))),
+                stand.reply(A, stored(FIRST)));
+    }
+}

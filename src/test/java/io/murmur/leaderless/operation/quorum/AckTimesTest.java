@@ -1,0 +1,42 @@
+package io.murmur.leaderless.operation.quorum;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/// For how long a replica may be silent: as long as replicas are lately, within bounds.
+final class AckTimesTest {
+
+    private static final long MILLI = 1_000_000;
+    private static final int MANY = 100;
+
+    private final AckTimes times = new AckTimes(200);
+
+    private void note(int count, long millis) {
+        for (int write = 0; write < count; write++) {
+            times.note(millis * MILLI);
+        }
+    }
+
+    @Test
+    void isAsConfiguredInGoodTimes() {
+        assertEquals(200, times.patienceMillis());
+        note(MANY, 20);
+        assertEquals(200, times.patienceMillis());
+    }
+
+    @Test
+    void growsWithWhatWritesTakeAndShrinksAgain() {
+        note(MANY, 700);
+        assertTrue(times.patienceMillis() >= 700, () -> times.patienceMillis() + " ms");
+        note(MANY, 20);
+        assertEquals(200, times.patienceMillis());
+    }
+
+    @Test
+    void isBounded() {
+        note(MANY, 4_900);
+        assertEquals(1_600, times.patienceMillis());
+    }
+}

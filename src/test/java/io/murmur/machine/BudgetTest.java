@@ -1,0 +1,56 @@
+package io.murmur.machine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/// How work in the background takes its turn among clients; what it may fetch in a second: [ExchangeTest].
+class BudgetTest {
+
+    private static final int PAGE = 128 * 1024;
+
+    private final Budget budget = new Budget(1L << 40);
+
+    private static Now at(long millis) {
+        return new Now(millis * 1_000_000, millis);
+    }
+
+    private void clients(int underWay) {
+        for (int tick = 0; tick < 200; tick++) {
+            budget.tick(underWay);
+        }
+    }
+
+    @Test
+    void takesWholePagesAndNeverRestsWhereNobodyElseIs() {
+        clients(0);
+        assertEquals(PAGE, budget.begin(PAGE, at(1_000)));
+        budget.end(at(1_100));
+        assertTrue(budget.hasRoom(at(1_100)));
+    }
+
+    @Test
+    void isOneAmongItsClients() {
+        clients(3);
+        assertEquals(PAGE / 4, budget.begin(PAGE, at(1_000)), 100);
+        budget.end(at(1_100));
+        assertFalse(budget.hasRoom(at(1_390)));
+        assertTrue(budget.hasRoom(at(1_401)));
+    }
+
+    @Test
+    void goesOnHoweverManyThereAre() {
+        clients(10_000);
+        assertEquals(PAGE / 4, budget.begin(PAGE, at(1_000)));
+        budget.end(at(2_000));
+        assertTrue(budget.hasRoom(at(2_500)));
+    }
+
+    @Test
+    void aSingleMomentDecidesNothing() {
+        budget.tick(3);
+        assertEquals(PAGE, budget.begin(PAGE, at(0)));
+    }
+}
