@@ -26,7 +26,8 @@ final class Documents {
     /// Reports, binary files, and the examples of this package.
     private static final Set<String> SKIPPED = Set.of("results", "golden", "documents");
     private static final Pattern TEXT = Pattern.compile("[^.]+|.*\\.(?:md|java|conf|txt|yaml|xml)");
-    private static final List<Path> SOURCES = List.of(Path.of("src/main/java"), Path.of("src/test/java"));
+    private static final List<Path> SOURCES =
+            List.of(Path.of("src/main/java"), Path.of("src/test/java"), Path.of("load-tests/java"));
     private static final Path ROOT_PACKAGE = Path.of("io/murmur");
 
     private static final Pattern FENCED = Pattern.compile("(?ms)^ *```.*?^ *```$");

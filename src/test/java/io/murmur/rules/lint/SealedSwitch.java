@@ -34,7 +34,7 @@ public final class SealedSwitch implements Plugin {
             @Override
             public void finished(TaskEvent event) {
                 if (event.getKind() != TaskEvent.Kind.ANALYZE
-                        || event.getSourceFile().getName().startsWith("src/test")) {
+                        || event.getSourceFile().getName().matches("(src/test|load-tests)/.*")) {
                     return;
                 }
                 TreePath type = trees.getPath(event.getTypeElement());

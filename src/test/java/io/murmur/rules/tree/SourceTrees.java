@@ -20,7 +20,8 @@ import javax.tools.ToolProvider;
 /// Finds and parses our sources. Without type resolution, sources that do not compile can be read, too.
 public final class SourceTrees {
 
-    private static final List<Path> ROOTS = List.of(Path.of("src/main/java"), Path.of("src/test/java"));
+    private static final List<Path> ROOTS =
+            List.of(Path.of("src/main/java"), Path.of("src/test/java"), Path.of("load-tests/java"));
 
     private SourceTrees() {}
 
