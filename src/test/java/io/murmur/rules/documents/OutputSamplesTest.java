@@ -49,7 +49,7 @@ final class OutputSamplesTest {
     @Test
     void showWhatTheProgramPrintsToday() throws IOException {
         PrintedMessages program = new PrintedMessages(SourceTrees.ofRepository());
-        for (String name : List.of("operations", "backup", "databases")) {
+        for (String name : List.of("operations", "recovery", "databases")) {
             String page = Files.readString(Path.of("src/docs/" + name + ".md"));
             assertFalse(page.lines().allMatch(line -> headIn(line).isEmpty()), name);
             assertEquals(List.of(), outdated(page, program), name);
