@@ -13,8 +13,8 @@ final class CommandDocument {
     private static final String HEAD = """
         # Commands
 
-        Any client of Redis or Redis Cluster can send these commands to any node. [Data types](data-types.md) says what
-        they have in common and how concurrent changes merge, [clients](clients.md#errors) what to do after an error.
+        Any Redis or Redis Cluster client can send these commands to any node. See also [errors](clients.md#errors),
+        [collections](collections.md) for `raft` namespaces, and [data types](data-types.md) for leaderless ones.
 
         This page is generated from `src/main/resources/io/murmur/resp/commands.txt`. Change that file, then run
         `mvn test -Dtest=CommandTableTest -Dmurmur.docs.write=true`.
@@ -33,7 +33,7 @@ final class CommandDocument {
         page.append("""
             ## Commands of `raft` namespaces only
 
-            With keys of other namespaces they are answered `NOTSUPPORTED`, and nothing is done.
+            In other namespaces, these commands fail with `NOTSUPPORTED` and change nothing.
 
             | commands | why, and what to do there |
             |---|---|
@@ -43,7 +43,7 @@ final class CommandDocument {
 
             ## Commands that are not served
 
-            They are answered `NOTSUPPORTED` with the sentence below, and nothing is done.
+            These commands fail with `NOTSUPPORTED` and the message below, and change nothing.
 
             | commands | why, and what to do instead |
             |---|---|
