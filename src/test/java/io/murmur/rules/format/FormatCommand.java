@@ -5,6 +5,7 @@ import io.murmur.rules.tree.SourceTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /// Formats every source file of the repository: `mvn -q validate exec:exec@format`, from the root.
 ///
@@ -13,13 +14,16 @@ public final class FormatCommand {
 
     private FormatCommand() {}
 
+    /// With the argument `--check` it changes nothing, and lists the files that it would change.
+    ///
     /// Exits with 1 if a file cannot be parsed. The others are formatted nevertheless.
     public static void main(String[] arguments) throws IOException {
+        boolean onlyChecks = List.of(arguments).contains("--check");
         SourceFormatter formatter = new SourceFormatter();
         int failures = 0;
         for (Path path : SourceTrees.files()) {
             try {
-                format(formatter, path);
+                format(formatter, path, onlyChecks);
             } catch (FormatterException failure) {
                 failures++;
                 System.err.println(path + ": " + failure.getMessage());
@@ -28,10 +32,16 @@ public final class FormatCommand {
         System.exit(failures == 0 ? 0 : 1);
     }
 
-    private static void format(SourceFormatter formatter, Path path) throws IOException, FormatterException {
+    private static void format(SourceFormatter formatter, Path path, boolean onlyChecks)
+            throws IOException, FormatterException {
         String text = Files.readString(path);
         String formatted = formatter.format(text);
-        if (!formatted.equals(text)) {
+        if (formatted.equals(text)) {
+            return;
+        }
+        if (onlyChecks) {
+            System.out.println("not formatted: " + path);
+        } else {
             Files.writeString(path, formatted);
             System.out.println("formatted " + path);
         }

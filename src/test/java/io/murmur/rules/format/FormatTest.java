@@ -5,17 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.palantir.javaformat.java.FormatterException;
-import io.murmur.rules.tree.ChangedSources;
+import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Rejects sources that [FormatCommand] would change.
 @Execution(ExecutionMode.CONCURRENT)
+@Order(2)
 final class FormatTest {
 
     private static final String TIDY = """
@@ -44,26 +51,58 @@ final class FormatTest {
         }
         """;
 
+    private static final List<String> EXPORTED = List.of("api", "code", "file", "parser", "tree", "util");
+
     private final SourceFormatter formatter = new SourceFormatter();
 
-    /// Uses all cores, since it takes longest of the tests that only compute.
     @Test
-    void everyChangedFileIsFormatted() throws IOException {
-        List<String> untidy = ChangedSources.files().parallelStream()
-                .map(FormatTest::complaintAbout)
-                .filter(complaint -> !complaint.isEmpty())
-                .toList();
-        assertEquals(List.of(), untidy, "run: mvn -q validate exec:exec@format");
+    void everyFileIsFormatted() throws IOException, InterruptedException {
+        assertEquals(List.of(), check(Path.of("")), "run: mvn -q validate exec:exec@format");
     }
 
-    /// Empty if the file is formatted correctly.
-    private static String complaintAbout(Path path) {
-        try {
-            String text = Files.readString(path);
-            return new SourceFormatter().format(text).equals(text) ? "" : path.toString();
-        } catch (IOException | FormatterException failure) {
-            return path + ": " + failure.getMessage();
+    @Test
+    void checkListsUnformattedFilesAndChangesNothing(@TempDir Path root) throws IOException, InterruptedException {
+        Path sources = Files.createDirectories(root.resolve("src/test/java"));
+        Files.writeString(sources.resolve("Shape.java"), TIDY);
+        Path untidy = Files.writeString(sources.resolve("Untidy.java"), "class Untidy{}");
+        assertEquals(List.of("not formatted: src/test/java/Untidy.java"), check(root));
+        assertEquals("class Untidy{}", Files.readString(untidy));
+    }
+
+    /// Checks all sources under `root`, and returns the complaints. A process with C1 alone needs a third less CPU time
+    /// for that than this one, and leaves C2 to the simulations.
+    private static List<String> check(Path root) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xms512m",
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UseTransparentHugePages",
+                "-Xlog:disable"));
+        EXPORTED.forEach(
+                name -> command.add("--add-exports=jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED"));
+        command.addAll(List.of("-cp", absoluteClassPath(), FormatCommand.class.getName(), "--check"));
+        Process process = new ProcessBuilder(command)
+                .directory(root.toAbsolutePath().toFile())
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader reader = process.inputReader()) {
+            // The JVM announces options that it takes from the environment.
+            List<String> output =
+                    reader.lines().filter(line -> !line.contains("Picked up ")).toList();
+            assertEquals(0, process.waitFor(), () -> String.join("\n", output));
+            return output;
+        } finally {
+            process.destroyForcibly();
         }
+    }
+
+    private static String absoluteClassPath() {
+        return Pattern.compile(File.pathSeparator)
+                .splitAsStream(System.getProperty("java.class.path"))
+                .map(part -> Path.of(part).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.murmur.rules.lint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.source.util.Plugin;
-import io.murmur.rules.tree.ChangedSources;
 import io.murmur.rules.tree.SourceTrees;
 import java.io.BufferedReader;
 import java.io.File;
@@ -12,20 +11,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The linter finds nothing in any file that has changed. The null checks find nothing in any file, since a
-/// change in one file can make another one wrong.
+/// The linter (Error Prone) finds nothing in any file. The null checks (NullAway) find nothing in the program.
 ///
-/// It runs beside the other tests, in a process with C1 alone. As a part of each compilation it would take twice the
-/// processor time, and make every start of a single test wait.
+/// The linter runs beside the other tests, in processes with C1 alone. As a part of each compilation it would leave the
+/// other cores idle, and delay every start of a single test.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class LinterTest {
 
     /// What must be found, so that a linter that is switched off fails the test, too. Only its compiled package says
@@ -64,44 +65,54 @@ final class LinterTest {
         }
         """;
 
-    private static final String FAULTS_OF_TYPES = """
+    private static final String SWITCH_FAULTS = """
         13: warning: [SealedSwitch] default over a sealed type hides new subtypes
         20: warning: [SealedSwitch] default over a sealed type hides new subtypes
-        25: warning: [NullAway] dereferenced expression text is @Nullable
         """;
 
-    private static final String OTHER_FAULTS =
+    private static final String NULL_FAULT = "25: warning: [NullAway] dereferenced expression text is @Nullable\n";
+
+    private static final String SPLIT_FAULT =
             "29: warning: [StringSplitter] String.split(String) has surprising behavior\n";
 
     private static final List<String> EXPORTED =
             List.of("api", "code", "comp", "file", "main", "model", "parser", "processing", "tree", "util");
 
     private static final Path PROGRAM = Path.of("src", "main", "java");
-    private static final Path TESTS = Path.of("src", "test", "java");
 
     @TempDir
     private Path folder;
 
     @Test
-    void findsOnlyPlantedFaultsInChangedFiles() throws IOException {
-        assertFinds(FAULTS_OF_TYPES + OTHER_FAULTS, "", ChangedSources.files());
+    void findsOnlyPlantedFaultsInProgram() throws IOException {
+        assertFinds(
+                SWITCH_FAULTS + NULL_FAULT + SPLIT_FAULT,
+                "-Xep:NullAway:WARN",
+                SourceTrees.files().stream()
+                        .filter(file -> file.startsWith(PROGRAM))
+                        .toList());
     }
 
     @Test
-    void nullChecksFindOnlyPlantedFaultsInAllFiles() throws IOException {
-        assertFinds(FAULTS_OF_TYPES, "-XepDisableAllChecks ", SourceTrees.files());
+    void findsOnlyPlantedFaultsInTests() throws IOException {
+        assertFinds(
+                SWITCH_FAULTS + SPLIT_FAULT,
+                "-Xep:NullAway:OFF",
+                SourceTrees.files().stream()
+                        .filter(file -> !file.startsWith(PROGRAM))
+                        .toList());
     }
 
-    /// @param options of Error Prone, each followed by a space
-    private void assertFinds(String expected, String options, List<Path> files) throws IOException {
+    /// @param option of Error Prone
+    private void assertFinds(String expected, String option, List<Path> files) throws IOException {
         Path faulty = folder.resolve("Faulty.java");
         Files.writeString(faulty, FAULTY);
         // Registered only here: on the class path every compiler would look for it, also before it is compiled.
         Path services = Files.createDirectories(folder.resolve("META-INF").resolve("services"));
         Files.writeString(services.resolve(Plugin.class.getName()), SealedSwitch.class.getName());
-        List<String> command = linter(options);
+        List<String> command = linter(option);
         command.add(faulty.toString());
-        files.stream().filter(file -> !isSecondDescription(file)).forEach(file -> command.add(file.toString()));
+        files.forEach(file -> command.add(file.toString()));
         Process linter = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (BufferedReader reader = linter.inputReader()) {
             List<String> output = reader.readAllLines();
@@ -110,20 +121,15 @@ final class LinterTest {
                     .map(line -> line.replace(faulty + ":", "") + "\n")
                     .collect(Collectors.joining());
             assertEquals(expected, findings, () -> String.join("\n", output));
+            // A linter that has crashed or was killed has reported the planted faults, but has not seen all files.
+            assertEquals(0, linter.onExit().join().exitValue(), () -> String.join("\n", output));
         } finally {
             linter.destroyForcibly();
         }
     }
 
-    /// Whether the file describes a package of tests that the program has, too. The compiler takes one description.
-    private static boolean isSecondDescription(Path file) {
-        return file.endsWith("package-info.java")
-                && file.startsWith(TESTS)
-                && Files.exists(PROGRAM.resolve(TESTS.relativize(file)));
-    }
-
     /// The compiler with its checks, stopping before it writes classes.
-    private List<String> linter(String options) {
+    private List<String> linter(String option) {
         String classPath = System.getProperty("java.class.path");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
@@ -145,7 +151,7 @@ final class LinterTest {
                 "-Xmaxwarns",
                 "1000",
                 "-Xplugin:SealedSwitch",
-                "-Xplugin:ErrorProne " + options + "-Xep:NullAway:WARN -XepOpt:NullAway:OnlyNullMarked=true"));
+                "-Xplugin:ErrorProne " + option + " -XepOpt:NullAway:OnlyNullMarked=true"));
         for (String name : EXPORTED) {
             String module = "jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED";
             command.add("-J--add-opens=" + module);
