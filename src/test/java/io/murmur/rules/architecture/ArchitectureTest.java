@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,31 +16,30 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks the compiled program against every [Rule], and every rule against the fixtures that break it.
 @Execution(ExecutionMode.CONCURRENT)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ArchitectureTest {
 
     private static final String ROOT = "io.murmur";
     private static final String FIXTURES = "io.murmur.rules.fixtures";
 
-    private static final JavaClasses PROGRAM = new ClassFileImporter()
+    /// Not static, since the imported classes would occupy much of the heap during all later tests.
+    private final JavaClasses program = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(ROOT);
-    private static final JavaClasses BROKEN = new ClassFileImporter().importPackages(FIXTURES);
-    private static final JavaClasses TESTS = new ClassFileImporter()
-            .withImportOption(new ImportOption.OnlyIncludeTests())
-            .withImportOption(location -> !location.contains("/rules/fixtures/"))
-            .importPackages(ROOT);
+
+    private final JavaClasses broken = new ClassFileImporter().importPackages(FIXTURES);
 
     @ParameterizedTest
     @MethodSource("io.murmur.rules.architecture.Rule#all")
     void programObeys(Rule rule) {
-        rule.under(ROOT).check(PROGRAM);
+        rule.under(ROOT).check(program);
     }
 
     @ParameterizedTest
     @MethodSource("io.murmur.rules.architecture.Rule#all")
     void ruleCatchesItsFixtures(Rule rule) {
         List<String> faults =
-                rule.under(FIXTURES).evaluate(BROKEN).getFailureReport().getDetails();
+                rule.under(FIXTURES).evaluate(broken).getFailureReport().getDetails();
         for (Class<?> fixture : rule.fixtures()) {
             assertTrue(faults.stream().anyMatch(fault -> fault.contains(fixture.getSimpleName())), fixture::getName);
         }
@@ -47,12 +47,15 @@ final class ArchitectureTest {
 
     @Test
     void noTestSleeps() {
-        CodeRules.noSleep(ROOT).check(TESTS);
+        JavaClasses tests = new ClassFileImporter()
+                .withImportOption(new ImportOption.OnlyIncludeTests())
+                .withImportOption(location -> !location.contains("/rules/fixtures/"))
+                .importPackages(ROOT);
+        CodeRules.noSleep(ROOT).check(tests);
     }
 
     @Test
     void findsClassesOfTheProgram() {
-        assertTrue(
-                PROGRAM.stream().map(JavaClass::getPackageName).anyMatch(name -> name.equals(ROOT + ".machine")));
+        assertTrue(program.stream().map(JavaClass::getPackageName).anyMatch(name -> name.equals(ROOT + ".machine")));
     }
 }

@@ -8,6 +8,7 @@ import io.murmur.rules.tree.SourceTrees;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,9 +16,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks every source file of the repository. If a check fails, fix the file that it names.
 @Execution(ExecutionMode.CONCURRENT)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TidyTest {
 
-    private static final List<SourceTree> SOURCES = SourceTrees.ofRepository();
+    /// Not static, since the syntax trees would stay in the heap during all later tests.
+    private final List<SourceTree> sources = SourceTrees.ofRepository();
 
     static Stream<Check> checks() {
         return Stream.of(
@@ -27,7 +30,7 @@ final class TidyTest {
     @ParameterizedTest
     @MethodSource("checks")
     void sourceFilesAreTidy(Check check) {
-        List<Finding> findings = SOURCES.stream()
+        List<Finding> findings = sources.stream()
                 .flatMap(source -> check.findings(source).stream())
                 .toList();
         assertEquals("", lines(findings));
@@ -35,12 +38,12 @@ final class TidyTest {
 
     @Test
     void packagesHaveDescriptions() {
-        assertEquals("", lines(PackageCheck.withoutDescription(SOURCES)));
+        assertEquals("", lines(PackageCheck.withoutDescription(sources)));
     }
 
     @Test
     void findsSourceFiles() {
-        assertFalse(SOURCES.stream().allMatch(SourceTree::isTest));
+        assertFalse(sources.stream().allMatch(SourceTree::isTest));
     }
 
     private static String lines(List<Finding> findings) {
