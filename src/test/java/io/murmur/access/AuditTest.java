@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.murmur.node.fixture.ThreadLog;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -22,7 +22,7 @@ class AuditTest {
     private final AtomicLong millis = new AtomicLong();
     private final Audit audit = new Audit(() -> Instant.ofEpochMilli(millis.get()));
     private final Logger logger = (Logger) LoggerFactory.getLogger("murmur.audit");
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    private final ThreadLog lines = new ThreadLog();
 
     @BeforeEach
     void listen() {

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.ConfigFactory;
 import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.fixture.ThreadLog;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.tls.Certificates;
 import io.murmur.tls.OwnCertificate;
@@ -31,7 +31,7 @@ final class CertificateWatchTest {
 
     private static final Logger LOG = (Logger) LoggerFactory.getLogger(CertificateWatch.class);
 
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private final ThreadLog log = new ThreadLog();
 
     @TempDir
     private Path folder;
