@@ -34,7 +34,8 @@ public final class StateSearch<S> {
                 return state;
             }
             for (S after : next.apply(state)) {
-                if (seen.add(after)) {
+                // Many steps change nothing. Comparing is quicker than hashing, since the two states share their parts.
+                if (!after.equals(state) && seen.add(after)) {
                     left.add(after);
                 }
             }
