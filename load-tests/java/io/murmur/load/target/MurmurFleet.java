@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
 public final class MurmurFleet implements Fleet {
 
     /// The environment for nodes that run for seconds. The second JIT compiler would cost them more time than
-    /// it saves, and so would compiling all that the rehearsal has used.
+    /// it saves, and so would compiling all that the rehearsal has used. The AOT cache is mapped at its preferred
+    /// address, which saves rewriting its pointers at each start.
     public static final Map<String, String> SHORT_LIVED = Map.of(
             "MURMUR_JVM_OPTS",
             "-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions"
-                    + " -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
+                    + " -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+                    + " -XX:ArchiveRelocationMode=0");
 
     /// Replicas of a key (N).
     private static final int COPIES = 3;
