@@ -284,6 +284,10 @@
             <arg>-Werror</arg>
             <!-- A run is too short for C2 to pay off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseParallelGC</arg>
+            <arg>-J-Xms2g</arg>
+            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+            <arg>-J-XX:+UseTransparentHugePages</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -293,9 +297,11 @@
         <version>${maven-surefire.version}</version>
         <configuration>
           <!-- One fork: with more, surefire loads the test classes into Maven's own, older JVM to share them out.
-               A long test uses both cores itself. -->
+               Tests run in parallel inside it (junit-platform.properties). Metaspace and code cache are large, so that
+               loading and compiling classes cause no full collections. -->
           <forkCount>1</forkCount>
-          <argLine>@{argLine} ${jvm.flags} ${javac.exports} -Xms1g -Xmx1g -XX:+UseParallelGC ${jvm.quick}
+          <argLine>@{argLine} ${jvm.flags} ${javac.exports} -Xms2g -Xmx2g -XX:+UseParallelGC ${jvm.quick}
+            -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=512m -XX:SweeperThreshold=50
             -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/resources/compiler-directives.json
             -XX:+DisplayVMOutputToStderr</argLine>
           <!-- A class of tests that no pattern matches is reported by TestNameCheck. -->
@@ -326,13 +332,7 @@
           <!-- Tests against real processes, which they wait for most of the time: so three classes run at a time. The
                longest ones begin first (@Order), so that none of them is left to run alone in the end. -->
           <forkCount>1</forkCount>
-          <properties>
-            <configurationParameters>
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 3
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 3
-            </configurationParameters>
-          </properties>
-          <argLine>@{argLine} ${jvm.flags} -Xmx1g -XX:TieredStopAtLevel=1</argLine>
+          <argLine>@{argLine} ${jvm.flags} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <includes>
             <include>**/*IT.java</include>
           </includes>

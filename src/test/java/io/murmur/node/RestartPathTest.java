@@ -13,10 +13,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Nodes with every kind of namespace start again after they have missed or lost something.
+@Execution(ExecutionMode.CONCURRENT)
+@Order(2)
 final class RestartPathTest {
 
     private final Path folder;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Goes back to backups as `src/docs/recovery.md` says, and as it says not to, with every kind of namespace.
 @Execution(ExecutionMode.CONCURRENT)
+@Order(2)
 final class RestorePathTest {
 
     private static final String SERVES = "They answer and acknowledge again";

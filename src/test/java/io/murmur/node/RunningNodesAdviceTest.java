@@ -29,8 +29,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
 /// What members of a cluster refuse each other, and what `murmur recover` refuses, with the way out that each sentence
@@ -38,6 +41,8 @@ import picocli.CommandLine;
 ///
 /// What the start of a process refuses is tried by `RefusalAdviceTest`, the flag `--accept-loss` between nodes by
 /// `RecoverIT` and `RestoredCopyIT`, and what nodes say before they have a cluster by `BootstrapAdviceTest`.
+@Execution(ExecutionMode.CONCURRENT)
+@Order(2)
 final class RunningNodesAdviceTest {
 
     private static final int NODES = 3;

@@ -17,8 +17,11 @@ import io.murmur.script.lua.Compiler;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Scripts that would take all time, memory or stack are aborted, and none throws anything else.
+@Execution(ExecutionMode.CONCURRENT)
 final class ScriptLimitsTest {
     /// Each never ends, or not within the budget.
     static final List<String> EXCESSIVE = """

@@ -10,12 +10,17 @@ import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Active replication under faults: every guarantee holds for every seed, and switching off any safeguard
 /// breaks one.
+@Execution(ExecutionMode.CONCURRENT)
+@Order(2)
 class ActiveReplicationSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 1000);

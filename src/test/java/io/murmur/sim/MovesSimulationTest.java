@@ -9,6 +9,8 @@ import io.murmur.machine.Safeguards;
 import io.murmur.sim.raft.RaftSimulation;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every guarantee holds while an operator moves replicas and stewards decide epochs, all under the same faults, and
 /// every plan ends. Each seed is run without a leader, and with a `raft` partition.
+@Execution(ExecutionMode.CONCURRENT)
 class MovesSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 60);

@@ -21,10 +21,13 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Files as people save them, and the sentence for each mistake.
+@Execution(ExecutionMode.CONCURRENT)
 final class CertificatesTest {
 
     @TempDir
@@ -96,6 +99,7 @@ final class CertificatesTest {
         Files.copy(folder.resolve("other/node-key.pem"), key, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
         assertRefused(key + " does not fit the certificate");
         KeyPairGenerator rsa = KeyPairGenerator.getInstance("RSA");
+        rsa.initialize(2048);
         Files.writeString(
                 key, pem("PRIVATE KEY", rsa.generateKeyPair().getPrivate().getEncoded()));
         assertRefused(key + " does not fit the certificate");

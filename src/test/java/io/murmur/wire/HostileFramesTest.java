@@ -11,8 +11,11 @@ import io.murmur.wire.message.MessageKind;
 import java.lang.management.ManagementFactory;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Malformed frames must not make the decoder throw, hang, or allocate much memory.
+@Execution(ExecutionMode.CONCURRENT)
 class HostileFramesTest {
 
     private static final int SMALL_BYTES = 200_000;

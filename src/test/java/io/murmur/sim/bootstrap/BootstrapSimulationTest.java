@@ -8,10 +8,13 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Bootstrap under faults: every guarantee holds for every seed, and switching off any safeguard breaks one.
+@Execution(ExecutionMode.CONCURRENT)
 class BootstrapSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 2000);

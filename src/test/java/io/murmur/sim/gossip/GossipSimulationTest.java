@@ -9,9 +9,12 @@ import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Even during faults, a node only replaces reports of another by newer ones which that other node made. Some
 /// rounds after the faults every node knows the condition of every other.
+@Execution(ExecutionMode.CONCURRENT)
 class GossipSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 200);

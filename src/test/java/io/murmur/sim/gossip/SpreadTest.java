@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.sim.gossip.SpreadPlan.Upset;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A new report reaches all nodes in about log2(nodes) rounds and takes few bytes. The test runs a few seeds of
 /// each kind.
+@Execution(ExecutionMode.CONCURRENT)
 class SpreadTest {
 
     private static final int SEEDS = 3;

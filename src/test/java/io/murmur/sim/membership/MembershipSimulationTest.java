@@ -10,9 +10,12 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// After the faults, every view agrees with the actual state. During them, no view contains a node with other
 /// settings.
+@Execution(ExecutionMode.CONCURRENT)
 class MembershipSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 1000);

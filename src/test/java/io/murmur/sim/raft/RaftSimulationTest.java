@@ -8,12 +8,15 @@ import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clients of a `raft` partition are told only what fits into one order of all commands, whatever happens to nodes,
 /// disks and the network; and when that is over, everybody is served and all replicas are equal.
+@Execution(ExecutionMode.CONCURRENT)
 class RaftSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 100);

@@ -10,6 +10,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.model.StateSearch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Visits every reachable state of [LossModel]. None may declare an event void that a replica holds, lose an
 /// acknowledged event, or bring back a purged value.
 @Execution(ExecutionMode.CONCURRENT)
+@Order(2)
 class LossModelTest {
 
     private int purgedAfterLoss;
