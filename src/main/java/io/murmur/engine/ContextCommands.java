@@ -2,9 +2,9 @@ package io.murmur.engine;
 
 import io.murmur.bytes.TokenFormat;
 import io.murmur.bytes.XxHash64;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.CommandError;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -28,22 +28,22 @@ final class ContextCommands {
         commands.put("KV.DEL", call -> write(call, 2));
     }
 
-    private static long hashOf(Call call) {
+    private static long hashOf(Invocation call) {
         Key key = call.key(1);
         Value value = call.text(key);
         return value == null ? key.hash() : XxHash64.hash(value.bytes(), 0, value.length(), key.hash());
     }
 
-    private static Reply contextOf(Call call) {
+    private static Reply contextOf(Invocation call) {
         return Reply.bulk(FORMAT.finish(FORMAT.begin().i64(hashOf(call))));
     }
 
     /// Whatever `R` asks for, the newest value is enough.
-    private static Reply get(Call call) {
+    private static Reply get(Invocation call) {
         Request request = call.request();
         boolean hasLevel = request.size() == 4 || (request.size() == 5 && request.is(4, "WEAK"));
         if (request.size() != 2 && !(hasLevel && request.is(2, "R") && request.number(3) > 0)) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         Value value = call.text(call.key(1));
         return Reply.pairs(
@@ -53,7 +53,7 @@ final class ContextCommands {
                 contextOf(call));
     }
 
-    private static Reply write(Call call, int optionsAt) {
+    private static Reply write(Invocation call, int optionsAt) {
         Request request = call.request();
         int contextAt = 0;
         int idAt = 0;
@@ -67,18 +67,18 @@ final class ContextCommands {
             } else if (request.is(i, "ID") && idAt == 0 && i + 1 < request.size()) {
                 idAt = ++i;
             } else if (!request.is(i, "FIRST") || idAt == 0) {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
         Long seen = contextAt == 0 ? null : FORMAT.read(request.at(contextAt)).i64();
         // Without its options, since a repetition lacks FIRST.
         Request plain = Request.ofBytes(
                 IntStream.range(0, optionsAt).mapToObj(request::at).toArray(byte[][]::new));
-        Call inner = new Call(plain, call.keys(), call.client(), call.valueBytesMax());
+        Invocation inner = new Invocation(plain, call.keys(), call.client(), call.valueBytesMax());
         return idAt == 0 ? replace(inner, seen) : OnceCommand.run(request.at(idAt), one -> replace(one, seen), inner);
     }
 
-    private static Reply replace(Call call, @Nullable Long seen) {
+    private static Reply replace(Invocation call, @Nullable Long seen) {
         if (seen != null && seen != hashOf(call)) {
             throw new CommandError(
                     "CONFLICT",

@@ -6,10 +6,10 @@ import io.murmur.engine.geo.GeoCommands;
 import io.murmur.engine.hash.HashCommands;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.Aborted;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.CommandError;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.list.ListCommands;
 import io.murmur.engine.set.SetCommands;
@@ -77,7 +77,7 @@ public final class Engine {
         }
         keys.lookups().begin(request);
         try {
-            return command.run(new Call(request, keys, client, valueBytesMax));
+            return command.run(new Invocation(request, keys, client, valueBytesMax));
         } catch (MalformedBytes fault) {
             return Reply.error(String.valueOf(fault.getMessage()));
         } catch (CommandError error) {

@@ -4,10 +4,10 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -32,18 +32,19 @@ record OnceCommand(NameTable<Command> commands) implements Command {
     private static final long KEPT_MILLIS = 3_600_000;
 
     @Override
-    public Reply run(Call call) {
+    public Reply run(Invocation call) {
         Request asked = call.request().from(COMMAND_AT);
         Command command = commands.get(asked.at(0));
         if (command == null || asked.is(0, NAME)) {
             throw new MalformedBytes(asked.text(0) + " cannot be carried out once");
         }
-        return run(call.request().at(1), command, new Call(asked, call.keys(), call.client(), call.valueBytesMax()));
+        return run(
+                call.request().at(1), command, new Invocation(asked, call.keys(), call.client(), call.valueBytesMax()));
     }
 
     /// Runs a command unless it has run under this id.
-    static Reply run(byte[] id, Command command, Call call) {
-        if (id.length == 0 || id.length > Call.KEY_BYTES_MAX) {
+    static Reply run(byte[] id, Command command, Invocation call) {
+        if (id.length == 0 || id.length > Invocation.KEY_BYTES_MAX) {
             throw new MalformedBytes("the operation id is empty, or longer than 64 KiB");
         }
         Key key = HiddenKeys.answer(id);

@@ -1,8 +1,8 @@
 package io.murmur.engine;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -31,12 +31,12 @@ final class PlainCommands {
     }
 
     /// Only checks the number, see [io.murmur.engine.keyspace.Client#after].
-    private static Reply select(Call call) {
+    private static Reply select(Invocation call) {
         long database = call.request().number(1);
         return database < 0 || database >= Key.DATABASES ? Reply.error("DB index is out of range") : Replies.OK;
     }
 
-    private static Reply ping(Call call) {
+    private static Reply ping(Invocation call) {
         Request request = call.request();
         if (request.size() > 2) {
             throw new MalformedBytes("wrong number of arguments for 'ping' command");
@@ -44,14 +44,14 @@ final class PlainCommands {
         return request.size() == 2 ? Reply.bulk(request.at(1)) : PONG;
     }
 
-    private static Reply time(Call call) {
+    private static Reply time(Invocation call) {
         long millis = call.keys().wallMillis();
         return Reply.listing(
                 Reply.bulk(Long.toString(millis / MILLIS_PER_SECOND)),
                 Reply.bulk(Long.toString(millis % MILLIS_PER_SECOND * MICROS_PER_MILLI)));
     }
 
-    private static Reply publish(Call call, boolean isSharded) {
+    private static Reply publish(Invocation call, boolean isSharded) {
         byte[] channel = call.request().at(1);
         call.keys()
                 .publish(new Notice.Published(

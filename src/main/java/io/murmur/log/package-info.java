@@ -1,4 +1,4 @@
-/// The log of a node: what happened in each turn of its event loop, as one record of opaque bytes with one sync.
+/// The log of a node: what happened in each batch of the shard, as one record of opaque bytes with one sync.
 ///
 /// [Log] is the entry. It writes records into [Segment]s, files of fixed size that [SegmentSupply] makes ahead of
 /// need and uses again. [Recovery] reads them at the start, and tells an end that was never synced from damage. Only

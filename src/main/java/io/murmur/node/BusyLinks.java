@@ -1,7 +1,7 @@
 package io.murmur.node;
 
 import io.murmur.actor.Outbox;
-import io.murmur.leaderless.operation.message.PartitionFrame;
+import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.node.watch.ShardWatch;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /// @param others the members to tell
 record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> others) implements ShardWatch.Bypass {
 
-    private static final PartitionFrame OCCUPIED = new PartitionFrame(Value.ofOwned(new byte[] {BusyNodes.OCCUPIED}));
+    private static final ShardFrame OCCUPIED = new ShardFrame(Value.ofOwned(new byte[] {BusyNodes.OCCUPIED}));
 
     /// Several announcements come within this time.
     private static final long PAUSE_MILLIS = 500;
@@ -33,7 +33,7 @@ record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> others
     }
 
     /// Looks at a frame of another node's shard. On any thread.
-    void note(NodeId from, PartitionFrame frame) {
+    void note(NodeId from, ShardFrame frame) {
         if (frame.content().length() == 1 && frame.equals(OCCUPIED)) {
             actors.pauseLink(from, PAUSE_MILLIS);
         }

@@ -22,7 +22,7 @@ import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.operation.CoordinatorMachine;
 import io.murmur.leaderless.operation.CoordinatorSettings;
-import io.murmur.leaderless.operation.message.PartitionFrame;
+import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.machine.NodeId;
 import io.murmur.node.settings.PekkoSettings;
 import io.murmur.node.settings.ReplicaActorSettings;
@@ -126,7 +126,7 @@ final class DataPath {
     MessageDispatcher dispatcher(
             Inbox<TransferActor.Command> transfers,
             Inbox<UserActor.Command> users,
-            BiConsumer<NodeId, PartitionFrame> partitions,
+            BiConsumer<NodeId, ShardFrame> partitions,
             Broker broker,
             KeyStatistics keys) {
         return new MessageDispatcher(

@@ -15,8 +15,8 @@ import io.murmur.cluster.gossip.message.GossipMessage;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.operation.CoordinatorInput;
 import io.murmur.leaderless.operation.message.BrokerFrame;
-import io.murmur.leaderless.operation.message.PartitionFrame;
 import io.murmur.leaderless.operation.message.PeerMessage;
+import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.message.Deadline;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -43,7 +43,7 @@ record MessageDispatcher(
         Inbox<BackgroundActor.Command> background,
         Inbox<GossipActor.Command> gossip,
         Inbox<UserActor.Command> users,
-        BiConsumer<NodeId, PartitionFrame> partitions,
+        BiConsumer<NodeId, ShardFrame> partitions,
         Broker broker,
         KeyStatistics keys,
         NodeClock clock)
@@ -68,7 +68,7 @@ record MessageDispatcher(
             case ReplicaRequest.Look look ->
                 of(readers, look.routing().partition())
                         .offer(new ReaderActor.Command.Look(from, look, deadline(timing), clock.nanos()));
-            case PartitionFrame frame -> {
+            case ShardFrame frame -> {
                 partitions.accept(from, frame);
                 yield true;
             }

@@ -13,7 +13,7 @@ import io.murmur.resp.Request;
 import io.murmur.script.ScriptCommands;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.LookupCommands;
-import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.GroupPlan;
 import io.murmur.shard.ShardContext;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 /// @param mayTurnTimeBack see [Surroundings#mayTurnTimeBack]
 /// @param lookups the commands whose hits and misses are added to `keys`
 public record RaftContext(
-        Supplier<PartitionPlan> plan,
+        Supplier<GroupPlan> plan,
         Broker broker,
         CommandTable table,
         WorkLimits limits,

@@ -19,10 +19,10 @@ import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.redis.raft.RaftOperations;
 import io.murmur.shard.CatchUp;
-import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.GroupPlan;
 import io.murmur.shard.ShardStatistics;
 import io.murmur.storage.DataDirectory;
-import io.murmur.storage.partition.RowScrub;
+import io.murmur.storage.rows.RowScrub;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -34,20 +34,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The `raft` namespaces as the rest of the node sees them. [RaftPartitions] runs them. Thread-safe.
+/// The `raft` namespaces as the rest of the node sees them. [RaftGroups] runs them. Thread-safe.
 final class RaftModel implements ReplicationModel {
 
-    private final RaftPartitions groups;
+    private final RaftGroups groups;
     private final NodeSettings settings;
     private final DataDirectory data;
-    private final RaftPartitions.Surroundings around;
+    private final RaftGroups.Surroundings around;
     private final CurrentCluster cluster;
 
     RaftModel(
-            RaftPartitions groups,
+            RaftGroups groups,
             NodeSettings settings,
             DataDirectory data,
-            RaftPartitions.Surroundings around,
+            RaftGroups.Surroundings around,
             CurrentCluster cluster) {
         this.groups = groups;
         this.settings = settings;
@@ -56,8 +56,8 @@ final class RaftModel implements ReplicationModel {
         this.cluster = cluster;
     }
 
-    static PartitionPlan planOf(FormedCluster formed, AgreedSettings agreed) {
-        return new PartitionPlan(agreed.namespaces(), formed.partitionMap(), formed.nodes());
+    static GroupPlan planOf(FormedCluster formed, AgreedSettings agreed) {
+        return new GroupPlan(agreed.namespaces(), formed.partitionMap(), formed.nodes());
     }
 
     @Override
@@ -157,7 +157,7 @@ final class RaftModel implements ReplicationModel {
     @Override
     public CompletionStage<NodeView.Audited> verify(
             List<Integer> partitions, boolean reads, long ticket, Set<NodeId> away) {
-        PartitionPlan plan = groups.plan();
+        GroupPlan plan = groups.plan();
         if (plan.isEmpty()) {
             return CompletableFuture.completedFuture(new NodeView.Audited(AuditReport.EMPTY, List.of(), 0, 0));
         }
@@ -175,7 +175,7 @@ final class RaftModel implements ReplicationModel {
 
     @Override
     public CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away) {
-        PartitionPlan plan = groups.plan();
+        GroupPlan plan = groups.plan();
         int group = plan.partitionOf(key);
         return groups.explain(group, key).thenApply(shown -> new NodeView.LedKey(plan.homeOf(group), shown));
     }
@@ -203,7 +203,7 @@ final class RaftModel implements ReplicationModel {
     }
 
     private NodeStatus.@Nullable Led ledOf(ShardStatistics statistics) {
-        PartitionPlan plan = groups.plan();
+        GroupPlan plan = groups.plan();
         if (plan.isEmpty()) {
             return null;
         }

@@ -102,7 +102,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final ClusterTracker tracker;
     private final GossipView gossip;
     private final Broker broker;
-    private final RaftPartitions raft;
+    private final RaftGroups raft;
     private final LeaderlessModel leaderless;
     private final ReplicationModels models;
     private final EpochHost epochs;
@@ -160,8 +160,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.gossip = new GossipView(formed.members().size(), System::nanoTime);
         this.tracker = actors.track(formed, cluster, gossip, clock);
         this.broker = openBroker();
-        this.raft = new RaftPartitions(RaftModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
-        var aroundRaft = new RaftPartitions.Surroundings(
+        this.raft = new RaftGroups(RaftModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
+        var aroundRaft = new RaftGroups.Surroundings(
                 new Outbox(actors.ways(), settings.frames()),
                 new BusyLinks(
                         actors,

@@ -4,7 +4,7 @@ import static io.murmur.script.lua.Values.NIL;
 
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Aborted;
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandTable;
@@ -59,7 +59,7 @@ final class Sandbox {
         return lua.budget();
     }
 
-    Reply run(Script script, int keyCount, boolean isReadOnly, Call call, Engine engine) {
+    Reply run(Script script, int keyCount, boolean isReadOnly, Invocation call, Engine engine) {
         if (isReadOnly && script.writes() == Script.Writes.DECLARED) {
             return Reply.error("Can not execute a script with write flag using *_ro command.");
         }

@@ -4,8 +4,8 @@ import io.murmur.access.rules.Refusal;
 import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.Engine;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
@@ -27,7 +27,7 @@ final class ScriptClient {
     private final @Nullable User user;
     private Client client;
 
-    ScriptClient(CommandTable table, Engine engine, Call call, boolean isReadOnly, Budget budget) {
+    ScriptClient(CommandTable table, Engine engine, Invocation call, boolean isReadOnly, Budget budget) {
         Client caller = call.client();
         budget.work((long) STEPS_PER_RULE_BYTE * caller.userRules().length());
         this.table = table;

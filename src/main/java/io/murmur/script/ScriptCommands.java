@@ -2,8 +2,8 @@ package io.murmur.script;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.Engine;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.NameTable;
@@ -44,7 +44,7 @@ public final class ScriptCommands implements Engine.Extension {
         commands.put("SCRIPT", this::manage);
     }
 
-    private Reply runSource(Call call, Engine engine, boolean isReadOnly) {
+    private Reply runSource(Invocation call, Engine engine, boolean isReadOnly) {
         int keyCount = keyCount(call.request());
         byte[] source = call.request().at(1);
         Script script = prepare(Script.digestOf(source), source, call);
@@ -55,7 +55,7 @@ public final class ScriptCommands implements Engine.Extension {
         return sandbox.run(script, keyCount, isReadOnly, call, engine);
     }
 
-    private Reply runStored(Call call, Engine engine, boolean isReadOnly) {
+    private Reply runStored(Invocation call, Engine engine, boolean isReadOnly) {
         String digest = digestAt(call.request(), 1);
         if (digest == null) {
             return NO_SCRIPT;
@@ -83,7 +83,7 @@ public final class ScriptCommands implements Engine.Extension {
         return digest.length == Script.DIGEST_LENGTH ? Values.text(digest).toLowerCase(Locale.ROOT) : null;
     }
 
-    private Script prepare(String digest, byte[] source, Call call) {
+    private Script prepare(String digest, byte[] source, Invocation call) {
         Script script = compiled.get(digest);
         if (script == null) {
             script = Script.compile(digest, source, sandbox.budgetFor(call.keys()));
@@ -96,7 +96,7 @@ public final class ScriptCommands implements Engine.Extension {
         return script;
     }
 
-    private Reply manage(Call call) {
+    private Reply manage(Invocation call) {
         Request request = call.request();
         String name = request.text(1, NAME_BYTES_SHOWN);
         return switch (name.toUpperCase(Locale.ROOT)) {
@@ -112,14 +112,14 @@ public final class ScriptCommands implements Engine.Extension {
         return Reply.error("wrong number of arguments for 'script|" + subcommand + "' command");
     }
 
-    private Reply load(Call call) {
+    private Reply load(Invocation call) {
         byte[] source = call.request().at(2);
         String digest = prepare(Script.digestOf(source), source, call).digest();
         new StoredScripts(call.keys()).keep(digest, source);
         return Reply.bulk(digest);
     }
 
-    private static Reply exist(Call call) {
+    private static Reply exist(Invocation call) {
         StoredScripts stored = new StoredScripts(call.keys());
         List<Reply> answers = new ArrayList<>();
         for (int i = 2; i < call.request().size(); i++) {
@@ -129,7 +129,7 @@ public final class ScriptCommands implements Engine.Extension {
         return new Reply.Listing(answers);
     }
 
-    private static Reply flush(Call call) {
+    private static Reply flush(Invocation call) {
         Request request = call.request();
         if (request.size() > 3 || (request.size() == 3 && !request.is(2, "SYNC") && !request.is(2, "ASYNC"))) {
             return Reply.error("SCRIPT FLUSH only support SYNC|ASYNC option");

@@ -1,6 +1,6 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.partition.PartitionMessage;
+import io.murmur.consensus.group.GroupMessage;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import java.util.ArrayDeque;
@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /// The messages that a shard has not handled yet. For the thread of the shard.
 ///
-/// They are taken in their order. When a turn has no time left for commands, those are set aside and everything else
+/// They are taken in their order. When a batch has no time left for commands, those are set aside and everything else
 /// passes them: acknowledgements and replies must not wait behind a long pipeline. Commands that were set aside keep
-/// their order for each node and partition, and these take turns.
+/// their order for each node and group, and these take turns.
 final class Arrivals {
 
-    /// A message for a partition.
+    /// A message for a group.
     ///
     /// @param bytes about how much it may add to the log
     record Addressed(NodeId from, int partition, Message message, long bytes) {
 
         boolean isCommand() {
-            return message instanceof PartitionMessage.Submit;
+            return message instanceof GroupMessage.Submit;
         }
     }
 

@@ -1,12 +1,12 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.partition.PartitionMessage.AskDigests;
-import io.murmur.consensus.partition.PartitionMessage.AskHeld;
-import io.murmur.consensus.partition.PartitionMessage.Condition;
-import io.murmur.consensus.partition.PartitionMessage.Digests;
-import io.murmur.consensus.partition.PartitionMessage.Held;
-import io.murmur.consensus.partition.PartitionMessage.Standing;
-import io.murmur.consensus.partition.RowSummaries;
+import io.murmur.consensus.group.GroupMessage.AskDigests;
+import io.murmur.consensus.group.GroupMessage.AskHeld;
+import io.murmur.consensus.group.GroupMessage.Condition;
+import io.murmur.consensus.group.GroupMessage.Digests;
+import io.murmur.consensus.group.GroupMessage.Held;
+import io.murmur.consensus.group.GroupMessage.Standing;
+import io.murmur.consensus.group.RowSummaries;
 import io.murmur.machine.NodeId;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -20,9 +20,9 @@ final class AuditedReplica {
 
     private final Shard shard;
     private final RecentRows rows;
-    private final HostedPartition step;
+    private final HostedRaftGroup step;
 
-    AuditedReplica(Shard shard, RecentRows rows, HostedPartition step) {
+    AuditedReplica(Shard shard, RecentRows rows, HostedRaftGroup step) {
         this.shard = shard;
         this.rows = rows;
         this.step = step;

@@ -5,7 +5,7 @@ import io.murmur.consensus.audit.Inquiry;
 import io.murmur.consensus.audit.KeyInquiry;
 import io.murmur.consensus.audit.ReplicaComparison;
 import io.murmur.consensus.audit.ShownKey;
-import io.murmur.consensus.partition.PartitionMessage.ToAuditor;
+import io.murmur.consensus.group.GroupMessage.ToAuditor;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Outputs;
@@ -25,11 +25,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the replicas of partitions what they hold, for operators. All its methods run on the thread of the shard.
+/// Asks the replicas of groups what they hold, for operators. All its methods run on the thread of the shard.
 public final class Audits implements Ticking {
 
     private static final int ORDERS_MAX = 4;
-    /// How many partitions an order looks at together.
+    /// How many groups an order looks at together.
     private static final int AT_ONCE = 4;
     /// Idle HTTP connections are closed after 30 s.
     private static final int MILLIS_MAX = 25_000;
@@ -46,7 +46,7 @@ public final class Audits implements Ticking {
 
     private record Ticket(long number, List<Integer> partitions, boolean reads) {}
 
-    /// @param members the replicas of each partition
+    /// @param members the replicas of each group
     Audits(Shard shard, SortedMap<Integer, List<NodeId>> members) {
         this.shard = shard;
         this.members = members;
@@ -61,7 +61,7 @@ public final class Audits implements Ticking {
         Inquiry<R> at(int partition, List<R> earlier);
     }
 
-    /// Inquiries at several partitions.
+    /// Inquiries at several groups.
     private final class Order<R> {
 
         private final ArrayDeque<Integer> waiting;
@@ -140,7 +140,7 @@ public final class Audits implements Ticking {
         }
     }
 
-    /// Compares the replicas of partitions.
+    /// Compares the replicas of groups.
     ///
     /// @param reads whether to compare their rows, not only how far they are
     /// @param ticket 0, or a random number: then a comparison that runs out of time goes on, and the same call
@@ -179,7 +179,7 @@ public final class Audits implements Ticking {
         return new ReplicaComparison(partition, replicas, reads, away, dialogues.open());
     }
 
-    /// Asks what a key holds at each replica of its partition.
+    /// Asks what a key holds at each replica of its group.
     public void explain(int partition, Key key, CompletableFuture<List<ShownKey>> done) {
         List<NodeId> replicas = replicasOf(partition);
         begin(
@@ -190,7 +190,7 @@ public final class Audits implements Ticking {
                 done);
     }
 
-    /// A partition may be dropped while it waits for its turn. Then no node answers for it.
+    /// A group may be dropped while it waits for its turn. Then no node answers for it.
     private List<NodeId> replicasOf(int partition) {
         return Objects.requireNonNullElseGet(members.get(partition), () -> List.copyOf(shard.nodes()));
     }

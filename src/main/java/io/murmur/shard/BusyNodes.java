@@ -49,8 +49,8 @@ public final class BusyNodes {
         now = later;
     }
 
-    /// A turn has used up its time with commands.
-    void noteLateTurn() {
+    /// A batch has used up its time with commands.
+    void noteLateBatch() {
         isBehind = true;
     }
 

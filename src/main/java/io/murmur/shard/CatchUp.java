@@ -57,14 +57,14 @@ public final class CatchUp {
     }
 
     /// Makes the replicas that are here now ask for their leaders.
-    void begin(Map<Integer, Replicas> groups, Map<Integer, HostedPartition> hosted) {
+    void begin(Map<Integer, Replicas> groups, Map<Integer, HostedRaftGroup> hosted) {
         hosted.keySet().forEach(group -> waiting.put(group, 0));
         behind = hosted.values().stream()
                 .map(one -> behind(one, Objects.requireNonNull(groups.get(one.number))))
                 .toList();
     }
 
-    void tick(Map<Integer, Replicas> groups, Map<Integer, HostedPartition> hosted) {
+    void tick(Map<Integer, Replicas> groups, Map<Integer, HostedRaftGroup> hosted) {
         ticks++;
         if (!isRebuilt) {
             noteVoters(groups, hosted);
@@ -74,9 +74,9 @@ public final class CatchUp {
         }
         List<Behind> found = new ArrayList<>();
         for (int group : List.copyOf(waiting.keySet())) {
-            HostedPartition one = hosted.get(group);
+            HostedRaftGroup one = hosted.get(group);
             Replicas replicas = groups.get(group);
-            if (one == null || replicas == null || !replicas.whole().contains(self) || one.isUpToDate()) {
+            if (one == null || replicas == null || !replicas.voters().contains(self) || one.isUpToDate()) {
                 waiting.remove(group);
             } else if (shard.disk.takesPart() && seekLeader(one, replicas)) {
                 found.add(behind(one, replicas));
@@ -89,7 +89,7 @@ public final class CatchUp {
         behind = List.copyOf(found);
     }
 
-    private Behind behind(HostedPartition one, Replicas replicas) {
+    private Behind behind(HostedRaftGroup one, Replicas replicas) {
         boolean counts = one.isVoter() || one.isSoleAndRestored(replicas);
         List<NodeId> available = replicas.all().stream()
                 .filter(node ->
@@ -99,9 +99,9 @@ public final class CatchUp {
     }
 
     /// Also called when the map changes, since a node that has lost data may be given further groups.
-    void noteVoters(Map<Integer, Replicas> groups, Map<Integer, HostedPartition> hosted) {
+    void noteVoters(Map<Integer, Replicas> groups, Map<Integer, HostedRaftGroup> hosted) {
         List<Integer> lacking = groups.entrySet().stream()
-                .filter(group -> group.getValue().whole().contains(self))
+                .filter(group -> group.getValue().voters().contains(self))
                 .map(Map.Entry::getKey)
                 .filter(group -> !isVoter(hosted.get(group)))
                 .toList();
@@ -109,12 +109,12 @@ public final class CatchUp {
         isRebuilt = lacking.isEmpty();
     }
 
-    private static boolean isVoter(@Nullable HostedPartition one) {
+    private static boolean isVoter(@Nullable HostedRaftGroup one) {
         return one != null && one.isVoter();
     }
 
     /// @return whether the replica may still catch up
-    private boolean seekLeader(HostedPartition one, Replicas replicas) {
+    private boolean seekLeader(HostedRaftGroup one, Replicas replicas) {
         if (!replicas.isMajority(shard::isReachable)) {
             waiting.put(one.number, 0);
             return true;
@@ -122,7 +122,7 @@ public final class CatchUp {
         int leaderless = one.hasLeader() ? 0 : waiting.getOrDefault(one.number, 0) + 1;
         waiting.put(one.number, leaderless);
         if (leaderless == 1 || ticks % ASK_EVERY_TICKS == 0) {
-            boolean isPreferred = replicas.whole().stream()
+            boolean isPreferred = replicas.voters().stream()
                     .filter(shard::isReachable)
                     .limit(1)
                     .anyMatch(self::equals);

@@ -1,7 +1,7 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.Served;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.Served;
 import io.murmur.machine.LookupTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -39,10 +39,10 @@ public final class ClientCommands implements ShardClients {
         }
     }
 
-    /// Sends a command to the leader of its partition.
+    /// Sends a command to the leader of its group.
     @FunctionalInterface
     public interface Sender {
-        void call(int partition, PartitionCaller.Call call, int timeoutMillis);
+        void call(int partition, GroupCaller.Call call, int timeoutMillis);
     }
 
     /// How much may be under way.
@@ -58,12 +58,7 @@ public final class ClientCommands implements ShardClients {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private record Arrived(
-            int partition,
-            PartitionCaller.Call call,
-            long weight,
-            int timeoutMillis,
-            long untilNanos,
-            Receiver receiver) {}
+            int partition, GroupCaller.Call call, long weight, int timeoutMillis, long untilNanos, Receiver receiver) {}
 
     private record Waiting(Receiver receiver, long weight) {}
 
@@ -92,11 +87,11 @@ public final class ClientCommands implements ShardClients {
         sender = opened;
     }
 
-    /// Sends commands to the leader of a partition.
+    /// Sends commands to the leader of a group.
     ///
     /// @param call its id does not matter
     /// @param timeoutMillis how long it may wait in line, and then for an answer
-    public void submit(int partition, PartitionCaller.Call call, int timeoutMillis, Receiver receiver) {
+    public void submit(int partition, GroupCaller.Call call, int timeoutMillis, Receiver receiver) {
         if (inFlight.incrementAndGet() > limits.commands()) {
             inFlight.decrementAndGet();
             receiver.overloaded();

@@ -3,7 +3,7 @@ package io.murmur.shard;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.dialogue.Quorums;
-import io.murmur.storage.partition.RowFiles;
+import io.murmur.storage.rows.RowFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides when a node with corrupt rows may set its partitions aside and fetch them anew. For the thread of the
+/// Decides when a node with corrupt rows may set its groups aside and fetch them anew. For the thread of the
 /// shard; lives from the first damage until then.
 ///
-/// The node forgets its votes and entries with that. So each partition needs a majority without it, whose replicas
+/// The node forgets its votes and entries with that. So each group needs a majority without it, whose replicas
 /// have just read all their rows and agree. A node that knows of damage calls its rows unreadable before it asks the
 /// others, so two damaged nodes never count on each other.
 final class DamageRepair {
@@ -55,7 +55,7 @@ final class DamageRepair {
         return hosted;
     }
 
-    /// Whether the partitions have so many replicas that the others can be a majority.
+    /// Whether the groups have so many replicas that the others can be a majority.
     boolean isPossible() {
         return hosted().values().stream().allMatch(members -> hasMajority(members, _ -> true));
     }

@@ -1,16 +1,16 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.partition.KeyedRow;
-import io.murmur.consensus.partition.Row;
+import io.murmur.consensus.group.KeyedRow;
+import io.murmur.consensus.group.Row;
 import io.murmur.machine.Key;
-import io.murmur.storage.partition.StoredRows;
+import io.murmur.storage.rows.StoredRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A page of a partition's rows that another thread reads, while the partition goes on. A row that changes
+/// A page of a group's rows that another thread reads, while the group goes on. A row that changes
 /// meanwhile is in it as it was or as it is.
 final class DetachedPage {
 

@@ -23,7 +23,7 @@ final class Detours implements ShardLinks {
     private static final int VALID_MILLIS = 1_000;
 
     private static final int PROBED_TICKS = 3;
-    /// A frame of [Outgoing] that begins with partition 0 has another kind of message behind it.
+    /// A frame of [Outgoing] that begins with group 0 has another kind of message behind it.
     private static final byte[] MARK = {0, 2};
 
     private static final int PROBE = 0;
@@ -47,7 +47,7 @@ final class Detours implements ShardLinks {
     private final Map<NodeId, Way> ways = new TreeMap<>();
     private int ticks;
 
-    /// @param start of this process, see [io.murmur.consensus.partition.Caller]
+    /// @param start of this process, see [io.murmur.consensus.group.Caller]
     /// @param nodes all nodes of the cluster
     Detours(NodeId self, long start, Set<NodeId> nodes, ShardLinks direct) {
         this.self = self;

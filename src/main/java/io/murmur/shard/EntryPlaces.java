@@ -3,7 +3,7 @@ package io.murmur.shard;
 import io.murmur.consensus.raft.RaftRecord;
 import java.util.ArrayDeque;
 
-/// Which records of the node's log have the entries of a partition that are not settled. Mutable.
+/// Which records of the node's log have the entries of a group that are in no checkpoint. Mutable.
 final class EntryPlaces {
 
     /// The last of the entries in one record.
@@ -11,17 +11,17 @@ final class EntryPlaces {
 
     private final ArrayDeque<Place> places = new ArrayDeque<>();
 
-    /// The last record that has repeated all entries that are not settled; 0 if none has.
+    /// The last record that has repeated all entries that are in no checkpoint; 0 if none has.
     private long repeatedIn;
 
-    /// A record of the node's log has this for the partition.
+    /// A record of the node's log has this for the group.
     void note(RaftRecord written, long record) {
         if (written instanceof RaftRecord.Entries(var entries)) {
             places.add(new Place(entries.getLast().index(), record));
         }
     }
 
-    /// This record repeats all entries that are not settled, so earlier ones are not needed once it is synced.
+    /// This record repeats all entries that are in no checkpoint, so earlier ones are not needed once it is synced.
     void repeat(long record) {
         repeatedIn = record;
     }

@@ -1,8 +1,8 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.partition.SettledState;
+import io.murmur.consensus.group.Checkpoint;
 import io.murmur.storage.Room;
-import io.murmur.storage.partition.StoredRows;
+import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.SortedMap;
@@ -20,10 +20,10 @@ final class Hosting {
     private final Shard shard;
     private final Executor background;
 
-    /// What is to be written for each partition: its blank state, or null.
-    private SortedMap<Integer, @Nullable SettledState> due = new TreeMap<>();
+    /// What is to be written for each group: its blank state, or null.
+    private SortedMap<Integer, @Nullable Checkpoint> due = new TreeMap<>();
 
-    private SortedMap<Integer, @Nullable SettledState> writing = new TreeMap<>();
+    private SortedMap<Integer, @Nullable Checkpoint> writing = new TreeMap<>();
 
     Hosting(Shard shard, Executor background) {
         this.shard = shard;
@@ -31,7 +31,7 @@ final class Hosting {
     }
 
     /// The shard is to have a replica that it lacks.
-    void add(int partition, SettledState blank) {
+    void add(int partition, Checkpoint blank) {
         boolean isOnItsWay = due.containsKey(partition) ? due.get(partition) != null : writing.get(partition) != null;
         if (!isOnItsWay) {
             due.put(partition, blank);
@@ -52,7 +52,7 @@ final class Hosting {
         if (due.isEmpty() || !writing.isEmpty() || shard.room() == Room.NONE || !shard.uses(stored)) {
             return;
         }
-        SortedMap<Integer, @Nullable SettledState> states = due;
+        SortedMap<Integer, @Nullable Checkpoint> states = due;
         writing = states;
         due = new TreeMap<>();
         background.execute(() -> {
@@ -65,7 +65,7 @@ final class Hosting {
         });
     }
 
-    private void written(StoredRows stored, SortedMap<Integer, @Nullable SettledState> states) {
+    private void written(StoredRows stored, SortedMap<Integer, @Nullable Checkpoint> states) {
         if (shard.uses(stored)) {
             writing = new TreeMap<>();
             states.forEach((partition, blank) -> {

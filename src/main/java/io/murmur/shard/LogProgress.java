@@ -1,7 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.log.Log;
-import io.murmur.storage.partition.StoredRows;
+import io.murmur.storage.rows.StoredRows;
 
 /// How many records a node has synced to its log. Other nodes remember this number, and so notice a disk that was
 /// rolled back. Read on any thread, written on that of the shard.

@@ -4,7 +4,7 @@ package io.murmur.shard;
 ///
 /// @param incarnation of the node's data; another one than before tells that something was lost
 /// @param isWhole whether files that are not there have never been there
-/// @param hasLostData whether the node may have forgotten partitions of which its files know nothing
+/// @param hasLostData whether the node may have forgotten groups of which its files know nothing
 /// @param earlierRecords how many records the logs had that new files replace, see [LogProgress]
 public record NodeDisk(long incarnation, boolean isWhole, boolean hasLostData, long earlierRecords) {
 

@@ -3,8 +3,8 @@ package io.murmur.shard;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.consensus.partition.PartitionFormat;
-import io.murmur.consensus.partition.PartitionMessage;
+import io.murmur.consensus.group.GroupFormat;
+import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.machine.InvariantViolation;
@@ -13,7 +13,7 @@ import io.murmur.machine.NodeId;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Collects the messages of a turn: one frame for each node, with the number of the partition before each message.
+/// Collects the messages of a turn: one frame for each node, with the number of the group before each message.
 final class Outgoing {
 
     private static final int OF_LOG = 0;
@@ -39,7 +39,7 @@ final class Outgoing {
         frame.varint(partition);
         switch (message) {
             case RaftMessage raft -> RaftFormat.write(raft, frame.u8(OF_LOG));
-            case PartitionMessage other -> PartitionFormat.write(other, frame.u8(OF_PARTITION));
+            case GroupMessage other -> GroupFormat.write(other, frame.u8(OF_PARTITION));
             default -> throw new InvariantViolation("partitions do not send " + message);
         }
     }
@@ -60,7 +60,7 @@ final class Outgoing {
             int kind = in.u8();
             switch (kind) {
                 case OF_LOG -> receiver.receive(partition, RaftFormat.readMessage(in));
-                case OF_PARTITION -> receiver.receive(partition, PartitionFormat.read(in));
+                case OF_PARTITION -> receiver.receive(partition, GroupFormat.read(in));
                 default -> throw new MalformedBytes("no message between partitions is of kind " + kind);
             }
         }

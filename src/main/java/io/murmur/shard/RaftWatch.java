@@ -92,7 +92,7 @@ final class RaftWatch {
     }
 
     /// Logs what is due and publishes new figures. Call it about once a second.
-    void refresh(Map<Integer, HostedPartition> hosted) {
+    void refresh(Map<Integer, HostedRaftGroup> hosted) {
         Map<String, RaftFigures> figures = new TreeMap<>();
         Set<Integer> withoutMajority = new TreeSet<>();
         groupsByNamespace().forEach((namespace, groups) -> {
@@ -122,12 +122,12 @@ final class RaftWatch {
         return groups;
     }
 
-    private RaftFigures figuresOf(List<Integer> groups, int withoutMajority, Map<Integer, HostedPartition> hosted) {
+    private RaftFigures figuresOf(List<Integer> groups, int withoutMajority, Map<Integer, HostedRaftGroup> hosted) {
         long nowNanos = shard.now().nanos();
         RaftFigures.Local local = RaftFigures.Local.NONE;
         Map<String, RaftFigures.Lag> followers = new TreeMap<>();
         for (int group : groups) {
-            HostedPartition one = hosted.get(group);
+            HostedRaftGroup one = hosted.get(group);
             if (one != null) {
                 boolean canLead = shard.disk.takesPart() && reachesMajority(group);
                 local = local.plus(one.watch.figures(canLead, nowNanos));

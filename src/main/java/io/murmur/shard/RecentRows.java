@@ -1,13 +1,13 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.partition.KeyedRow;
-import io.murmur.consensus.partition.Row;
-import io.murmur.consensus.partition.RowOnDisk;
-import io.murmur.consensus.partition.Rows;
-import io.murmur.consensus.partition.WantedRows;
+import io.murmur.consensus.group.KeyedRow;
+import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.RowOnDisk;
+import io.murmur.consensus.group.Rows;
+import io.murmur.consensus.group.WantedRows;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
-import io.murmur.storage.partition.StoredRows;
+import io.murmur.storage.rows.StoredRows;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a partition: those that have changed lately in memory, over those in RocksDB. For one thread.
+/// The rows of a group: those that have changed lately in memory, over those in RocksDB. For one thread.
 final class RecentRows implements Rows {
 
     private static final NavigableMap<Key, @Nullable Row> NONE = Collections.emptyNavigableMap();
@@ -32,12 +32,12 @@ final class RecentRows implements Rows {
     /// Changed rows, null for deleted ones.
     private NavigableMap<Key, @Nullable Row> changed = new TreeMap<>();
     /// What is being written to RocksDB.
-    private NavigableMap<Key, @Nullable Row> settling = NONE;
+    private NavigableMap<Key, @Nullable Row> writing = NONE;
 
     /// What was read for somebody who will look again: the rows of a page, nothing for single rows.
     private final Map<WantedRows, List<KeyedRow>> loaded = new HashMap<>();
     /// How often changes have gone from memory to RocksDB. A page that was read before that may lack them.
-    private int settlings;
+    private int checkpoints;
     /// No row ends earlier.
     private long quietUntil;
 
@@ -49,22 +49,22 @@ final class RecentRows implements Rows {
         this.stored = stored;
     }
 
-    /// Whether anything has changed since [#beginSettling].
+    /// Whether anything has changed since [#beginCheckpoint].
     boolean hasChanged() {
         return !changed.isEmpty();
     }
 
     /// The changes to write. Nobody changes them any more.
-    NavigableMap<Key, @Nullable Row> beginSettling() {
-        settling = changed;
+    NavigableMap<Key, @Nullable Row> beginCheckpoint() {
+        writing = changed;
         changed = new TreeMap<>();
-        return settling;
+        return writing;
     }
 
     /// They are written.
-    void endSettling() {
-        settling = NONE;
-        settlings++;
+    void endCheckpoint() {
+        writing = NONE;
+        checkpoints++;
         loaded.clear();
     }
 
@@ -74,11 +74,11 @@ final class RecentRows implements Rows {
     }
 
     private boolean isRecent(Key key) {
-        return changed.containsKey(key) || settling.containsKey(key);
+        return changed.containsKey(key) || writing.containsKey(key);
     }
 
     private @Nullable Row recent(Key key) {
-        return changed.containsKey(key) ? changed.get(key) : settling.get(key);
+        return changed.containsKey(key) ? changed.get(key) : writing.get(key);
     }
 
     @Override
@@ -102,7 +102,7 @@ final class RecentRows implements Rows {
     final class Reading implements Runnable {
 
         private final WantedRows wanted;
-        private final int settlingsBefore = settlings;
+        private final int checkpointsBefore = checkpoints;
         /// Null until it was read, and if that failed.
         private volatile @Nullable List<KeyedRow> found;
 
@@ -129,7 +129,7 @@ final class RecentRows implements Rows {
     /// an empty one, which is the last, it would have another replica delete its rows.
     void loaded(Reading reading) {
         WantedRows wanted = reading.wanted;
-        if (reading.settlingsBefore == settlings) {
+        if (reading.checkpointsBefore == checkpoints) {
             List<KeyedRow> page = reading.found;
             if (page == null) {
                 page = wanted.isPage() ? stored.after(partition, wanted.key(), wanted.limit()) : List.of();
@@ -164,7 +164,7 @@ final class RecentRows implements Rows {
             return ended;
         }
         long next = Item.NEVER;
-        for (NavigableMap<Key, @Nullable Row> recent : List.of(changed, settling)) {
+        for (NavigableMap<Key, @Nullable Row> recent : List.of(changed, writing)) {
             for (Map.Entry<Key, @Nullable Row> one : recent.entrySet()) {
                 Row row = one.getValue();
                 long end = row == null ? Item.NEVER : row.item().expiresAt();
@@ -221,7 +221,7 @@ final class RecentRows implements Rows {
             hasMore = !page.isEmpty();
             Key end = hasMore ? page.getLast().key() : null;
             page.forEach(one -> found.put(one.key(), one.row()));
-            lay(settling, from, end, found);
+            lay(writing, from, end, found);
             lay(changed, from, end, found);
             from = end;
         }
@@ -230,7 +230,7 @@ final class RecentRows implements Rows {
 
     /// A page of rows for another thread, see [DetachedPage].
     DetachedPage detach(@Nullable Key key, int limit) {
-        return new DetachedPage(partition, stored, key, limit).with(settling).with(changed);
+        return new DetachedPage(partition, stored, key, limit).with(writing).with(changed);
     }
 
     private static List<KeyedRow> first(Map<Key, Row> found, int limit) {

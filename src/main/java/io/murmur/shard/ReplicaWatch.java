@@ -1,15 +1,20 @@
 package io.murmur.shard;
 
 import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.consensus.raft.RaftRole;
 import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Observes one replica, which is a pure state machine and cannot log. It compares the replica's state after each
 /// batch with the state before, and reports the differences to [RaftEvents]. For the thread of the shard.
 final class ReplicaWatch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatch.class);
 
     /// Campaigns that have failed for this long are logged.
     private static final long NO_LEADER_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -35,7 +40,7 @@ final class ReplicaWatch {
     private long lastCampaignNanos;
 
     private boolean isFetching;
-    private boolean hasFetched;
+    private boolean hasSnapshot;
 
     ReplicaWatch(int group, RaftReplica raft, RaftWatch watch) {
         this.group = group;
@@ -65,9 +70,14 @@ final class ReplicaWatch {
         } else if (wasCampaigning) {
             campaigns(nowNanos);
         }
-        if (isFetching || raft.needsRows()) {
+        if (isFetching || raft.needsSnapshot()) {
             lookAtSnapshot(hasAllRows);
         }
+    }
+
+    /// Every change of role is logged for debugging. Operators get the summaries of [RaftEvents].
+    void roleChanged(RaftRole role, long inTerm) {
+        LOG.debug("Raft group {} is {} in term {}", group, role, inTerm);
     }
 
     private void leaderChanged(NodeId current) {
@@ -103,14 +113,14 @@ final class ReplicaWatch {
     private void lookAtSnapshot(boolean hasAllRows) {
         if (!isFetching) {
             isFetching = true;
-            hasFetched = false;
+            hasSnapshot = false;
             watch.eventsOf(group).beganSnapshot(group, term, watch.nameOf(raft.leader()), whyFetching());
         }
-        hasFetched |= hasAllRows;
+        hasSnapshot |= hasAllRows;
         if (!isCatchingUp()) {
             // A new leader may still have the entries, and the transfer ends without a snapshot.
             isFetching = false;
-            if (hasFetched) {
+            if (hasSnapshot) {
                 watch.eventsOf(group).installedSnapshot(group, term);
             }
         }
@@ -126,7 +136,7 @@ final class ReplicaWatch {
     }
 
     private boolean isCatchingUp() {
-        return !raft.isMember() || raft.needsRows();
+        return !raft.isMember() || raft.needsSnapshot();
     }
 
     /// A page of a snapshot has arrived.

@@ -2,14 +2,14 @@ package io.murmur.shard;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.partition.Row;
+import io.murmur.consensus.group.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Small rows that were read lately, of all partitions of a shard. For one thread.
+/// Small rows that were read lately, of all groups of a shard. For one thread.
 ///
 /// RocksDB takes several microseconds for a row even from its own cache, which is most of what a read costs a leader.
 /// Rows are written one behind the other into a ring outside the heap, so the oldest ones are overwritten, and no

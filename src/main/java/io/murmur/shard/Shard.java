@@ -2,13 +2,13 @@ package io.murmur.shard;
 
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.consensus.partition.Caller;
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.PartitionMessage;
-import io.murmur.consensus.partition.PartitionReplica;
-import io.murmur.consensus.partition.PartitionSettings;
-import io.murmur.consensus.partition.Served;
-import io.murmur.consensus.partition.SettledState;
+import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupReplica;
+import io.murmur.consensus.group.GroupSettings;
+import io.murmur.consensus.group.Served;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
@@ -24,10 +24,10 @@ import io.murmur.machine.dialogue.Quorums;
 import io.murmur.resp.Request;
 import io.murmur.shard.Arrivals.Addressed;
 import io.murmur.storage.Room;
-import io.murmur.storage.partition.RowFiles;
-import io.murmur.storage.partition.RowScrub;
-import io.murmur.storage.partition.StoredRows;
 import io.murmur.storage.rocks.StorageCounters;
+import io.murmur.storage.rows.RowFiles;
+import io.murmur.storage.rows.RowScrub;
+import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -52,10 +52,10 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Hosts partitions on one thread, on which all its methods run.
+/// Hosts groups on one thread, on which all its methods run.
 ///
 /// What arrives before the thread has nothing else to do is one turn. Its end writes one record with everything
-/// that the partitions have to remember, sends one frame to each peer, and then syncs. What follows from the sync
+/// that the groups have to remember, sends one frame to each peer, and then syncs. What follows from the sync
 /// begins the next turn.
 public final class Shard implements AutoCloseable {
 
@@ -73,7 +73,7 @@ public final class Shard implements AutoCloseable {
 
     /// After so much of the log the changed rows are settled. Rows that stay in memory for longer outlive collections
     /// of young objects, and fill the heap.
-    private static final long SETTLE_BYTES = 1 << 20;
+    private static final long CHECKPOINT_BYTES = 1 << 20;
 
     /// After so long the thread looks at its sockets before it takes the next command.
     private static final long WORK_NANOS = 20_000_000;
@@ -88,15 +88,15 @@ public final class Shard implements AutoCloseable {
     final DiskWatch disk;
     final BusyNodes busy;
 
-    /// Limits how fast partitions are copied to this node.
+    /// Limits how fast groups are copied to this node.
     final Budget copying;
     /// Not complete while damaged files are being replaced.
     private CompletableFuture<StoredShard> files;
     private volatile StoredRows stored;
     private RowCache cache;
     private Log log;
-    private final Map<Integer, HostedPartition> partitions = new LinkedHashMap<>();
-    private final Map<Integer, CalledPartition> called = new LinkedHashMap<>();
+    private final Map<Integer, HostedRaftGroup> partitions = new LinkedHashMap<>();
+    private final Map<Integer, CalledGroup> called = new LinkedHashMap<>();
     private final Audits audits;
     private final LogProgress progress;
     private final CatchUp afterStart;
@@ -104,17 +104,17 @@ public final class Shard implements AutoCloseable {
     private ShardSettings settings;
     private volatile SortedMap<Integer, Replicas> replicas;
 
-    /// The whole replicas of each partition.
+    /// The whole replicas of each group.
     final SortedMap<Integer, List<NodeId>> members = new TreeMap<>();
 
-    /// The partitions in whose moves this node has caught up, each with the epoch in which it did.
+    /// The groups in whose moves this node has caught up, each with the epoch in which it did.
     private final Map<Integer, Long> caughtUp = new ConcurrentHashMap<>();
 
     private final SplittableRandom random;
     private Hosting hosting;
 
     /// Tells a replica of the last recovery, also one that is created later.
-    private Consumer<HostedPartition> recovery = _ -> {};
+    private Consumer<HostedRaftGroup> recovery = _ -> {};
 
     private volatile ShardStatistics statistics;
 
@@ -123,8 +123,8 @@ public final class Shard implements AutoCloseable {
     private long turnBytes;
     private long workNanos;
     private boolean isLate;
-    private final PartitionSet touched = new PartitionSet();
-    private final PartitionSet writing = new PartitionSet();
+    private final GroupSet touched = new GroupSet();
+    private final GroupSet writing = new GroupSet();
     private final BytesWriter record = new BytesWriter(1 << 16);
     private final Outgoing outgoing = new Outgoing();
     private Now now;
@@ -137,17 +137,17 @@ public final class Shard implements AutoCloseable {
     private final Set<Ticking> ticking = new LinkedHashSet<>();
 
     /// Replicas that have done something since they last looked at the time.
-    private final PartitionSet active = new PartitionSet();
+    private final GroupSet active = new GroupSet();
 
     private boolean isTickDue;
     private long ticks;
-    private Settler settler;
+    private Checkpointer checkpointer;
     /// Whether the replicas were dropped because of damage.
     private boolean isStopped;
     private long bytesSinceSettling;
     private boolean isClosed;
 
-    /// Opens the partitions in `folder`, with everything that was synced there.
+    /// Opens the groups in `folder`, with everything that was synced there.
     ///
     /// @throws IOException when the log or the rows cannot be read, or lack something that was there
     public Shard(Path folder, ShardSettings settings, ShardSupplies supplies) throws IOException {
@@ -178,10 +178,10 @@ public final class Shard implements AutoCloseable {
             afterStart.tick(replicas, partitions);
             busy.tick();
         });
-        every(settings.settleMillis(), () -> settler.settle());
+        every(settings.checkpointMillis(), () -> checkpointer.settle());
         every(EXPIRE_MILLIS, this::expire);
-        every(settings.settleMillis(), () -> watch.refresh(partitions));
-        every(settings.settleMillis(), this::refreshStatistics);
+        every(settings.checkpointMillis(), () -> watch.refresh(partitions));
+        every(settings.checkpointMillis(), this::refreshStatistics);
     }
 
     void refreshStatistics() {
@@ -199,15 +199,15 @@ public final class Shard implements AutoCloseable {
         return nodes;
     }
 
-    /// Lets the clients of this node use a partition with these replicas.
+    /// Lets the clients of this node use a group with these replicas.
     private void call(int number, Replicas current) {
-        members.put(number, current.whole());
-        CalledPartition known = called.get(number);
+        members.put(number, current.voters());
+        CalledGroup known = called.get(number);
         if (known == null) {
-            var caller = new PartitionCaller(new Caller(supplies.self(), start), current.whole(), settings.caller());
-            called.put(number, new CalledPartition(number, current.whole(), this, caller));
+            var caller = new GroupCaller(new Caller(supplies.self(), start), current.voters(), settings.caller());
+            called.put(number, new CalledGroup(number, current.voters(), this, caller));
         } else {
-            known.follow(current.whole());
+            known.follow(current.voters());
         }
     }
 
@@ -233,7 +233,7 @@ public final class Shard implements AutoCloseable {
     }
 
     private void adjust(int number, Replicas current, boolean hasLostData) {
-        HostedPartition hosted = partitions.get(number);
+        HostedRaftGroup hosted = partitions.get(number);
         if (!current.has(supplies.self())) {
             dropReplica(number);
         } else if (hosted == null) {
@@ -243,7 +243,7 @@ public final class Shard implements AutoCloseable {
         }
     }
 
-    /// Forgets a partition whose namespace has changed its protocol. Calls that are open end with their timeout.
+    /// Forgets a group whose namespace has changed its protocol. Calls that are open end with their timeout.
     private void drop(int number) {
         dropReplica(number);
         called.remove(number);
@@ -252,7 +252,7 @@ public final class Shard implements AutoCloseable {
     }
 
     private void dropReplica(int number) {
-        HostedPartition hosted = partitions.remove(number);
+        HostedRaftGroup hosted = partitions.remove(number);
         hosting.drop(number, hosted != null);
         if (hosted != null) {
             hosted.leave();
@@ -260,10 +260,10 @@ public final class Shard implements AutoCloseable {
     }
 
     /// Begins a replica whose blank state is on the disk.
-    void host(int number, SettledState blank) {
+    void host(int number, Checkpoint blank) {
         // It may have rows of an earlier replica.
         cache.clear();
-        partitions.put(number, touch(hosted(number, StoredShard.StoredPartition.of(blank, settings))));
+        partitions.put(number, touch(hosted(number, StoredShard.StoredGroup.of(blank, settings))));
     }
 
     /// Asks whether moves may go on in which this node has to catch up; [#hasCaughtUp] tells a moment later.
@@ -275,7 +275,7 @@ public final class Shard implements AutoCloseable {
         }));
     }
 
-    /// Whether this node has caught up in a partition within an epoch. On any thread.
+    /// Whether this node has caught up in a group within an epoch. On any thread.
     public boolean hasCaughtUp(int partition, long epoch) {
         return Long.valueOf(epoch).equals(caughtUp.get(partition));
     }
@@ -285,8 +285,8 @@ public final class Shard implements AutoCloseable {
         cache = new RowCache(settings.cacheBytes() / 2);
         log = found.log;
         progress.continueIn(stored, log);
-        settler = new Settler(
-                this, stored, log, partitions.values(), settings.unsettledBytesMax(), supplies.background());
+        checkpointer = new Checkpointer(
+                this, stored, log, partitions.values(), settings.dirtyBytesMax(), supplies.background());
         statistics = new ShardStatistics(stored, this::readAside);
         hosting = new Hosting(this, supplies.background());
         found.partitions.forEach((number, one) -> partitions.put(number, hosted(number, one)));
@@ -324,30 +324,30 @@ public final class Shard implements AutoCloseable {
     }
 
     private void expire() {
-        for (HostedPartition one : partitions.values()) {
+        for (HostedRaftGroup one : partitions.values()) {
             if (mayExpire()) {
                 touch(one).expire();
             }
         }
     }
 
-    private HostedPartition hosted(int number, StoredShard.StoredPartition one) {
+    private HostedRaftGroup hosted(int number, StoredShard.StoredGroup one) {
         RecentRows rows = new RecentRows(number, stored, cache);
         RaftReplica raft =
                 new RaftReplica(supplies.self(), replicasOf(number), one.log(), settings.raft(), random.split());
-        PartitionReplica replica = new PartitionReplica(
+        GroupReplica replica = new GroupReplica(
                 raft,
                 engine,
                 rows,
                 one.settled(),
-                new PartitionSettings(
+                new GroupSettings(
                         settings.changeBytesMax(),
                         settings.runMillisMax(),
                         supplies.context().surroundingsOf(number),
                         settings.raft().safeguards()),
                 random.split());
-        HostedPartition hosted =
-                new HostedPartition(number, this, replica, rows, one.places(), new ReplicaWatch(number, raft, watch));
+        HostedRaftGroup hosted =
+                new HostedRaftGroup(number, this, replica, rows, one.places(), new ReplicaWatch(number, raft, watch));
         recovery.accept(hosted);
         return hosted;
     }
@@ -402,9 +402,9 @@ public final class Shard implements AutoCloseable {
         return progress;
     }
 
-    /// Sends a request of a client to the leader of a partition. The answer goes to [ShardClients].
-    public void call(int partition, PartitionCaller.Call call, int timeoutMillis) {
-        CalledPartition one = called.get(partition);
+    /// Sends a request of a client to the leader of a group. The answer goes to [ShardClients].
+    public void call(int partition, GroupCaller.Call call, int timeoutMillis) {
+        CalledGroup one = called.get(partition);
         if (one == null) {
             // Its namespace has changed its protocol since the command was read.
             supplies.clients().gaveUp(call.id(), false);
@@ -430,7 +430,7 @@ public final class Shard implements AutoCloseable {
         followRecovery(one -> one.recovered(left));
     }
 
-    private void followRecovery(Consumer<HostedPartition> telling) {
+    private void followRecovery(Consumer<HostedRaftGroup> telling) {
         run(() -> {
             recovery = telling;
             partitions.values().forEach(one -> telling.accept(touch(one)));
@@ -492,25 +492,25 @@ public final class Shard implements AutoCloseable {
 
     private void take(Addressed one) {
         switch (one.message()) {
-            case PartitionMessage.ToCaller answer -> {
-                CalledPartition asked = called.get(one.partition());
+            case GroupMessage.ToCaller answer -> {
+                CalledGroup asked = called.get(one.partition());
                 if (asked != null) {
                     asked.receive(one.from(), answer);
                 }
             }
-            case PartitionMessage.ToAuditor answer -> audits.receive(one.partition(), one.from(), answer);
+            case GroupMessage.ToAuditor answer -> audits.receive(one.partition(), one.from(), answer);
             case Message other -> {
-                HostedPartition hosted = partitions.get(one.partition());
+                HostedRaftGroup hosted = partitions.get(one.partition());
                 if (hosted != null) {
                     touch(hosted).receive(one.from(), other);
-                } else if (other instanceof PartitionMessage.Submit submit) {
-                    send(one.partition(), one.from(), PartitionReplica.notHere(submit));
+                } else if (other instanceof GroupMessage.Submit submit) {
+                    send(one.partition(), one.from(), GroupReplica.notHere(submit));
                 }
             }
         }
     }
 
-    HostedPartition touch(HostedPartition one) {
+    HostedRaftGroup touch(HostedRaftGroup one) {
         touched.add(one);
         return one;
     }
@@ -531,7 +531,7 @@ public final class Shard implements AutoCloseable {
         supplies.loop().execute(() -> run(action));
     }
 
-    /// After an unexpected failure nobody knows what the partitions hold, so the node ends and starts from its
+    /// After an unexpected failure nobody knows what the groups hold, so the node ends and starts from its
     /// disk.
     private void guard(Runnable action) {
         try {
@@ -638,7 +638,7 @@ public final class Shard implements AutoCloseable {
             endTurnWithoutReplicas();
             return;
         }
-        if (!log.hasRoom() || settler.isFull()) {
+        if (!log.hasRoom() || checkpointer.isFull()) {
             awaitRoom();
             return;
         }
@@ -668,11 +668,11 @@ public final class Shard implements AutoCloseable {
             endTurnAfterReading();
             append();
             hosting.write(stored, log.last() + 1);
-            if (bytesSinceSettling > SETTLE_BYTES) {
+            if (bytesSinceSettling > CHECKPOINT_BYTES) {
                 bytesSinceSettling = 0;
-                settler.settle();
+                checkpointer.settle();
             }
-            settler.settleIfMuch();
+            checkpointer.settleIfMuch();
             tickLater();
         }
     }
@@ -686,7 +686,7 @@ public final class Shard implements AutoCloseable {
     private void goOn() {
         turnBytes = 0;
         hosting.write(stored, log.last() + 1);
-        settler.settleIfMuch();
+        checkpointer.settleIfMuch();
         if (!arrived.isEmpty() && !isTurnOpen) {
             isTurnOpen = true;
             endTurnAfterReading();
@@ -694,18 +694,18 @@ public final class Shard implements AutoCloseable {
         tickLater();
     }
 
-    /// Hands out what has arrived and ends the batches of all partitions, until those of this node have nothing
+    /// Hands out what has arrived and ends the batches of all groups, until those of this node have nothing
     /// more to tell each other, or the record is long enough.
     private void handleArrived() {
         readTime();
         workNanos = now.nanos() + WORK_NANOS;
         isLate = false;
         for (takeArrived(); !touched.isEmpty(); takeArrived()) {
-            for (HostedPartition one : touched.clear()) {
+            for (HostedRaftGroup one : touched.clear()) {
                 one.endBatch();
                 active.add(one);
-                if (one.hasFetched()) {
-                    supplies.loop().execute(settler::settle);
+                if (one.hasSnapshot()) {
+                    supplies.loop().execute(checkpointer::settle);
                 }
             }
         }
@@ -719,11 +719,11 @@ public final class Shard implements AutoCloseable {
             }
             turnBytes += one.bytes();
             // Fetched rows are in no log, but in memory, too.
-            settler.add(one.message() instanceof PartitionMessage.Page ? one.bytes() : 0);
+            checkpointer.add(one.message() instanceof GroupMessage.Page ? one.bytes() : 0);
             take(one);
             if (one.isCommand() && System.nanoTime() - workNanos > 0) {
                 isLate = true;
-                busy.noteLateTurn();
+                busy.noteLateBatch();
             }
         }
     }
@@ -750,8 +750,8 @@ public final class Shard implements AutoCloseable {
             ByteBuffer bytes = ByteBuffer.wrap(record.toByteArray());
             record.reset();
             turnBytes = 0;
-            writing.forEach(HostedPartition::appended);
-            settler.add(bytes.remaining());
+            writing.forEach(HostedRaftGroup::appended);
+            checkpointer.add(bytes.remaining());
             bytesSinceSettling += bytes.remaining();
             watch.syncBegins(writing.size(), bytes.remaining());
             log.append(bytes);
@@ -776,8 +776,7 @@ public final class Shard implements AutoCloseable {
     /// Ends a turn while the replicas pause or have stopped. Other nodes serve the clients of this one.
     private void endTurnWithoutReplicas() {
         for (Addressed one = arrived.poll(true); one != null; one = arrived.poll(true)) {
-            if (one.message() instanceof PartitionMessage.ToCaller
-                    || one.message() instanceof PartitionMessage.ToAuditor) {
+            if (one.message() instanceof GroupMessage.ToCaller || one.message() instanceof GroupMessage.ToAuditor) {
                 take(one);
             }
         }
@@ -795,7 +794,7 @@ public final class Shard implements AutoCloseable {
     private void tick() {
         isTickDue = false;
         if (++ticks % REPLICA_TICKS == 0 && disk.takesPart()) {
-            active.clear().stream().filter(HostedPartition::needsTicks).forEach(HostedPartition::tick);
+            active.clear().stream().filter(HostedRaftGroup::needsTicks).forEach(HostedRaftGroup::tick);
         }
         List<Ticking> some = List.copyOf(ticking);
         ticking.clear();
@@ -878,7 +877,7 @@ public final class Shard implements AutoCloseable {
         });
     }
 
-    void write(HostedPartition one, RaftRecord written) {
+    void write(HostedRaftGroup one, RaftRecord written) {
         RaftFormat.write(written, record.varint(one.number));
         one.places.note(written, log.last() + 1);
         writing.add(one);

@@ -1,6 +1,6 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.partition.Served;
+import io.murmur.consensus.group.Served;
 import io.murmur.resp.Reply;
 
 /// Takes the answers to what [Shard#call] was given.

@@ -1,6 +1,6 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.partition.CallerSettings;
+import io.murmur.consensus.group.CallerSettings;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.log.LogSettings;
 
@@ -9,13 +9,13 @@ import io.murmur.log.LogSettings;
 /// @param valueBytesMax how long a string may be
 /// @param changeBytesMax how much one command or transaction may change
 /// @param runMillisMax how long it may run
-/// @param settleMillis how often changed rows are written to RocksDB
-/// @param unsettledBytesMax with so much in the log they are written at once; with twice as much nothing more is
+/// @param checkpointMillis how often changed rows are written to RocksDB
+/// @param dirtyBytesMax with so much in the log they are written at once; with twice as much nothing more is
 ///     taken until they are
 /// @param cacheBytes memory for rows that were read: half for [RowCache], half for RocksDB
 /// @param bufferBytes memory for rows that are written. When half of it is used they go to the disk, and the log
 ///     forgets them
-/// @param copyBytesPerSecond how fast the rows of partitions that move to this node are fetched
+/// @param copyBytesPerSecond how fast the rows of groups that move to this node are fetched
 public record ShardSettings(
         RaftSettings raft,
         CallerSettings caller,
@@ -23,8 +23,8 @@ public record ShardSettings(
         int valueBytesMax,
         long changeBytesMax,
         int runMillisMax,
-        int settleMillis,
-        long unsettledBytesMax,
+        int checkpointMillis,
+        long dirtyBytesMax,
         long cacheBytes,
         long bufferBytes,
         long copyBytesPerSecond) {}

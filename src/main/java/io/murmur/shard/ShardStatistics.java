@@ -1,7 +1,7 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.partition.PartitionMessage.Condition;
-import io.murmur.storage.partition.StoredRows;
+import io.murmur.consensus.group.GroupMessage.Condition;
+import io.murmur.storage.rows.StoredRows;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -9,14 +9,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
-/// What operators are shown of the partitions of a node. Read on any thread, refreshed on that of the shard.
+/// What operators are shown of the groups of a node. Read on any thread, refreshed on that of the shard.
 ///
 /// Nobody knows whether a `SET` replaces a key, so keys are not counted as they come and go: to look each of them
 /// up would cost several times what it costs to write them. Instead rows are counted now and then, all of them if
 /// there are few, and else enough for an estimate.
 public final class ShardStatistics {
 
-    /// So many are counted in all partitions together. Then an estimate is wrong by less than 1 % as a rule.
+    /// So many are counted in all groups together. Then an estimate is wrong by less than 1 % as a rule.
     private static final int ROWS_MAX = 20_000;
     private static final int ROWS_MIN = 100;
     /// How much is read for that, if values are large.
@@ -46,7 +46,7 @@ public final class ShardStatistics {
         this.dueNanos = System.nanoTime();
     }
 
-    /// About how many keys each partition has that has a replica here.
+    /// About how many keys each group has that has a replica here.
     public SortedMap<Integer, Long> keys() {
         return keys;
     }
@@ -56,12 +56,12 @@ public final class ShardStatistics {
         return stored.bytes();
     }
 
-    /// How many partitions lack rows here, which are fetched from their leaders.
+    /// How many groups lack rows here, which are fetched from their leaders.
     public int fetching() {
         return fetching;
     }
 
-    /// The partitions whose replica here takes itself for the leader.
+    /// The groups whose replica here takes itself for the leader.
     public List<Integer> led() {
         return led;
     }
@@ -71,16 +71,16 @@ public final class ShardStatistics {
         return newestMillis;
     }
 
-    void refresh(Collection<HostedPartition> partitions) {
+    void refresh(Collection<HostedRaftGroup> partitions) {
         int lacking = 0;
         long newest = 0;
-        for (HostedPartition one : partitions) {
+        for (HostedRaftGroup one : partitions) {
             lacking += one.standing().condition() == Condition.FETCHING ? 1 : 0;
             newest = Math.max(newest, one.newestMillis());
         }
         fetching = lacking;
         led = partitions.stream()
-                .filter(HostedPartition::isLeader)
+                .filter(HostedRaftGroup::isLeader)
                 .map(one -> one.number)
                 .toList();
         newestMillis = newest;

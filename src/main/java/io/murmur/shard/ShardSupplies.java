@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /// What a shard works with.
 ///
-/// @param partitions the replicas of each partition at the start. This node need not have one
+/// @param groups the replicas of each group at the start. This node need not have one
 /// @param disk a node that has lost data takes part again when it has fetched all rows
 /// @param loop the thread of the shard
 /// @param background writes rows to RocksDB

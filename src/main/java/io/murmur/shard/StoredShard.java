@@ -2,15 +2,15 @@ package io.murmur.shard;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.partition.SettledState;
+import io.murmur.consensus.group.Checkpoint;
 import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.Replicas;
 import io.murmur.log.Log;
 import io.murmur.machine.NodeId;
-import io.murmur.storage.partition.RowFiles;
-import io.murmur.storage.partition.StoredRows;
+import io.murmur.storage.rows.RowFiles;
+import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 final class StoredShard {
 
     /// A replica as it was.
-    record StoredPartition(SettledState settled, LogState log, EntryPlaces places) {
+    record StoredGroup(Checkpoint settled, LogState log, EntryPlaces places) {
 
-        static StoredPartition of(SettledState settled, ShardSettings settings) {
-            return new StoredPartition(settled, settled.log(settings.raft().safeguards()), new EntryPlaces());
+        static StoredGroup of(Checkpoint settled, ShardSettings settings) {
+            return new StoredGroup(settled, settled.log(settings.raft().safeguards()), new EntryPlaces());
         }
     }
 
@@ -40,11 +40,11 @@ final class StoredShard {
 
     final StoredRows rows;
     final Log log;
-    final TreeMap<Integer, StoredPartition> partitions = new TreeMap<>();
+    final TreeMap<Integer, StoredGroup> partitions = new TreeMap<>();
 
     private final Map<Integer, Long> firstRecords = new TreeMap<>();
 
-    /// @param all the replicas of all partitions
+    /// @param all the replicas of all groups
     /// @param disk whose data it is
     StoredShard(
             Path folder,
@@ -64,13 +64,13 @@ final class StoredShard {
                 begin(self, all, disk);
             }
             // The map may have changed while the process ended.
-            SortedMap<Integer, @Nullable SettledState> reset = new TreeMap<>();
+            SortedMap<Integer, @Nullable Checkpoint> reset = new TreeMap<>();
             all.forEach((number, replicas) -> {
-                SettledState settled = rows.state(number);
+                Checkpoint settled = rows.state(number);
                 if (replicas.has(self) == (settled == null)) {
                     reset.put(number, replicas.has(self) ? blank(self, replicas, !disk.hasLostData()) : null);
                 } else if (settled != null) {
-                    partitions.put(number, StoredPartition.of(settled, settings));
+                    partitions.put(number, StoredGroup.of(settled, settings));
                     firstRecords.put(number, rows.firstRecord(number));
                 }
             });
@@ -83,7 +83,7 @@ final class StoredShard {
                 rows.reset(reset, log.last() + 1);
                 reset.values().removeIf(Objects::isNull);
                 reset.forEach((number, blank) ->
-                        partitions.put(number, StoredPartition.of(Objects.requireNonNull(blank), settings)));
+                        partitions.put(number, StoredGroup.of(Objects.requireNonNull(blank), settings)));
             }
             if (owner != NOBODY && owner != disk.incarnation()) {
                 if (!partitions.isEmpty()) {
@@ -100,9 +100,9 @@ final class StoredShard {
         }
     }
 
-    /// The state of a replica without rows. It takes part at once only if the partition is as new as it is.
-    static SettledState blank(NodeId self, Replicas replicas, boolean hasForgottenNothing) {
-        return SettledState.nothing(hasForgottenNothing && replicas.whole().contains(self));
+    /// The state of a replica without rows. It takes part at once only if the group is as new as it is.
+    static Checkpoint blank(NodeId self, Replicas replicas, boolean hasForgottenNothing) {
+        return Checkpoint.nothing(hasForgottenNothing && replicas.voters().contains(self));
     }
 
     /// Written before anybody acts on it: whether a replica without rows is new can be told only now.
@@ -127,7 +127,7 @@ final class StoredShard {
         while (!in.isAtEnd()) {
             int partition = in.count(Integer.MAX_VALUE);
             RaftRecord written = RaftFormat.readRecord(in);
-            StoredPartition stored = partitions.get(partition);
+            StoredGroup stored = partitions.get(partition);
             if (stored != null && number >= firstRecords.getOrDefault(partition, 0L)) {
                 stored.log().apply(written);
                 stored.places().note(written, number);

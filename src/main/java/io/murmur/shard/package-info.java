@@ -1,4 +1,4 @@
-/// Carries out what the replicas of `raft` partitions decide, on one thread for many of them.
+/// Carries out what the replicas of `raft` groups decide, on one thread for many of them.
 ///
 /// Entry class: [Shard]. All that arrives together is one turn: one message to each peer, one record in the log, one
 /// sync. Rows that have changed stay in memory and go to RocksDB in the background; a start reads what is there and

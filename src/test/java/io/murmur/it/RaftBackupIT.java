@@ -7,7 +7,7 @@ import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.RespClient;
 import io.murmur.shard.CorruptRows;
 import io.murmur.storage.Backup;
-import io.murmur.storage.partition.RowFiles;
+import io.murmur.storage.rows.RowFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

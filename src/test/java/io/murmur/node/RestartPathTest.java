@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.http.NodeView;
 import io.murmur.storage.Directories;
-import io.murmur.storage.partition.RowFiles;
+import io.murmur.storage.rows.RowFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.consensus.partition.Caller;
-import io.murmur.consensus.partition.PartitionMessage;
+import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.GroupMessage;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
@@ -20,8 +20,8 @@ final class ArrivalsTest {
 
     private void command(long node, long name) {
         NodeId from = new NodeId(node);
-        var submit = new PartitionMessage.Submit(
-                new PartitionMessage.Name(new Caller(from, 1), name, 1),
+        var submit = new GroupMessage.Submit(
+                new GroupMessage.Name(new Caller(from, 1), name, 1),
                 1,
                 0,
                 false,
@@ -34,7 +34,7 @@ final class ArrivalsTest {
     }
 
     private void reply(long name) {
-        arrivals.add(new Arrivals.Addressed(new NodeId(1), 0, new PartitionMessage.Woken(1), name));
+        arrivals.add(new Arrivals.Addressed(new NodeId(1), 0, new GroupMessage.Woken(1), name));
     }
 
     private List<Long> takeAll(boolean takesCommands) {

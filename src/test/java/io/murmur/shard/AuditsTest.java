@@ -8,7 +8,7 @@ import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ComparedReplicas.DifferingKey;
 import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.consensus.audit.ShownKey;
-import io.murmur.consensus.partition.Row;
+import io.murmur.consensus.group.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;

@@ -28,7 +28,7 @@ final class BusyNodesTest implements ShardLinks {
     void nodeIsBusyWhileItSaysSo() {
         leader.tick();
         assertFalse(caller.delays(LEADER));
-        leader.noteLateTurn();
+        leader.noteLateBatch();
         leader.tick();
         pass(9, 100);
         assertTrue(leader.delays(LEADER));

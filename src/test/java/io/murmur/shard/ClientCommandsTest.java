@@ -2,8 +2,8 @@ package io.murmur.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.Served;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.Served;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -36,7 +36,7 @@ class ClientCommandsTest {
 
     private void submit(long connection, int bytes, int timeoutMillis) {
         Request request = Request.of("SET", "k", "x".repeat(bytes));
-        var call = new PartitionCaller.Call(0, connection, 0, false, List.of(), List.of(request));
+        var call = new GroupCaller.Call(0, connection, 0, false, List.of(), List.of(request));
         commands.submit(0, call, timeoutMillis, new ClientCommands.Receiver() {
             @Override
             public void answered(Reply reply, Served served) {

@@ -3,7 +3,7 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.storage.Directories;
-import io.murmur.storage.partition.RowFiles;
+import io.murmur.storage.rows.RowFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -51,7 +51,7 @@ final class IdleGroupTest {
         }
         shards.kill(2);
         shards.kill(0);
-        shards.settleMillis = 50;
+        shards.checkpointMillis = 50;
         shards.start(0);
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Replicas that come and go, with real logs and rows. At first the nodes 0 and 1 have the partition.
+/// Replicas that come and go, with real logs and rows. At first the nodes 0 and 1 have the group.
 final class MovedReplicaTest {
 
     private static final int PARTITION = 0;
@@ -67,7 +67,7 @@ final class MovedReplicaTest {
         assertEquals(Reply.number(1), ask("DEL", "deleted"));
     }
 
-    /// Leaves the partition to the node that is copying it, so that answers come from its rows.
+    /// Leaves the group to the node that is copying it, so that answers come from its rows.
     private void assertThirdNodeHasAllChanges() {
         stage(2, shards.nodeAt(2), shards.nodeAt(1), true);
         settle(2, 0);
@@ -91,7 +91,7 @@ final class MovedReplicaTest {
 
         stage(2, shards.nodeAt(2), null, false);
         // Its log still has records of the first replica.
-        shards.restartAll(shards.settleMillis);
+        shards.restartAll(shards.checkpointMillis);
         awaitCaughtUp(2);
         assertThirdNodeHasAllChanges();
     }

@@ -3,13 +3,13 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.murmur.consensus.partition.KeyedRow;
-import io.murmur.consensus.partition.Row;
-import io.murmur.consensus.partition.SettledState;
-import io.murmur.consensus.partition.WantedRows;
+import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.KeyedRow;
+import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.WantedRows;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
-import io.murmur.storage.partition.StoredRows;
+import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,8 +46,8 @@ final class RecentRowsTest {
     }
 
     private void settle() throws IOException {
-        stored.write(List.of(new StoredRows.Changes(PARTITION, rows.beginSettling(), SettledState.nothing(true))), 1);
-        rows.endSettling();
+        stored.write(List.of(new StoredRows.Changes(PARTITION, rows.beginCheckpoint(), Checkpoint.nothing(true))), 1);
+        rows.endCheckpoint();
     }
 
     @Test

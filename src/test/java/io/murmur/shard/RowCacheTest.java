@@ -3,7 +3,7 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.consensus.partition.Row;
+import io.murmur.consensus.group.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import java.util.HashMap;

@@ -20,7 +20,7 @@ final class ShardStatisticsTest {
         shards = new ThreeShards(folder);
     }
 
-    /// Commands go on until a node shows something. They go to all partitions, since one that nobody uses has no
+    /// Commands go on until a node shows something. They go to all groups, since one that nobody uses has no
     /// leader from whom to fetch rows.
     private void await(BooleanSupplier isShown) {
         for (int i = 0; i < 100_000 && !isShown.getAsBoolean(); i++) {

@@ -39,7 +39,7 @@ public final class ShardWorkload {
                     System.out.println("paused");
                     var _ = System.in.readAllBytes();
                 } else if (step == STEPS - PAUSE_STEP) {
-                    shards.restartAll(shards.settleMillis);
+                    shards.restartAll(shards.checkpointMillis);
                 }
                 Object outcome = CompletableFuture.anyOf(run(shards, 0, step), shards.failed)
                         .join();

@@ -2,12 +2,12 @@ package io.murmur.shard;
 
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
-import io.murmur.consensus.partition.CallerSettings;
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.PartitionMessage.Watched;
-import io.murmur.consensus.partition.Row;
-import io.murmur.consensus.partition.Served;
-import io.murmur.consensus.partition.SettledState;
+import io.murmur.consensus.group.CallerSettings;
+import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupMessage.Watched;
+import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.Served;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.consensus.raft.Replicas;
 import io.murmur.engine.Engine;
@@ -22,9 +22,9 @@ import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.storage.Room;
-import io.murmur.storage.partition.RowScrub;
-import io.murmur.storage.partition.StoredRows;
 import io.murmur.storage.rocks.StorageCounters;
+import io.murmur.storage.rows.RowScrub;
+import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ final class ThreeShards implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 20_000;
     private static final long SEGMENT_BYTES = 1 << 20;
 
-    /// Partition 0 is the namespace `jobs`, the others are `spread`. The nodes are `n1` to `n3`.
+    /// Group 0 is the namespace `jobs`, the others are `spread`. The nodes are `n1` to `n3`.
     private static final RaftNames NAMES =
             new RaftNames(group -> group == 0 ? "jobs" : "spread", node -> "n" + node.bits());
 
@@ -117,7 +117,7 @@ final class ThreeShards implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
     private final AtomicLong numbers = new AtomicLong();
     /// For the next starts.
-    int settleMillis = 50;
+    int checkpointMillis = 50;
     /// For the next starts: another one than before means that something was lost.
     long incarnation = 1;
     /// For the next starts: whether blank disks are new.
@@ -136,7 +136,7 @@ final class ThreeShards implements AutoCloseable {
         this(folder, 3);
     }
 
-    /// @param replicas of each partition
+    /// @param replicas of each group
     ThreeShards(Path folder, int replicas) {
         this.folder = folder;
         for (int i = 1; i <= 3; i++) {
@@ -186,14 +186,14 @@ final class ThreeShards implements AutoCloseable {
                 1 << 20,
                 1 << 19,
                 WorkLimits.DEFAULT.millis(),
-                settleMillis,
+                checkpointMillis,
                 1 << 16,
                 1 << 20,
                 1 << 19,
                 1 << 24);
     }
 
-    /// Gives a partition other replicas, at the running nodes and for the next starts.
+    /// Gives a group other replicas, at the running nodes and for the next starts.
     void follow(int partition, Replicas next) {
         partitions.put(partition, next);
         for (Node node : nodes) {
@@ -257,7 +257,7 @@ final class ThreeShards implements AutoCloseable {
         }
     }
 
-    /// Compares the rows of a partition, and has no time to wait for the end.
+    /// Compares the rows of a group, and has no time to wait for the end.
     ComparedReplicas compareBriefly(int place, int partition, long ticket) {
         CompletableFuture<List<ComparedReplicas>> found = new CompletableFuture<>();
         Node node = nodes.get(place);
@@ -272,8 +272,8 @@ final class ThreeShards implements AutoCloseable {
         return folder.resolve("node" + place);
     }
 
-    /// What the rows of a node say of a partition while the node is not running.
-    SettledState stored(int place, int partition) throws IOException {
+    /// What the rows of a node say of a group while the node is not running.
+    Checkpoint stored(int place, int partition) throws IOException {
         try (StoredRows rows = new StoredRows(folderOf(place).resolve("rows"), 1 << 20, 1 << 19)) {
             return Objects.requireNonNull(rows.state(partition));
         }
@@ -293,7 +293,7 @@ final class ThreeShards implements AutoCloseable {
                     Row wrong = changed == null ? null : new Row(changed.item(), row.index());
                     TreeMap<Key, @Nullable Row> changes = new TreeMap<>();
                     changes.put(key, wrong);
-                    SettledState state = Objects.requireNonNull(rows.state(partition));
+                    Checkpoint state = Objects.requireNonNull(rows.state(partition));
                     rows.write(List.of(new StoredRows.Changes(partition, changes, state)), rows.knownRecord());
                     rows.flush();
                 }
@@ -307,7 +307,7 @@ final class ThreeShards implements AutoCloseable {
         }
     }
 
-    /// Compares the replicas of some partitions, asking one node.
+    /// Compares the replicas of some groups, asking one node.
     List<ComparedReplicas> compare(int place, boolean reads, Integer... partitions) {
         CompletableFuture<List<ComparedReplicas>> found = new CompletableFuture<>();
         Node node = nodes.get(place);
@@ -352,7 +352,7 @@ final class ThreeShards implements AutoCloseable {
 
     /// Kills all nodes, and starts them with another time between two settlements.
     void restartAll(int millis) {
-        settleMillis = millis;
+        checkpointMillis = millis;
         for (int i = 0; i < nodes.size(); i++) {
             kill(i);
         }
@@ -415,7 +415,7 @@ final class ThreeShards implements AutoCloseable {
         long id = numbers.incrementAndGet();
         CompletableFuture<Reply> answer = new CompletableFuture<>();
         node.waiting.put(id, answer);
-        var call = new PartitionCaller.Call(id, connection, 0, isTransaction, watched, List.of(commands));
+        var call = new GroupCaller.Call(id, connection, 0, isTransaction, watched, List.of(commands));
         node.loop.execute(() -> {
             Shard shard = node.shard;
             if (shard == null) {

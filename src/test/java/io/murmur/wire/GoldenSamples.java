@@ -10,8 +10,8 @@ import io.murmur.leaderless.operation.message.BrokerFrame;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
-import io.murmur.leaderless.operation.message.PartitionFrame;
 import io.murmur.leaderless.operation.message.PeerMessage;
+import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ListedRow;
 import io.murmur.leaderless.replica.message.ListedRow.Shown;
@@ -153,7 +153,7 @@ final class GoldenSamples {
 
     private static Map<String, Message> requests() {
         Map<String, Message> named = new LinkedHashMap<>();
-        named.put("partitions", new PartitionFrame(Value.of("for the shard")));
+        named.put("partitions", new ShardFrame(Value.of("for the shard")));
         named.put(
                 "broker", new BrokerFrame(7, 2, 300, Value.of("a segment"), true, new BrokerFrame.Receipt(9, 1, 4, 5)));
         named.put("recall", new ReplicaRequest.Recall(ROUTING, KEY, OPERATION));

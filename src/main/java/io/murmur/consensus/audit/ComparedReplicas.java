@@ -1,6 +1,6 @@
 package io.murmur.consensus.audit;
 
-import io.murmur.consensus.partition.PartitionMessage.HeldRow;
+import io.murmur.consensus.group.GroupMessage.HeldRow;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.Collections;
@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What the comparison of a partition's replicas has come to.
+/// What the comparison of a group's replicas has come to.
 ///
 /// @param rows how many rows were compared
 /// @param differing keys that do not hold the same everywhere, up to a maximum
@@ -34,7 +34,7 @@ public record ComparedReplicas(
                 .toList();
     }
 
-    /// How far a member of the partition was compared.
+    /// How far a member of the group was compared.
     public State stateOf(NodeId replica) {
         return Objects.requireNonNull(replicas.get(replica)).state();
     }

@@ -1,11 +1,11 @@
 package io.murmur.consensus.audit;
 
-import io.murmur.consensus.partition.PartitionMessage.ToAuditor;
+import io.murmur.consensus.group.GroupMessage.ToAuditor;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 
-/// Asks the replicas of one partition. It ends by itself, whether they answer or not. Not thread-safe.
+/// Asks the replicas of one group. It ends by itself, whether they answer or not. Not thread-safe.
 ///
 /// @param <R> what comes out
 public interface Inquiry<R> {

@@ -2,9 +2,9 @@ package io.murmur.consensus.audit;
 
 import io.murmur.consensus.audit.ComparedReplicas.Replica;
 import io.murmur.consensus.audit.ComparedReplicas.State;
-import io.murmur.consensus.partition.PartitionMessage.AskHeld;
-import io.murmur.consensus.partition.PartitionMessage.Held;
-import io.murmur.consensus.partition.PartitionMessage.ToAuditor;
+import io.murmur.consensus.group.GroupMessage.AskHeld;
+import io.murmur.consensus.group.GroupMessage.Held;
+import io.murmur.consensus.group.GroupMessage.ToAuditor;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the replicas of a partition what one key holds. Where they differ it asks once more, as of an entry that
+/// Asks the replicas of a group what one key holds. Where they differ it asks once more, as of an entry that
 /// all of them have applied.
 public final class KeyInquiry implements Inquiry<ShownKey> {
 

@@ -1,13 +1,13 @@
 package io.murmur.consensus.audit;
 
-import io.murmur.consensus.partition.PartitionMessage.HeldRow;
+import io.murmur.consensus.group.GroupMessage.HeldRow;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What the replicas of a partition have shown of one key. Mutable.
+/// What the replicas of a group have shown of one key. Mutable.
 final class Observations {
 
     /// @param applied the entry as of which it was seen

@@ -1,14 +1,14 @@
 package io.murmur.consensus.audit;
 
-import io.murmur.consensus.partition.PartitionMessage;
-import io.murmur.consensus.partition.PartitionMessage.AskDigests;
-import io.murmur.consensus.partition.PartitionMessage.AskHeld;
-import io.murmur.consensus.partition.PartitionMessage.Condition;
-import io.murmur.consensus.partition.PartitionMessage.Digests;
-import io.murmur.consensus.partition.PartitionMessage.Held;
-import io.murmur.consensus.partition.PartitionMessage.OfAudit;
-import io.murmur.consensus.partition.PartitionMessage.Standing;
-import io.murmur.consensus.partition.PartitionMessage.ToAuditor;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupMessage.AskDigests;
+import io.murmur.consensus.group.GroupMessage.AskHeld;
+import io.murmur.consensus.group.GroupMessage.Condition;
+import io.murmur.consensus.group.GroupMessage.Digests;
+import io.murmur.consensus.group.GroupMessage.Held;
+import io.murmur.consensus.group.GroupMessage.OfAudit;
+import io.murmur.consensus.group.GroupMessage.Standing;
+import io.murmur.consensus.group.GroupMessage.ToAuditor;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
@@ -67,7 +67,7 @@ final class Question {
             if (!hasSought) {
                 // One replica only: if all of them campaigned at once, none would win.
                 hasSought = true;
-                out.send(from, new PartitionMessage.Seek());
+                out.send(from, new GroupMessage.Seek());
             }
         } else if (standing.applied() >= needed && poll.agree(from)) {
             answers.put(from, answer);

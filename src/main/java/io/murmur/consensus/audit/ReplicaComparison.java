@@ -3,12 +3,12 @@ package io.murmur.consensus.audit;
 import io.murmur.consensus.audit.ComparedReplicas.DifferingKey;
 import io.murmur.consensus.audit.ComparedReplicas.Replica;
 import io.murmur.consensus.audit.ComparedReplicas.State;
-import io.murmur.consensus.partition.PartitionMessage.AskDigests;
-import io.murmur.consensus.partition.PartitionMessage.AskHeld;
-import io.murmur.consensus.partition.PartitionMessage.Digests;
-import io.murmur.consensus.partition.PartitionMessage.Held;
-import io.murmur.consensus.partition.PartitionMessage.RowDigest;
-import io.murmur.consensus.partition.PartitionMessage.ToAuditor;
+import io.murmur.consensus.group.GroupMessage.AskDigests;
+import io.murmur.consensus.group.GroupMessage.AskHeld;
+import io.murmur.consensus.group.GroupMessage.Digests;
+import io.murmur.consensus.group.GroupMessage.Held;
+import io.murmur.consensus.group.GroupMessage.RowDigest;
+import io.murmur.consensus.group.GroupMessage.ToAuditor;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Compares the replicas of one partition, page by page. Lives for one comparison.
+/// Compares the replicas of one group, page by page. Lives for one comparison.
 ///
 /// - It asks all replicas for the digests of the next page, each as it is at the moment.
 /// - Where they differ clients may just have written. So it asks what those keys hold, as of an entry that all of

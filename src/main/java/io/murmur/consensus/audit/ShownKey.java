@@ -2,7 +2,7 @@ package io.murmur.consensus.audit;
 
 import io.murmur.consensus.audit.ComparedReplicas.Replica;
 import io.murmur.consensus.audit.ComparedReplicas.State;
-import io.murmur.consensus.partition.PartitionMessage.HeldRow;
+import io.murmur.consensus.group.GroupMessage.HeldRow;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.Collections;
@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What the replicas of a partition say of one key.
+/// What the replicas of a group say of one key.
 ///
 /// @param leader null if nobody who has answered knows it
 /// @param held what those have shown that have answered
@@ -29,7 +29,7 @@ public record ShownKey(
         held = Collections.unmodifiableSortedMap(new TreeMap<>(held));
     }
 
-    /// How a member of the partition has answered.
+    /// How a member of the group has answered.
     public State stateOf(NodeId replica) {
         return Objects.requireNonNull(replicas.get(replica)).state();
     }

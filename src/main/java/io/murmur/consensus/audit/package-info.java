@@ -1,6 +1,6 @@
-/// Whether the replicas of a partition hold the same rows, while clients write.
+/// Whether the replicas of a group hold the same rows, while clients write.
 ///
-/// Entry classes: [ReplicaComparison] compares all rows of a partition, [KeyInquiry] asks for one key. Neither asks
+/// Entry classes: [ReplicaComparison] compares all rows of a group, [KeyInquiry] asks for one key. Neither asks
 /// the leader for anything that a follower could not tell, and nothing is changed or locked.
 ///
 /// Replicas apply the same entries at different times, so two of them may differ without fault. [Observations] says

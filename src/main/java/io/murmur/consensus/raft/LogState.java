@@ -29,7 +29,7 @@ public final class LogState {
     ///
     /// @param index of the entry; 0 if there is none yet
     /// @param indexTerm its term
-    public static LogState settled(
+    public static LogState behindCheckpoint(
             RaftRecord.Ballot ballot, long index, long indexTerm, Membership membership, Safeguards safeguards) {
         LogState state = new LogState(membership, safeguards);
         state.apply(ballot);
@@ -40,14 +40,14 @@ public final class LogState {
     public void apply(RaftRecord record) {
         switch (record) {
             case RaftRecord.Ballot(var newTerm, var newVote) -> {
-                // A replay may begin before what is settled.
+                // A replay may begin before the checkpoint.
                 if (newTerm >= term) {
                     term = newTerm;
                     vote = newVote;
                 }
             }
             case RaftRecord.Entries(var added) -> added.forEach(this::put);
-            case RaftRecord.Filled(var index, var indexTerm, var suspensions) -> {
+            case RaftRecord.SnapshotInstalled(var index, var indexTerm, var suspensions) -> {
                 hasGap = false;
                 if (suspensions < membership.suspensions()) {
                     return;
@@ -63,7 +63,7 @@ public final class LogState {
                     membership = new Membership(false, count, membership.earlyTerm());
                 }
             }
-            case RaftRecord.FetchesEarly(var early) ->
+            case RaftRecord.EarlySnapshot(var early) ->
                 membership = new Membership(
                         membership.isMember(), membership.suspensions(), Math.max(early, membership.earlyTerm()));
             case RaftRecord.Reinstated(var suspensions) -> {
@@ -74,7 +74,7 @@ public final class LogState {
         }
     }
 
-    /// A replay may bring entries of a deposed leader that the settled rows have replaced. None of them may stay
+    /// A replay may bring entries of a deposed leader that the checkpoint has replaced. None of them may stay
     /// behind the rows: with an older last term this replica would vote for who lacks committed entries.
     private void put(LogEntry entry) {
         long from = Math.max(entry.index(), entries.baseIndex() + 1);

@@ -4,7 +4,7 @@ package io.murmur.consensus.raft;
 /// entry, and takes part again when it has fetched all rows.
 ///
 /// @param suspensions how often its disk was found to lack something
-/// @param earlyTerm the last term in which it asked for rows during a recovery, see [RaftRecord.FetchesEarly]; else 0
+/// @param earlyTerm the last term in which it asked for rows during a recovery, see [RaftRecord.EarlySnapshot]; else 0
 public record Membership(boolean isMember, long suspensions, long earlyTerm) {
 
     /// Of a replica that was never suspended.

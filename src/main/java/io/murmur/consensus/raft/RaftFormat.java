@@ -14,7 +14,7 @@ public final class RaftFormat {
     private static final int VOTE = 2;
     private static final int APPEND = 3;
     private static final int APPENDED = 4;
-    private static final int SETTLED = 5;
+    private static final int COMPACTED = 5;
     private static final int PROBE = 6;
     private static final int TAKE_OVER = 7;
     private static final int ASK_CAUGHT_UP = 8;
@@ -25,19 +25,19 @@ public final class RaftFormat {
     private static final int BALLOT = 1;
     private static final int OPEN_BALLOT = 2;
     private static final int ENTRIES = 3;
-    private static final int FILLED = 4;
+    private static final int SNAPSHOT_INSTALLED = 4;
     private static final int SUSPENDED = 5;
     private static final int REINSTATED = 6;
-    private static final int FETCHES_EARLY = 7;
+    private static final int EARLY_SNAPSHOT = 7;
 
     private RaftFormat() {}
 
     public static void write(RaftMessage message, BytesWriter out) {
         switch (message) {
-            case RaftMessage.AskVote(var term, var lastIndex, var lastTerm, var isTrial) ->
-                out.u8(ASK_VOTE).varint(term).varint(lastIndex).varint(lastTerm).u8(isTrial ? 1 : 0);
-            case RaftMessage.Vote(var term, var isGranted, var isTrial, var isProvisional) ->
-                out.u8(VOTE).varint(term).u8((isGranted ? 1 : 0) | (isTrial ? 2 : 0) | (isProvisional ? 4 : 0));
+            case RaftMessage.AskVote(var term, var lastIndex, var lastTerm, var isPreVote) ->
+                out.u8(ASK_VOTE).varint(term).varint(lastIndex).varint(lastTerm).u8(isPreVote ? 1 : 0);
+            case RaftMessage.Vote(var term, var isGranted, var isPreVote, var isProvisional) ->
+                out.u8(VOTE).varint(term).u8((isGranted ? 1 : 0) | (isPreVote ? 2 : 0) | (isProvisional ? 4 : 0));
             case RaftMessage.Append append -> {
                 out.u8(APPEND)
                         .varint(append.term())
@@ -50,8 +50,8 @@ public final class RaftFormat {
                 out.u8(APPENDED).varint(term).u8(isMatch ? 1 : 0).varint(index);
                 out.varint(round).varint(commitIndex);
             }
-            case RaftMessage.Settled(var term, var baseIndex, var baseTerm) ->
-                out.u8(SETTLED).varint(term).varint(baseIndex).varint(baseTerm);
+            case RaftMessage.Compacted(var term, var baseIndex, var baseTerm) ->
+                out.u8(COMPACTED).varint(term).varint(baseIndex).varint(baseTerm);
             case RaftMessage.Acknowledged(var term, var index, var indexTerm) ->
                 out.u8(ACKNOWLEDGED).varint(term).varint(index).varint(indexTerm);
             case RaftMessage.AskCaughtUp(var term) -> out.u8(ASK_CAUGHT_UP).varint(term);
@@ -88,7 +88,7 @@ public final class RaftFormat {
                         term, index, indexTerm, readEntries(index + 1, in), commitIndex, heldByAll, round);
             }
             case APPENDED -> new RaftMessage.Appended(term, in.u8() != 0, in.varint(), in.varint(), in.varint());
-            case SETTLED -> new RaftMessage.Settled(term, in.varint(), in.varint());
+            case COMPACTED -> new RaftMessage.Compacted(term, in.varint(), in.varint());
             case ACKNOWLEDGED -> new RaftMessage.Acknowledged(term, in.varint(), in.varint());
             case ASK_CAUGHT_UP -> new RaftMessage.AskCaughtUp(term);
             case CAUGHT_UP -> new RaftMessage.CaughtUp(term);
@@ -110,11 +110,11 @@ public final class RaftFormat {
                 out.u8(ENTRIES).varint(entries.getFirst().index());
                 writeEntries(entries, out);
             }
-            case RaftRecord.Filled(var index, var term, var suspensions) ->
-                out.u8(FILLED).varint(index).varint(term).varint(suspensions);
+            case RaftRecord.SnapshotInstalled(var index, var term, var suspensions) ->
+                out.u8(SNAPSHOT_INSTALLED).varint(index).varint(term).varint(suspensions);
             case RaftRecord.Suspended(var count) -> out.u8(SUSPENDED).varint(count);
             case RaftRecord.Reinstated(var suspensions) -> out.u8(REINSTATED).varint(suspensions);
-            case RaftRecord.FetchesEarly(var term) -> out.u8(FETCHES_EARLY).varint(term);
+            case RaftRecord.EarlySnapshot(var term) -> out.u8(EARLY_SNAPSHOT).varint(term);
         }
     }
 
@@ -124,9 +124,9 @@ public final class RaftFormat {
             case BALLOT -> new RaftRecord.Ballot(in.varint(), new NodeId(in.i64()));
             case OPEN_BALLOT -> new RaftRecord.Ballot(in.varint(), null);
             case ENTRIES -> new RaftRecord.Entries(readEntries(in.varint(), in));
-            case FILLED -> new RaftRecord.Filled(in.varint(), in.varint(), in.varint());
+            case SNAPSHOT_INSTALLED -> new RaftRecord.SnapshotInstalled(in.varint(), in.varint(), in.varint());
             case SUSPENDED -> new RaftRecord.Suspended(in.varint());
-            case FETCHES_EARLY -> new RaftRecord.FetchesEarly(in.varint());
+            case EARLY_SNAPSHOT -> new RaftRecord.EarlySnapshot(in.varint());
             case REINSTATED -> new RaftRecord.Reinstated(in.varint());
             default -> throw new MalformedBytes("no record of a log has the number " + kind);
         };

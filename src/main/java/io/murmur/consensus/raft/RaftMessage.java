@@ -6,11 +6,11 @@ import java.util.List;
 /// What the replicas of a log send each other. Any message may be lost, come late, twice, or in another order.
 public sealed interface RaftMessage extends Message {
 
-    /// The term of the sender; in a trial the term that the sender would begin.
+    /// The term of the sender; in a pre-vote the term that the sender would begin.
     long term();
 
     /// Whether the term has not begun, so that nobody who hears of it leaves its own.
-    default boolean isOnTrial() {
+    default boolean keepsTerms() {
         return false;
     }
 
@@ -18,13 +18,13 @@ public sealed interface RaftMessage extends Message {
     ///
     /// @param lastIndex of the last entry of the candidate
     /// @param lastTerm of the same entry
-    /// @param isTrial whether the candidate asks if it would be elected, before it begins a term (Ongaro's thesis,
+    /// @param isPreVote whether the candidate asks if it would be elected, before it begins a term (Ongaro's thesis,
     ///     9.6). So a replica that was cut off does not depose a leader when it is back
-    record AskVote(long term, long lastIndex, long lastTerm, boolean isTrial) implements RaftMessage {
+    record AskVote(long term, long lastIndex, long lastTerm, boolean isPreVote) implements RaftMessage {
 
         @Override
-        public boolean isOnTrial() {
-            return isTrial;
+        public boolean keepsTerms() {
+            return isPreVote;
         }
     }
 
@@ -32,16 +32,16 @@ public sealed interface RaftMessage extends Message {
     ///
     /// @param isProvisional whether a recovery is filling the voter, so that its log proves nothing about the
     ///     candidate's
-    record Vote(long term, boolean isGranted, boolean isTrial, boolean isProvisional) implements RaftMessage {
+    record Vote(long term, boolean isGranted, boolean isPreVote, boolean isProvisional) implements RaftMessage {
 
         /// The answer of a replica that remembers its log.
-        public Vote(long term, boolean isGranted, boolean isTrial) {
-            this(term, isGranted, isTrial, false);
+        public Vote(long term, boolean isGranted, boolean isPreVote) {
+            this(term, isGranted, isPreVote, false);
         }
 
         @Override
-        public boolean isOnTrial() {
-            return isTrial && isGranted;
+        public boolean keepsTerms() {
+            return isPreVote && isGranted;
         }
     }
 
@@ -85,7 +85,7 @@ public sealed interface RaftMessage extends Message {
     ///
     /// @param baseIndex of the last entry that is forgotten
     /// @param baseTerm of the same entry
-    record Settled(long term, long baseIndex, long baseTerm) implements RaftMessage {}
+    record Compacted(long term, long baseIndex, long baseTerm) implements RaftMessage {}
 
     /// Tells a follower what it has acknowledged in this term, after it has reported a shorter log. Either that report
     /// was late, or the follower's disk was rolled back. Earlier versions drop the frame with this message.
@@ -100,7 +100,7 @@ public sealed interface RaftMessage extends Message {
     record AskCaughtUp(long term) implements RaftMessage {
 
         @Override
-        public boolean isOnTrial() {
+        public boolean keepsTerms() {
             return true;
         }
     }
@@ -108,7 +108,7 @@ public sealed interface RaftMessage extends Message {
     /// Answers [AskCaughtUp]: the asker has an entry that was appended and committed in this epoch.
     record CaughtUp(long term) implements RaftMessage {}
 
-    /// A message of a later epoch of the partition than the first one. A replica in another epoch drops it.
+    /// A message of a later epoch of the group than the first one. A replica in another epoch drops it.
     record InEpoch(long epoch, RaftMessage message) implements RaftMessage {
 
         @Override

@@ -21,7 +21,7 @@ public sealed interface RaftRecord {
     /// All rows up to this entry were fetched and are on disk.
     ///
     /// @param suspensions how often the replica was suspended before. A replay may begin earlier than the last time
-    record Filled(long index, long term, long suspensions) implements RaftRecord {}
+    record SnapshotInstalled(long index, long term, long suspensions) implements RaftRecord {}
 
     /// The disk may have forgotten votes or entries: it was lost, or put back to an older state. The replica takes
     /// no part until it has fetched all rows.
@@ -31,10 +31,10 @@ public sealed interface RaftRecord {
 
     /// A suspended replica leads, since an operator has said that nobody holds more, see [RaftReplica#recover].
     ///
-    /// @param suspensions as for [Filled]
+    /// @param suspensions as for [SnapshotInstalled]
     record Reinstated(long suspensions) implements RaftRecord {}
 
     /// During a recovery a replica takes the rows of this term's leader before that has committed anything. They may
     /// lack the end of the leader's log until an entry of the term follows them.
-    record FetchesEarly(long term) implements RaftRecord {}
+    record EarlySnapshot(long term) implements RaftRecord {}
 }

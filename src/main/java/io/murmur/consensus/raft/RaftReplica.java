@@ -13,13 +13,18 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// One replica of one log. Not thread-safe.
+/// One replica of a Raft group. Not thread-safe.
 ///
-/// - It follows until somebody needs a leader and there is none that answers ([#want]).
-/// - Then it campaigns: first on trial, and if a majority would vote for it, in a term of its own.
-/// - With the votes of a majority it leads.
-/// - Whoever hears of a later term follows again. So does everybody after a restart: a leader may have sent entries
-///   that its own disk has lost, and must not send others in their place.
+/// | change of role | when |
+/// |---|---|
+/// | [#becomeCandidate], for a pre-vote | a leader is needed and none answers ([#want]) |
+/// | [#becomeCandidate], in a new term | a majority has granted the pre-vote, or the leader hands over |
+/// | [#becomeLeader] | a majority has voted for it |
+/// | [#becomeFollower] | it hears of a leader or a later term, its election times out, or the replicas change |
+///
+/// Each change is reported to [RaftStep#roleChanged]. A replica always starts as a follower: a leader may have sent
+/// entries that its own disk has lost, and must not send others in their place. A replica that is no
+/// [member][#isMember] is a learner. It neither votes nor acknowledges entries until it has installed a snapshot.
 ///
 /// A leader sends entries while its disk syncs. Its own disk counts when [#synced] is told, as that of a follower
 /// counts when it says so.
@@ -46,7 +51,7 @@ public final class RaftReplica {
 
     private record Early(NodeId from, RaftMessage message) {}
 
-    private Role role = new Role.Following();
+    private Role role = new Role.Follower();
     private Replicas replicas;
     private long commitIndex;
     private boolean hasLostEntries;
@@ -73,25 +78,25 @@ public final class RaftReplica {
         this.disk = new SyncMarks(entries.lastIndex());
         this.commitIndex = entries.baseIndex();
         if (self.equals(state.vote()) && !settings.safeguards().has(Safeguard.FOLLOW_AFTER_RESTART)) {
-            role = new Leading(self, this.replicas, entries.lastIndex() + 1, Long.MAX_VALUE);
+            role = new Leader(self, this.replicas, entries.lastIndex() + 1, Long.MAX_VALUE);
         }
     }
 
     private static Replicas counting(Replicas replicas, RaftSettings settings) {
         return settings.safeguards().has(Safeguard.ASK_BOTH_LISTS)
                 ? replicas
-                : new Replicas(replicas.epoch(), replicas.whole(), replicas.joining(), null, false);
+                : new Replicas(replicas.epoch(), replicas.voters(), replicas.joining(), null, false);
     }
 
     // What its owner asks.
 
     public boolean isLeader() {
-        return role instanceof Leading;
+        return role instanceof Leader;
     }
 
     /// Whether it leads and knows all that was committed before.
     public boolean isReady() {
-        return role instanceof Leading leading && commitIndex >= leading.firstIndex;
+        return role instanceof Leader leading && commitIndex >= leading.firstIndex;
     }
 
     public long term() {
@@ -106,9 +111,9 @@ public final class RaftReplica {
     /// The leader as far as this replica knows; null if it knows none.
     public @Nullable NodeId leader() {
         return switch (role) {
-            case Leading _ -> self;
-            case Role.Following following -> following.leader;
-            case Role.Campaigning _ -> null;
+            case Leader _ -> self;
+            case Role.Follower following -> following.leader;
+            case Role.Candidate _ -> null;
         };
     }
 
@@ -131,12 +136,12 @@ public final class RaftReplica {
     /// Whether it holds everything that was committed when it first heard from its leader.
     public boolean isUpToDate() {
         return switch (role) {
-            case Leading _ -> isReady();
-            case Role.Following following ->
-                !needsRows()
+            case Leader _ -> isReady();
+            case Role.Follower following ->
+                !needsSnapshot()
                         && commitIndex >= following.firstCommitIndex
                         && entries.termAt(commitIndex) == state.term();
-            case Role.Campaigning _ -> false;
+            case Role.Candidate _ -> false;
         };
     }
 
@@ -147,8 +152,8 @@ public final class RaftReplica {
     }
 
     /// Whether it lacks entries that its leader has forgotten, so that it has to fetch rows.
-    public boolean needsRows() {
-        return role instanceof Role.Following following
+    public boolean needsSnapshot() {
+        return role instanceof Role.Follower following
                 && following.leader != null
                 && (following.isLeftBehind || !state.isMember());
     }
@@ -172,38 +177,38 @@ public final class RaftReplica {
         return entries.lastIndex();
     }
 
-    /// The term of the last settled entry, or of a later one.
+    /// The term of the last compacted entry, or of a later one.
     public long termAt(long index) {
         return entries.termAt(index);
     }
 
-    /// An entry that is not settled yet.
+    /// An entry that is not compacted yet.
     public LogEntry entry(long index) {
         return entries.at(index);
     }
 
     /// The last round that a majority has confirmed; 0 for who does not lead.
     public long confirmedRound() {
-        return role instanceof Leading leading ? leading.confirmedRound() : 0;
+        return role instanceof Leader leading ? leading.confirmedRound() : 0;
     }
 
     /// The last entry that a majority has on disk without `node`; 0 for who does not lead.
     public long heldWithout(NodeId node) {
-        return role instanceof Leading leading ? leading.heldByMajority(disk.index(), node) : 0;
+        return role instanceof Leader leading ? leading.heldByMajority(disk.index(), node) : 0;
     }
 
     /// Whether it is asking for votes or pre-votes.
     public boolean isCampaigning() {
-        return role instanceof Role.Campaigning;
+        return role instanceof Role.Candidate;
     }
 
     /// For metrics, the last entry that a follower has acknowledged to this leader. Before its first acknowledgement,
     /// the last entry of earlier terms. 0 unless this replica leads.
     public long heldAtMostBy(NodeId node) {
-        if (!(role instanceof Leading leading)) {
+        if (!(role instanceof Leader leading)) {
             return 0;
         }
-        Leading.Follower follower = leading.follower(node);
+        Leader.Progress follower = leading.follower(node);
         return follower == null || follower.matched == 0 ? leading.firstIndex - 1 : follower.matched;
     }
 
@@ -228,13 +233,13 @@ public final class RaftReplica {
     ///
     /// @return the number that [#confirmedRound] has to reach
     public long confirm() {
-        return ((Leading) role).askRound();
+        return ((Leader) role).askRound();
     }
 
     /// Sends what followers have not been sent yet. Call it once when all that arrived together was handled.
     public void flush(RaftStep step) {
-        if (role instanceof Leading leading) {
-            for (Leading.Follower follower : leading.followers) {
+        if (role instanceof Leader leading) {
+            for (Leader.Progress follower : leading.followers) {
                 if ((mayGetMore(follower) || follower.asked < leading.round) && follower.isAwake(step)) {
                     send(leading, follower, step);
                 }
@@ -244,7 +249,7 @@ public final class RaftReplica {
 
     /// Whether there are entries to send. A slow follower gets what it can take, or what is on its way would fill
     /// the memory.
-    private boolean mayGetMore(Leading.Follower follower) {
+    private boolean mayGetMore(Leader.Progress follower) {
         return follower.next <= entries.lastIndex()
                 && follower.next - follower.matched <= settings.unansweredMax()
                 && entries.bytesBetween(follower.matched, follower.next)
@@ -271,27 +276,27 @@ public final class RaftReplica {
 
     /// The replicas that the last recovery has left. If it has left none, the empty ones begin the log anew.
     private List<NodeId> left() {
-        List<NodeId> left = replicas.whole().stream().filter(named::contains).toList();
-        return left.isEmpty() ? replicas.whole() : left;
+        List<NodeId> left = replicas.voters().stream().filter(named::contains).toList();
+        return left.isEmpty() ? replicas.voters() : left;
     }
 
     /// The partition map has changed. This replica is still among the replicas.
     public void follow(Replicas next, RaftStep step) {
         boolean isNewEpoch = next.epoch() != replicas.epoch();
         replicas = counting(next, settings);
-        if (role instanceof Leading leading && next.whole().contains(self)) {
+        if (role instanceof Leader leading && next.voters().contains(self)) {
             if (isNewEpoch) {
                 leading.begin(replicas, entries.lastIndex() + 1);
                 append(Value.EMPTY, step);
             }
             leading.handOverNanos = step.now().nanos();
-        } else if (role instanceof Role.Following following) {
-            if (following.leader != null && !next.whole().contains(following.leader)) {
-                role = new Role.Following();
+        } else if (role instanceof Role.Follower following) {
+            if (following.leader != null && !next.voters().contains(following.leader)) {
+                becomeFollower(null, step);
             }
             following.confirmed = 0;
         } else if (isNewEpoch) {
-            role = new Role.Following();
+            becomeFollower(null, step);
         }
         List<Early> kept = List.copyOf(early);
         early.clear();
@@ -300,7 +305,7 @@ public final class RaftReplica {
 
     /// Whether a move may go to its next stage, as far as this replica is concerned. If that is not known yet, it asks.
     public boolean hasCaughtUp(RaftStep step) {
-        if (role instanceof Leading leading && commitIndex >= leading.epochIndex) {
+        if (role instanceof Leader leading && commitIndex >= leading.epochIndex) {
             caughtUpEpoch = replicas.epoch();
         } else if (caughtUpEpoch != replicas.epoch()) {
             want(false, step);
@@ -310,11 +315,11 @@ public final class RaftReplica {
     }
 
     private void askedIfCaughtUp(NodeId from, RaftStep step) {
-        if (!(role instanceof Leading leading)) {
+        if (!(role instanceof Leader leading)) {
             want(false, step);
             return;
         }
-        Leading.Follower follower = leading.follower(from);
+        Leader.Progress follower = leading.follower(from);
         boolean isCommitted = commitIndex >= leading.epochIndex;
         if (!settings.safeguards().has(Safeguard.COMMIT_WHILE_MOVING)
                 || (follower != null && follower.held >= leading.epochIndex && isCommitted)) {
@@ -345,9 +350,9 @@ public final class RaftReplica {
     /// @param isUnanswered whether the leader that this replica knows has left requests unanswered
     public void want(boolean isUnanswered, RaftStep step) {
         // Who was given a vote that is not on disk yet would never hear of it from a candidate.
-        if (role instanceof Role.Following following && mayLead() && following.candidate == null) {
+        if (role instanceof Role.Follower following && mayLead() && following.candidate == null) {
             if (!answers(following, step)) {
-                campaign(true, step);
+                becomeCandidate(true, step);
             } else if (isUnanswered) {
                 probe(following, step);
             }
@@ -358,9 +363,9 @@ public final class RaftReplica {
     ///
     /// @param mayStand whether it stands for election if there is no leader
     public void seekLeader(boolean mayStand, RaftStep step) {
-        if (role instanceof Role.Following following && following.candidate == null && !needsRows()) {
+        if (role instanceof Role.Follower following && following.candidate == null && !needsSnapshot()) {
             if (mayStand && mayLead() && !answers(following, step)) {
-                campaign(true, step);
+                becomeCandidate(true, step);
             } else {
                 askForVotes(true, step);
             }
@@ -377,12 +382,12 @@ public final class RaftReplica {
     public void synced(long mark, RaftStep step) {
         disk.synced(mark);
         switch (role) {
-            case Role.Following following -> {
+            case Role.Follower following -> {
                 answerCandidate(following, step);
                 answerLeader(following, step);
             }
-            case Role.Campaigning campaign -> count(campaign, step);
-            case Leading leading -> {
+            case Role.Candidate campaign -> count(campaign, step);
+            case Leader leading -> {
                 commit(leading);
                 if (!leading.probes.isEmpty() && disk.isBallotSynced()) {
                     leading.probes.forEach(node -> remind(leading, node, step));
@@ -394,37 +399,40 @@ public final class RaftReplica {
 
     /// The entries up to `index` are in the rows for good. They are forgotten, except for the last ones that others
     /// may lack.
-    public void settle(long index) {
-        Invariant.check(index <= commitIndex, "only what is committed is settled");
-        if (role instanceof Leading leading) {
-            entries.settle(index, leading.heldByAll(), settings.lagBytesMax());
+    public void compact(long index) {
+        Invariant.check(index <= commitIndex, "only committed entries are compacted");
+        if (role instanceof Leader leading) {
+            entries.compact(index, leading.heldByAll(), settings.lagBytesMax());
         } else {
-            long held = role instanceof Role.Following following ? following.heldByAll : 0;
-            entries.settle(index, held, settings.lagBytesMax() / FOLLOWER_PART);
+            long held = role instanceof Role.Follower following ? following.heldByAll : 0;
+            entries.compact(index, held, settings.lagBytesMax() / FOLLOWER_PART);
         }
     }
 
     /// It is about to ask its leader for rows.
     ///
     /// @return whether it may get them at once, though its disk may have forgotten for whom it voted
-    public boolean asksForRows(RaftStep step) {
+    public boolean asksForSnapshot(RaftStep step) {
 
         if (isRecovering && membership().earlyTerm() < state.term()) {
-            write(new RaftRecord.FetchesEarly(state.term()), step);
+            write(new RaftRecord.EarlySnapshot(state.term()), step);
         }
         return isRecovering || state.isMember();
     }
 
     /// All rows as of a committed entry were fetched from the leader, and are on disk.
-    public void filled(long index, long indexTerm, RaftStep step) {
+    public void installSnapshot(long index, long indexTerm, RaftStep step) {
         boolean hasMore = state.isMember() && entries.has(index) && entries.termAt(index) == indexTerm;
 
         if (!hasMore && (index > entries.baseIndex() || !state.isMember())) {
-            write(new RaftRecord.Filled(index, indexTerm, membership().suspensions()), step);
+            write(
+                    new RaftRecord.SnapshotInstalled(
+                            index, indexTerm, membership().suspensions()),
+                    step);
             commitIndex = index;
         }
         commitIndex = Math.max(commitIndex, index);
-        if (role instanceof Role.Following following) {
+        if (role instanceof Role.Follower following) {
             following.isLeftBehind = false;
             following.matched = Math.max(following.matched, index);
             following.owesAnswer = true;
@@ -433,8 +441,8 @@ public final class RaftReplica {
 
     /// A follower fetches rows, and needs no entries meanwhile.
     public void rest(NodeId follower, RaftStep step) {
-        if (role instanceof Leading leading) {
-            Leading.Follower one = leading.follower(follower);
+        if (role instanceof Leader leading) {
+            Leader.Progress one = leading.follower(follower);
             if (one != null) {
                 one.rest(step.now().nanosAfterMillis(settings.patienceMillis()));
             }
@@ -444,14 +452,14 @@ public final class RaftReplica {
     /// Whether it wants to be told that time passes.
     public boolean needsTicks(RaftStep step) {
         return switch (role) {
-            case Role.Following following -> !state.isMember() && following.leader == null;
-            case Role.Campaigning _ -> true;
-            case Leading leading -> awaitsFollower(leading, step);
+            case Role.Follower following -> !state.isMember() && following.leader == null;
+            case Role.Candidate _ -> true;
+            case Leader leading -> awaitsFollower(leading, step);
         };
     }
 
-    private boolean awaitsFollower(Leading leading, RaftStep step) {
-        for (Leading.Follower follower : leading.followers) {
+    private boolean awaitsFollower(Leader leading, RaftStep step) {
+        for (Leader.Progress follower : leading.followers) {
             if (leading.isBehind(follower, entries.lastIndex(), commitIndex) && step.isReachable(follower.node)) {
                 return true;
             }
@@ -462,25 +470,25 @@ public final class RaftReplica {
     /// Sends again what was not answered. A replica that has to fetch rows looks for the leader.
     public void tick(RaftStep step) {
         switch (role) {
-            case Role.Following following -> {
-                boolean hasAsked = following.askedNanos != Role.Following.NEVER
+            case Role.Follower following -> {
+                boolean hasAsked = following.askedNanos != Role.Follower.NEVER
                         && step.now().nanos() - following.askedNanos < settings.patienceNanos();
                 if (!state.isMember() && following.leader == null && !hasAsked) {
                     following.askedNanos = step.now().nanos();
                     if (mayLead()) {
-                        campaign(true, step);
+                        becomeCandidate(true, step);
                     } else {
                         askForVotes(true, step);
                     }
                 }
             }
-            case Role.Campaigning campaign -> {
+            case Role.Candidate campaign -> {
                 if (step.now().hasReached(campaign.untilNanos)) {
-                    role = new Role.Following();
+                    becomeFollower(null, step);
                 }
             }
-            case Leading leading -> {
-                for (Leading.Follower follower : leading.followers) {
+            case Leader leading -> {
+                for (Leader.Progress follower : leading.followers) {
                     if (follower.isAwake(step)
                             && leading.isBehind(follower, entries.lastIndex(), commitIndex)
                             && step.now().hasReached(follower.resendNanos)) {
@@ -496,8 +504,8 @@ public final class RaftReplica {
 
     /// The replica that others prefer takes over when it has everything. It never takes over by an election: two
     /// nodes that are cut from each other would depose one another for ever.
-    private void handOver(Leading leading, RaftStep step) {
-        Leading.Follower first = leading.follower(replicas.whole().getFirst());
+    private void handOver(Leader leading, RaftStep step) {
+        Leader.Progress first = leading.follower(replicas.voters().getFirst());
         if (first != null
                 && step.isReachable(first.node)
                 && commitIndex >= leading.firstIndex
@@ -518,29 +526,29 @@ public final class RaftReplica {
         if (isOther || !replicas.has(from)) {
             return;
         }
-        if (message.term() > state.term() && !message.isOnTrial()) {
+        if (message.term() > state.term() && !message.keepsTerms()) {
             write(new RaftRecord.Ballot(message.term(), null), step);
-            role = new Role.Following();
+            becomeFollower(null, step);
         }
         switch (message) {
             case RaftMessage.AskVote ask -> asked(from, ask, step);
             case RaftMessage.Vote vote -> voted(from, vote, step);
             case RaftMessage.Append append -> follow(from, append, step);
             case RaftMessage.Appended appended -> appended(from, appended, step);
-            case RaftMessage.Settled settled -> compareBase(from, settled, step);
+            case RaftMessage.Compacted compacted -> compareBase(from, compacted, step);
             case RaftMessage.Acknowledged acknowledged -> compareAcknowledged(acknowledged);
             case RaftMessage.AskCaughtUp _ -> askedIfCaughtUp(from, step);
             case RaftMessage.CaughtUp _ -> caughtUpEpoch = epoch;
             case RaftMessage.InEpoch _ -> {}
             case RaftMessage.Probe probe -> {
-                if (role instanceof Leading leading && probe.term() == state.term()) {
+                if (role instanceof Leader leading && probe.term() == state.term()) {
                     leading.probes.add(from);
                     write(new RaftRecord.Ballot(state.term(), self), step);
                 }
             }
             case RaftMessage.TakeOver(var term) -> {
-                if (term == state.term() && role instanceof Role.Following && state.isMember() && mayLead()) {
-                    campaign(false, step);
+                if (term == state.term() && role instanceof Role.Follower && state.isMember() && mayLead()) {
+                    becomeCandidate(false, step);
                 }
             }
         }
@@ -553,48 +561,74 @@ public final class RaftReplica {
             case RaftRecord.Ballot _ -> disk.wroteBallot();
             case RaftRecord.Entries(var added) ->
                 disk.wroteEntries(added.getFirst().index(), added.getLast().index());
-            case RaftRecord.Filled(var index, _, _) -> disk.wroteFilled(index);
-            case RaftRecord.Reinstated _, RaftRecord.FetchesEarly _ -> disk.wroteBallot();
+            case RaftRecord.SnapshotInstalled(var index, _, _) -> disk.wroteSnapshot(index);
+            case RaftRecord.Reinstated _, RaftRecord.EarlySnapshot _ -> disk.wroteBallot();
             case RaftRecord.Suspended _ -> throw new InvariantViolation("only a start suspends a replica");
         }
         step.write(record);
     }
 
+    // Changes of role.
+
+    /// @param leader null if none is known
+    private Role.Follower becomeFollower(@Nullable NodeId leader, RaftStep step) {
+        Role.Follower next = new Role.Follower();
+        if (leader != null) {
+            next.leader = leader;
+            next.matched = commitIndex;
+        }
+        role = next;
+        step.roleChanged(RaftRole.FOLLOWER, state.term());
+        return next;
+    }
+
+    private void becomeCandidate(boolean isPreVote, RaftStep step) {
+        // Others may lose the leader a moment later, so a failed pre-vote is soon retried. It is harmless.
+        long patience = isPreVote ? settings.resendNanos() : settings.patienceNanos();
+        Role.Candidate campaign =
+                new Role.Candidate(isPreVote, step.now().nanos() + patience + random.nextLong(patience));
+        role = campaign;
+        if (!isPreVote) {
+            write(new RaftRecord.Ballot(state.term() + 1, self), step);
+        }
+        step.roleChanged(isPreVote ? RaftRole.PRE_CANDIDATE : RaftRole.CANDIDATE, state.term());
+        askForVotes(isPreVote, step);
+        count(campaign, step);
+    }
+
+    private void becomeLeader(RaftStep step) {
+        if (!state.isMember()) {
+            write(new RaftRecord.Reinstated(membership().suspensions()), step);
+        }
+        role = new Leader(
+                self, replicas, entries.lastIndex() + 1, step.now().nanosAfterMillis(settings.patienceMillis()));
+        step.roleChanged(RaftRole.LEADER, state.term());
+        append(Value.EMPTY, step);
+        flush(step);
+    }
+
     // Elections.
 
     /// Whether the leader is reachable, and has not left a probe unanswered without being busy.
-    private boolean answers(Role.Following following, RaftStep step) {
+    private boolean answers(Role.Follower following, RaftStep step) {
         return following.leader != null
                 && step.isReachable(following.leader)
-                && (following.probedNanos == Role.Following.NEVER
+                && (following.probedNanos == Role.Follower.NEVER
                         || step.isBusy(following.leader)
                         || !step.now().hasReached(following.probedNanos + settings.patienceNanos()));
     }
 
-    private void probe(Role.Following following, RaftStep step) {
-        if (following.leader != null && following.probedNanos == Role.Following.NEVER) {
+    private void probe(Role.Follower following, RaftStep step) {
+        if (following.leader != null && following.probedNanos == Role.Follower.NEVER) {
             following.probedNanos = step.now().nanos();
             tell(step, following.leader, new RaftMessage.Probe(state.term()));
         }
     }
 
-    private void campaign(boolean isTrial, RaftStep step) {
-        // Others may lose the leader a moment later, so a trial that fails is soon repeated. It harms nobody.
-        long patience = isTrial ? settings.resendNanos() : settings.patienceNanos();
-        Role.Campaigning campaign =
-                new Role.Campaigning(isTrial, step.now().nanos() + patience + random.nextLong(patience));
-        role = campaign;
-        if (!isTrial) {
-            write(new RaftRecord.Ballot(state.term() + 1, self), step);
-        }
-        askForVotes(isTrial, step);
-        count(campaign, step);
-    }
-
-    /// If there is a leader, a trial also makes it tell that it leads.
-    private void askForVotes(boolean isTrial, RaftStep step) {
-        long term = isTrial ? state.term() + 1 : state.term();
-        sendToAll(new RaftMessage.AskVote(term, entries.lastIndex(), entries.lastTerm(), isTrial), step);
+    /// If there is a leader, a pre-vote also makes it announce itself.
+    private void askForVotes(boolean isPreVote, RaftStep step) {
+        long term = isPreVote ? state.term() + 1 : state.term();
+        sendToAll(new RaftMessage.AskVote(term, entries.lastIndex(), entries.lastTerm(), isPreVote), step);
     }
 
     private void asked(NodeId from, RaftMessage.AskVote ask, RaftStep step) {
@@ -604,19 +638,19 @@ public final class RaftReplica {
                 || (isRecovering && left().contains(from))
                 || !settings.safeguards().has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
         boolean mayVote = remembers && hasAll;
-        if (ask.isTrial()) {
-            boolean isLed = hasLeader(from, step);
-            boolean isGranted = !isLed && mayVote && ask.term() > state.term();
+        if (ask.isPreVote()) {
+            boolean hasLeader = hasLeader(from, step);
+            boolean isGranted = !hasLeader && mayVote && ask.term() > state.term();
             tell(
                     step,
                     from,
                     new RaftMessage.Vote(isGranted ? ask.term() : state.term(), isGranted, true, isProvisional()));
-            if (!isLed && !hasAll) {
+            if (!hasLeader && !hasAll) {
                 standInJointStage(step);
             }
         } else if (ask.term() < state.term()) {
             tell(step, from, new RaftMessage.Vote(state.term(), false, false));
-        } else if (mayVote && role instanceof Role.Following following) {
+        } else if (mayVote && role instanceof Role.Follower following) {
             if (state.vote() == null) {
                 write(new RaftRecord.Ballot(state.term(), from), step);
             }
@@ -624,9 +658,9 @@ public final class RaftReplica {
                 following.candidate = from;
                 answerCandidate(following, step);
             }
-        } else if (role instanceof Role.Campaigning own && !own.isTrial && !(hasAll && goesFirst(from, ask))) {
+        } else if (role instanceof Role.Candidate own && !own.isPreVote && !(hasAll && goesFirst(from, ask))) {
             // Both have voted for themselves. One begins anew at once, or both would wait for their time to end.
-            campaign(true, step);
+            becomeCandidate(true, step);
         }
     }
 
@@ -636,9 +670,9 @@ public final class RaftReplica {
         if (replicas.isJoint()
                 && self.equals(replicas.joining())
                 && state.isMember()
-                && role instanceof Role.Following following
+                && role instanceof Role.Follower following
                 && following.candidate == null) {
-            campaign(true, step);
+            becomeCandidate(true, step);
         }
     }
 
@@ -646,33 +680,33 @@ public final class RaftReplica {
     private boolean goesFirst(NodeId rival, RaftMessage.AskVote ask) {
         return ask.lastTerm() != entries.lastTerm()
                 || ask.lastIndex() != entries.lastIndex()
-                || replicas.whole().indexOf(rival) < replicas.whole().indexOf(self);
+                || replicas.voters().indexOf(rival) < replicas.voters().indexOf(self);
     }
 
     /// Whether a candidate must not depose the leader. Who wants to hears of the leader instead.
     private boolean hasLeader(NodeId candidate, RaftStep step) {
         return switch (role) {
-            case Leading leading -> {
+            case Leader leading -> {
                 remind(leading, candidate, step);
                 yield true;
             }
-            case Role.Following following -> {
+            case Role.Follower following -> {
                 if (candidate.equals(following.leader)) {
                     // It does not lead any more, or it would not ask.
                     following.leader = null;
                 }
                 boolean answers = answers(following, step);
                 if (answers) {
-                    // The candidate may know better. If the leader is silent, the next trial succeeds.
+                    // The candidate may know better. If the leader is silent, the next pre-vote succeeds.
                     probe(following, step);
                 }
                 yield answers;
             }
-            case Role.Campaigning _ -> false;
+            case Role.Candidate _ -> false;
         };
     }
 
-    private void answerCandidate(Role.Following following, RaftStep step) {
+    private void answerCandidate(Role.Follower following, RaftStep step) {
         if (following.candidate != null
                 && (disk.isBallotSynced() || !settings.safeguards().has(Safeguard.VOTE_IS_SYNCED))) {
             tell(step, following.candidate, new RaftMessage.Vote(state.term(), true, false, isProvisional()));
@@ -681,10 +715,10 @@ public final class RaftReplica {
     }
 
     private void voted(NodeId from, RaftMessage.Vote vote, RaftStep step) {
-        if (role instanceof Role.Campaigning campaign
+        if (role instanceof Role.Candidate campaign
                 && vote.isGranted()
-                && vote.isTrial() == campaign.isTrial
-                && vote.term() == state.term() + (campaign.isTrial ? 1 : 0)) {
+                && vote.isPreVote() == campaign.isPreVote
+                && vote.term() == state.term() + (campaign.isPreVote ? 1 : 0)) {
             campaign.votes.add(from);
             if (vote.isProvisional() && settings.safeguards().has(Safeguard.PROVISIONAL_VOTE_NEEDS_ALL)) {
                 campaign.provisional.add(from);
@@ -693,29 +727,22 @@ public final class RaftReplica {
         }
     }
 
-    private void count(Role.Campaigning campaign, RaftStep step) {
-        boolean hasOwn = campaign.isTrial || disk.isBallotSynced();
+    private void count(Role.Candidate campaign, RaftStep step) {
+        boolean hasOwn = campaign.isPreVote || disk.isBallotSynced();
         if (!replicas.isMajority(node -> node.equals(self) ? hasOwn : campaign.votes.contains(node))
                 || lacksVotes(campaign)) {
             return;
         }
-        if (campaign.isTrial) {
-            campaign(false, step);
+        if (campaign.isPreVote) {
+            becomeCandidate(false, step);
         } else {
-            if (!state.isMember()) {
-                write(new RaftRecord.Reinstated(membership().suspensions()), step);
-            }
-            Leading leading = new Leading(
-                    self, replicas, entries.lastIndex() + 1, step.now().nanosAfterMillis(settings.patienceMillis()));
-            role = leading;
-            append(Value.EMPTY, step);
-            flush(step);
+            becomeLeader(step);
         }
     }
 
-    /// Whether a candidate has to wait for others that may hold more, see [RaftRecord.FetchesEarly]. After a start it
+    /// Whether a candidate has to wait for others that may hold more, see [RaftRecord.EarlySnapshot]. After a start it
     /// may not know yet who they are.
-    private boolean lacksVotes(Role.Campaigning campaign) {
+    private boolean lacksVotes(Role.Candidate campaign) {
         boolean isProven = state.isMember()
                 && !isProvisional()
                 && replicas.isMajority(node ->
@@ -734,14 +761,14 @@ public final class RaftReplica {
 
     // The leader's side.
 
-    private void send(Leading leading, Leading.Follower follower, RaftStep step) {
+    private void send(Leader leading, Leader.Progress follower, RaftStep step) {
         follower.await(settings, step);
         long previous = follower.next - 1;
         if (previous < entries.baseIndex()) {
             tell(
                     step,
                     follower.node,
-                    new RaftMessage.Settled(state.term(), entries.baseIndex(), entries.termAt(entries.baseIndex())));
+                    new RaftMessage.Compacted(state.term(), entries.baseIndex(), entries.termAt(entries.baseIndex())));
             return;
         }
         List<LogEntry> news = mayGetMore(follower) ? entries.from(follower.next, settings.appendBytesMax()) : List.of();
@@ -762,18 +789,18 @@ public final class RaftReplica {
     }
 
     /// Tells a node who leads.
-    private void remind(Leading leading, NodeId node, RaftStep step) {
-        Leading.Follower follower = leading.follower(node);
+    private void remind(Leader leading, NodeId node, RaftStep step) {
+        Leader.Progress follower = leading.follower(node);
         if (follower != null) {
             send(leading, follower, step);
         }
     }
 
     private void appended(NodeId from, RaftMessage.Appended answer, RaftStep step) {
-        if (!(role instanceof Leading leading) || answer.term() != state.term()) {
+        if (!(role instanceof Leader leading) || answer.term() != state.term()) {
             return;
         }
-        Leading.Follower follower = leading.follower(from);
+        Leader.Progress follower = leading.follower(from);
         if (follower == null) {
             return;
         }
@@ -810,7 +837,7 @@ public final class RaftReplica {
 
     /// Entries of earlier terms are committed with the first one of this term: a majority may hold one of them and
     /// a later leader still replace it (the paper, 5.4.2).
-    private void commit(Leading leading) {
+    private void commit(Leader leading) {
         long held = leading.heldByMajority(disk.index(), null);
         boolean isOwn = held >= leading.firstIndex || !settings.safeguards().has(Safeguard.COMMIT_OWN_TERM);
         if (isOwn && held > commitIndex) {
@@ -820,16 +847,11 @@ public final class RaftReplica {
 
     // The follower's side.
 
-    private Role.Following following(NodeId leader) {
-        Invariant.check(!(role instanceof Leading), () -> leader + " leads the term of " + self);
-        if (!(role instanceof Role.Following following) || !leader.equals(following.leader)) {
-            Role.Following next = new Role.Following();
-            next.leader = leader;
-            next.matched = commitIndex;
-            role = next;
-            return next;
-        }
-        return following;
+    private Role.Follower following(NodeId leader, RaftStep step) {
+        Invariant.check(!(role instanceof Leader), () -> leader + " leads the term of " + self);
+        return role instanceof Role.Follower following && leader.equals(following.leader)
+                ? following
+                : becomeFollower(leader, step);
     }
 
     private void follow(NodeId from, RaftMessage.Append append, RaftStep step) {
@@ -837,8 +859,8 @@ public final class RaftReplica {
             answerOldLeader(from, step);
             return;
         }
-        Role.Following following = following(from);
-        following.probedNanos = Role.Following.NEVER;
+        Role.Follower following = following(from, step);
+        following.probedNanos = Role.Follower.NEVER;
         if (!state.isMember()) {
             return;
         }
@@ -872,7 +894,7 @@ public final class RaftReplica {
         return previous > entries.baseIndex() && entries.termAt(previous) != append.previousTerm();
     }
 
-    private void take(RaftMessage.Append append, Role.Following following, RaftStep step) {
+    private void take(RaftMessage.Append append, Role.Follower following, RaftStep step) {
         take(append.entries(), step);
         following.isLeftBehind = false;
         following.heldByAll = append.heldByAll();
@@ -887,17 +909,17 @@ public final class RaftReplica {
         tell(step, from, RaftMessage.Appended.mismatch(state.term(), 0));
     }
 
-    private void compareBase(NodeId from, RaftMessage.Settled settled, RaftStep step) {
-        if (settled.term() < state.term()) {
+    private void compareBase(NodeId from, RaftMessage.Compacted compacted, RaftStep step) {
+        if (compacted.term() < state.term()) {
             answerOldLeader(from, step);
             return;
         }
-        Role.Following following = following(from);
+        Role.Follower following = following(from, step);
         if (!state.isMember()) {
             return;
         }
-        long base = settled.baseIndex();
-        if (base <= commitIndex || (entries.has(base) && entries.termAt(base) == settled.baseTerm())) {
+        long base = compacted.baseIndex();
+        if (base <= commitIndex || (entries.has(base) && entries.termAt(base) == compacted.baseTerm())) {
             following.matched = Math.max(following.matched, base);
             following.owesAnswer = true;
             answerLeader(following, step);
@@ -941,7 +963,7 @@ public final class RaftReplica {
         }
     }
 
-    private void answerLeader(Role.Following following, RaftStep step) {
+    private void answerLeader(Role.Follower following, RaftStep step) {
         boolean waits = settings.safeguards().has(Safeguard.APPEND_IS_SYNCED);
         if (following.leader == null || (waits && !disk.isBallotSynced())) {
             return;

@@ -22,4 +22,7 @@ public interface RaftStep {
 
     /// Sends at once, also while the disk syncs.
     void send(NodeId to, Message message);
+
+    /// The replica has taken a role. It cannot log that itself.
+    default void roleChanged(RaftRole role, long term) {}
 }

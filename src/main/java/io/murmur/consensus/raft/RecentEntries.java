@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The newest entries of a log. Those up to the *base* are settled in rows, and forgotten here. Mutable.
+/// The newest entries of a log. Those up to the *base* are in a checkpoint, and dropped here. Mutable.
 final class RecentEntries {
 
     /// In the place of an entry that is forgotten, but not removed yet.
@@ -85,7 +85,7 @@ final class RecentEntries {
 
     /// Forgets the entries up to `index`, except for the last ones behind `held` that are not longer than
     /// `bytesMax` together.
-    void settle(long index, long held, long bytesMax) {
+    void compact(long index, long held, long bytesMax) {
         long last = index;
         long bytes = 0;
         while (last > Math.max(held, baseIndex)) {
@@ -111,7 +111,7 @@ final class RecentEntries {
         }
     }
 
-    /// Begins anew behind an entry that is settled.
+    /// Begins anew behind the last entry of a checkpoint.
     void restart(long index, long term) {
         entries.clear();
         forgotten = 0;

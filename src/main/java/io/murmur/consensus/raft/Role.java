@@ -6,10 +6,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// What a replica is in its term. Each role has its own data; [RaftReplica] decides when one follows another.
-sealed interface Role permits Role.Following, Role.Campaigning, Leading {
+sealed interface Role permits Role.Follower, Role.Candidate, Leader {
 
     /// Follows a leader, or knows of none.
-    final class Following implements Role {
+    final class Follower implements Role {
 
         /// What came before the entries that it follows, by the index of the last of those.
         final TreeMap<Long, RaftMessage.Append> early = new TreeMap<>();
@@ -41,18 +41,18 @@ sealed interface Role permits Role.Following, Role.Campaigning, Leading {
         NodeId candidate;
     }
 
-    /// Asks for votes, first on trial.
-    final class Campaigning implements Role {
+    /// Asks for pre-votes, and then for votes.
+    final class Candidate implements Role {
 
-        final boolean isTrial;
+        final boolean isPreVote;
         final long untilNanos;
         final TreeSet<NodeId> votes = new TreeSet<>();
 
         /// Those of the votes that are [provisional][RaftMessage.Vote].
         final TreeSet<NodeId> provisional = new TreeSet<>();
 
-        Campaigning(boolean isTrial, long untilNanos) {
-            this.isTrial = isTrial;
+        Candidate(boolean isPreVote, long untilNanos) {
+            this.isPreVote = isPreVote;
             this.untilNanos = untilNanos;
         }
     }

@@ -33,7 +33,7 @@ final class SyncMarks {
     }
 
     /// The log begins anew behind `base`.
-    void wroteFilled(long base) {
+    void wroteSnapshot(long base) {
         index = 0;
         open.clear();
         open.add(new Written(++written, base));

@@ -1,8 +1,8 @@
 package io.murmur.engine.bits;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -40,7 +40,7 @@ public final class BitCommands {
     }
 
     /// The place of a bit at argument `index`.
-    private static long placeAt(Call call, int index) {
+    private static long placeAt(Invocation call, int index) {
         return checkedPlace(call.request().number(index, BAD_PLACE));
     }
 
@@ -52,12 +52,12 @@ public final class BitCommands {
         return place;
     }
 
-    private static Reply get(Call call) {
+    private static Reply get(Invocation call) {
         long place = placeAt(call, 2);
         return Bits.isSet(bytesOf(call.text(call.key(1))), place) ? ONE : Replies.ZERO;
     }
 
-    private static Reply set(Call call) {
+    private static Reply set(Invocation call) {
         long place = placeAt(call, 2);
         String fault = "bit is not an integer or out of range";
         long bit = call.request().number(3, fault);
@@ -77,7 +77,7 @@ public final class BitCommands {
         return Bits.isSet(before, place) ? ONE : Replies.ZERO;
     }
 
-    private static Reply count(Call call) {
+    private static Reply count(Invocation call) {
         BitRange range = BitRange.ofCount(call.request());
         byte[] bytes = bytesOf(call.text(call.key(1)));
         return bytes.length == 0 || range.isTurned()
@@ -86,7 +86,7 @@ public final class BitCommands {
     }
 
     /// Behind the end of a string all bits are 0, unless the client gave an end.
-    private static Reply find(Call call) {
+    private static Reply find(Invocation call) {
         long bit = call.request().number(2);
         if (bit != 0 && bit != 1) {
             throw new MalformedBytes("The bit argument must be 1 or 0.");
@@ -104,13 +104,13 @@ public final class BitCommands {
     }
 
     /// `BITOP operation destination key...`. Shorter strings are filled up with zeros.
-    private static Reply combine(Call call) {
+    private static Reply combine(Invocation call) {
         Request request = call.request();
         boolean isNot = request.is(1, "NOT");
         boolean isAnd = request.is(1, "AND");
         boolean isOr = request.is(1, "OR");
         if (!isNot && !isAnd && !isOr && !request.is(1, "XOR")) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         } else if (isNot && request.size() != 4) {
             throw new MalformedBytes("BITOP NOT must be called with a single source key.");
         }

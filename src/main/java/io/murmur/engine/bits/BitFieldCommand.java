@@ -1,7 +1,7 @@
 package io.murmur.engine.bits;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
@@ -35,7 +35,7 @@ final class BitFieldCommand {
 
     private BitFieldCommand() {}
 
-    static Reply run(Call call, boolean onlyReads) {
+    static Reply run(Invocation call, boolean onlyReads) {
         List<Operation> operations = parse(call);
         boolean writes = operations.stream().anyMatch(operation -> operation.action() != Action.GET);
         if (writes && onlyReads) {
@@ -82,7 +82,7 @@ final class BitFieldCommand {
         return Reply.number((operation.action() == Action.SET ? old : stored).longValue());
     }
 
-    private static List<Operation> parse(Call call) {
+    private static List<Operation> parse(Invocation call) {
         Request request = call.request();
         List<Operation> operations = new ArrayList<>();
         Overflow overflow = Overflow.WRAP;
@@ -99,7 +99,7 @@ final class BitFieldCommand {
                             ? Action.SET
                             : request.is(i, "INCRBY") && left >= 3 ? Action.INCRBY : null;
             if (action == null) {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
             BitNumber field = BitNumber.parse(request.text(i + 1));
             long place = placeAt(call, i + 2, field);
@@ -124,7 +124,7 @@ final class BitFieldCommand {
     }
 
     /// A place in bits, or behind `#` in numbers of this size.
-    private static long placeAt(Call call, int index, BitNumber field) {
+    private static long placeAt(Invocation call, int index, BitNumber field) {
         byte[] given = call.request().at(index);
         boolean isCounted = given.length > 0 && given[0] == '#';
         Request plain = Request.ofBytes(isCounted ? Arrays.copyOfRange(given, 1, given.length) : given);

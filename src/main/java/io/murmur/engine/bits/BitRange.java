@@ -1,6 +1,6 @@
 package io.murmur.engine.bits;
 
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.Request;
 
 /// A range of bytes or bits in a value. Both ends are inclusive; negative numbers count from the end.
@@ -14,7 +14,7 @@ public record BitRange(long first, long last, boolean isInBits, boolean hasEnd) 
     public static BitRange ofCount(Request request) {
         int given = request.size() - 2;
         if (given == 1 || given > 3) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         return given == 0 ? ALL : new BitRange(request.number(2), request.number(3), isInBits(request, 4), true);
     }
@@ -23,7 +23,7 @@ public record BitRange(long first, long last, boolean isInBits, boolean hasEnd) 
     public static BitRange ofSearch(Request request) {
         int given = request.size() - 3;
         if (given > 3) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         long first = given == 0 ? 0 : request.number(3);
         boolean isInBits = isInBits(request, 5);
@@ -34,7 +34,7 @@ public record BitRange(long first, long last, boolean isInBits, boolean hasEnd) 
         if (unitAt >= request.size() || request.is(unitAt, "BYTE")) {
             return false;
         } else if (!request.is(unitAt, "BIT")) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         return true;
     }

@@ -1,7 +1,7 @@
 package io.murmur.engine.collection;
 
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ public final class Answers {
     }
 
     /// All of them if the client has given a count as argument 2; else the only one, or nil.
-    public static Reply oneOrAll(Call call, List<Reply> found) {
+    public static Reply oneOrAll(Invocation call, List<Reply> found) {
         return call.request().size() > 2 ? new Reply.Listing(found) : found.isEmpty() ? Replies.NULL : found.getFirst();
     }
 
@@ -38,7 +38,7 @@ public final class Answers {
     }
 
     /// An answer for each argument behind the key.
-    public static Reply forEach(Call call, Function<byte[], Reply> answer) {
+    public static Reply forEach(Invocation call, Function<byte[], Reply> answer) {
         List<Reply> answers = new ArrayList<>();
         for (int i = 2; i < call.request().size(); i++) {
             answers.add(answer.apply(call.request().at(i)));
@@ -48,7 +48,7 @@ public final class Answers {
     }
 
     /// Adds or removes each member behind the key, and tells for how many that was a change.
-    public static Reply changed(Call call, Elements elements, Predicate<byte[]> change) {
+    public static Reply changed(Invocation call, Elements elements, Predicate<byte[]> change) {
         int count = 0;
         for (int i = 2; i < call.request().size(); i++) {
             count += change.test(call.request().at(i)) ? 1 : 0;

@@ -4,10 +4,10 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -51,7 +51,7 @@ public final class HashedNames {
     /// `HSCAN key cursor [MATCH pattern] [COUNT count]` and its like.
     ///
     /// @param shown makes the answer for the elements of a page
-    public static Reply scan(Call call, CollectionType type, Function<List<Element>, List<Reply>> shown) {
+    public static Reply scan(Invocation call, CollectionType type, Function<List<Element>, List<Reply>> shown) {
         Request request = call.request();
         long cursor = cursorOf(request.text(2));
         Elements elements = Elements.of(call.keys(), call.key(1), type);
@@ -63,7 +63,7 @@ public final class HashedNames {
             } else if (i + 1 < request.size() && request.is(i, "COUNT") && request.number(i + 1) > 0) {
                 count = request.number(i + 1);
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
         // Cursors are twice the hash: 1 is the beginning, too, for clients that were told to try again.

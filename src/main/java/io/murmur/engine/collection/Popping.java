@@ -2,9 +2,9 @@ package io.murmur.engine.collection;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Blocked;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Replies;
@@ -29,31 +29,31 @@ public record Popping(CollectionType type, String first, String last) {
     /// Whether argument `index` names the first end.
     public boolean isFirst(Request request, int index) {
         if (!request.is(index, first) && !request.is(index, last)) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         return request.is(index, first);
     }
 
     /// `BLPOP key... timeout` and its like.
-    public Reply waitForOne(Call call, Function<Elements, Reply> take) {
+    public Reply waitForOne(Invocation call, Function<Elements, Reply> take) {
         int timeoutAt = call.request().size() - 1;
         return fromFirst(call, call.keysAt(1, timeoutAt), timeoutMillis(call, timeoutAt), take);
     }
 
     /// `[B]LMPOP [timeout] numkeys key... end [COUNT count]` and its like.
-    public Reply many(Call call, boolean waits, Taker taker) {
+    public Reply many(Invocation call, boolean waits, Taker taker) {
         Request request = call.request();
         int keysAt = waits ? 3 : 2;
         long keys = call.atLeast(1, keysAt - 1, "numkeys should be greater than 0");
         if (keys >= request.size() - keysAt) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         int endAt = keysAt + (int) keys;
         boolean isFirst = isFirst(request, endAt);
         boolean hasCount = endAt + 2 < request.size() && request.is(endAt + 1, "COUNT");
         long count = hasCount ? call.atLeast(1, endAt + 2, "count should be greater than 0") : 1;
         if (request.size() != endAt + (hasCount ? 3 : 1)) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         return fromFirst(
                 call,
@@ -63,7 +63,7 @@ public record Popping(CollectionType type, String first, String last) {
     }
 
     /// @param timeoutMillis negative if the command does not wait
-    private Reply fromFirst(Call call, List<Key> keys, long timeoutMillis, Function<Elements, Reply> take) {
+    private Reply fromFirst(Invocation call, List<Key> keys, long timeoutMillis, Function<Elements, Reply> take) {
         for (Key key : keys) {
             Elements elements = Elements.of(call.keys(), key, type);
             if (elements.exists()) {
@@ -77,14 +77,14 @@ public record Popping(CollectionType type, String first, String last) {
     }
 
     /// The seconds at argument `index`; 0 for ever.
-    public static long timeoutMillis(Call call, int index) {
+    public static long timeoutMillis(Invocation call, int index) {
         double millis = Math.ceil(
                 Reals.parse(call.request().at(index), "timeout is not a float or out of range") * MILLIS_PER_SECOND);
         return checkedTimeout(call, (long) millis);
     }
 
     /// Returns `millis` if a client may wait so long.
-    public static long checkedTimeout(Call call, long millis) {
+    public static long checkedTimeout(Invocation call, long millis) {
         if (millis < 0) {
             throw new MalformedBytes("timeout is negative");
         }

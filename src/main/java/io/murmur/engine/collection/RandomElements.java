@@ -1,9 +1,9 @@
 package io.murmur.engine.collection;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,12 +39,12 @@ public final class RandomElements {
     /// @param option null if the command has none
     public static long countOf(Request request, @Nullable String option) {
         if (option == null && request.size() > 3) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         long count = request.size() == 2 ? 1 : negatable(request, 2);
         if (option != null && request.size() > 3) {
             if (request.size() > 4 || !request.is(3, option)) {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
             if (Math.abs(count) > Long.MAX_VALUE / 2) {
                 throw new MalformedBytes("value is out of range");

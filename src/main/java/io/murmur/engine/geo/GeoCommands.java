@@ -1,8 +1,8 @@
 package io.murmur.engine.geo;
 
 import io.murmur.engine.collection.Answers;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.sortedset.AddCommand;
 import io.murmur.engine.sortedset.Ranking;
 import io.murmur.machine.Value;
@@ -32,7 +32,7 @@ public final class GeoCommands {
     }
 
     /// `GEOADD key [NX | XX] [CH] longitude latitude member...` is a `ZADD`.
-    private static Reply add(Call call) {
+    private static Reply add(Invocation call) {
         Request request = call.request();
         List<byte[]> words = new ArrayList<>(List.of(request.at(0), request.at(1)));
         boolean onlyAdds = false;
@@ -44,17 +44,17 @@ public final class GeoCommands {
             words.add(request.at(at));
         }
         if ((request.size() - at) % 3 != 0 || (onlyAdds && onlyMoves)) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         for (; at < request.size(); at += 3) {
             words.add(Value.of(Long.toString(Position.at(request, at).score())).bytes());
             words.add(request.at(at + 2));
         }
         Request scored = Request.ofBytes(words.toArray(byte[][]::new));
-        return AddCommand.run(new Call(scored, call.keys(), call.client(), call.valueBytesMax()), false);
+        return AddCommand.run(new Invocation(scored, call.keys(), call.client(), call.valueBytesMax()), false);
     }
 
-    private static Reply show(Call call, Function<Position, Reply> shown, Reply missing) {
+    private static Reply show(Invocation call, Function<Position, Reply> shown, Reply missing) {
         Ranking places = Ranking.of(call.keys(), call.key(1));
         return Answers.forEach(call, member -> {
             Position position = Position.of(places, member);
@@ -62,10 +62,10 @@ public final class GeoCommands {
         });
     }
 
-    private static Reply distance(Call call) {
+    private static Reply distance(Invocation call) {
         Request request = call.request();
         if (request.size() > 5) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         LengthUnit unit = request.size() == 5 ? LengthUnit.at(request, 4) : LengthUnit.M;
         Ranking places = Ranking.of(call.keys(), call.key(1));

@@ -2,7 +2,7 @@ package io.murmur.engine.geo;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Ranks;
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.sortedset.Ranking;
 import io.murmur.engine.sortedset.Scored;
 import io.murmur.machine.Key;
@@ -36,7 +36,7 @@ final class GeoSearch {
 
     private record Hit(Scored place, double meters) {}
 
-    private final Call call;
+    private final Invocation call;
     private final Request request;
     private final Ranking places;
     private final EnumSet<Flag> flags = EnumSet.noneOf(Flag.class);
@@ -54,20 +54,20 @@ final class GeoSearch {
     private @Nullable Key target;
     private boolean storesDistance;
 
-    private GeoSearch(Call call, int keyAt) {
+    private GeoSearch(Invocation call, int keyAt) {
         this.call = call;
         this.request = call.request();
         this.places = Ranking.of(call.keys(), call.key(keyAt));
     }
 
-    static Reply aroundPosition(Call call, boolean mayStore) {
+    static Reply aroundPosition(Invocation call, boolean mayStore) {
         GeoSearch search = new GeoSearch(call, 1);
         search.centre = Position.at(call.request(), 2);
         search.area = Area.circleAt(call.request(), 4);
         return search.inRadius(6, mayStore);
     }
 
-    static Reply aroundMember(Call call, boolean mayStore) {
+    static Reply aroundMember(Invocation call, boolean mayStore) {
         GeoSearch search = new GeoSearch(call, 1);
         search.centreOnMember(2);
         if (search.places.size() > 0) {
@@ -76,7 +76,7 @@ final class GeoSearch {
         return search.inRadius(5, mayStore);
     }
 
-    static Reply byOptions(Call call, boolean stores) {
+    static Reply byOptions(Invocation call, boolean stores) {
         GeoSearch search = new GeoSearch(call, stores ? 2 : 1);
         search.target = stores ? call.key(1) : null;
         for (int at = stores ? 3 : 2; at < call.request().size(); ) {
@@ -153,7 +153,7 @@ final class GeoSearch {
             flags.add(Arrays.stream(Flag.values())
                     .filter(flag -> request.is(at, flag.name()))
                     .findFirst()
-                    .orElseThrow(Call::syntaxError));
+                    .orElseThrow(Invocation::syntaxError));
         }
         return 1;
     }

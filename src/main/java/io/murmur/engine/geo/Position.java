@@ -1,7 +1,7 @@
 package io.murmur.engine.geo;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.sortedset.Ranking;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Reply;
@@ -103,11 +103,11 @@ record Position(double longitude, double latitude) {
                 * Math.asin(Math.min(1, Math.sqrt(north * north + Math.cos(from) * Math.cos(to) * east * east)));
     }
 
-    Reply shown(Call call) {
+    Reply shown(Invocation call) {
         return Reply.listing(shown(call, longitude), shown(call, latitude));
     }
 
-    private static Reply shown(Call call, double degrees) {
+    private static Reply shown(Invocation call, double degrees) {
         return call.client().isResp3()
                 ? new Reply.Real(degrees)
                 : Reply.bulk(rounded(degrees, DECIMALS).stripTrailingZeros().toPlainString());

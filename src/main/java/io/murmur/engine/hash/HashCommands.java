@@ -4,11 +4,11 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.RandomElements;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.text.ExtendedReal;
 import io.murmur.engine.text.NumberCommands;
 import io.murmur.machine.Value;
@@ -48,11 +48,11 @@ public final class HashCommands {
                 call -> HashedNames.scan(call, CollectionType.HASH, page -> shown(Hash.fieldsOf(page), true, true)));
     }
 
-    private static Hash hash(Call call) {
+    private static Hash hash(Invocation call) {
         return Hash.of(call.keys(), call.key(1));
     }
 
-    private static byte @Nullable [] value(Call call) {
+    private static byte @Nullable [] value(Invocation call) {
         return hash(call).get(call.request().at(2));
     }
 
@@ -69,7 +69,7 @@ public final class HashCommands {
         return shown;
     }
 
-    private static Reply set(Call call) {
+    private static Reply set(Invocation call) {
         Request request = call.request();
         if (request.size() % 2 != 0) {
             throw call.arityError();
@@ -83,22 +83,22 @@ public final class HashCommands {
         return Reply.number(added);
     }
 
-    private static Reply length(Call call) {
+    private static Reply length(Invocation call) {
         byte[] value = value(call);
         return Reply.number(value == null ? 0 : value.length);
     }
 
-    private static Reply getMany(Call call) {
+    private static Reply getMany(Invocation call) {
         Hash hash = hash(call);
         return Answers.forEach(call, field -> Answers.orNull(hash.get(field)));
     }
 
-    private static Reply delete(Call call) {
+    private static Reply delete(Invocation call) {
         Elements fields = hash(call).elements();
         return Answers.changed(call, fields, field -> fields.remove(HashedNames.of(field)));
     }
 
-    private static Reply add(Call call) {
+    private static Reply add(Invocation call) {
         long amount = call.request().number(3);
         Hash hash = hash(call);
         byte[] before = hash.get(call.request().at(2));
@@ -109,7 +109,7 @@ public final class HashCommands {
         return Reply.number(sum);
     }
 
-    private static Reply addReal(Call call) {
+    private static Reply addReal(Invocation call) {
         ExtendedReal amount = ExtendedReal.parse(call.request().at(3));
         if (amount.isInfinite()) {
             throw new MalformedBytes("value is NaN or Infinity");
@@ -123,7 +123,7 @@ public final class HashCommands {
         return Reply.bulk(sum);
     }
 
-    private static Reply draw(Call call) {
+    private static Reply draw(Invocation call) {
         long count = RandomElements.countOf(call.request(), "WITHVALUES");
         Elements fields = hash(call).elements();
         List<Element> drawn = RandomElements.draw(

@@ -1,9 +1,9 @@
 package io.murmur.engine.keys;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Expiry;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.resp.NameTable;
@@ -71,7 +71,7 @@ final class ExpiryCommands {
         }
     }
 
-    private static Reply expire(Call call, Expiry unit) {
+    private static Reply expire(Invocation call, Expiry unit) {
         Conditions conditions = Conditions.parse(call.request());
         long end = unit.endAt(call, 2);
         Key key = call.key(1);
@@ -83,7 +83,7 @@ final class ExpiryCommands {
         return ONE;
     }
 
-    private static Reply persist(Call call) {
+    private static Reply persist(Invocation call) {
         Key key = call.key(1);
         Item item = call.keys().find(key);
         if (item == null || !item.expires()) {
@@ -93,7 +93,7 @@ final class ExpiryCommands {
         return ONE;
     }
 
-    private static Reply end(Call call, boolean fromNow, long unitMillis) {
+    private static Reply end(Invocation call, boolean fromNow, long unitMillis) {
         Item item = call.keys().find(call.key(1));
         if (item == null) {
             return ABSENT;

@@ -1,8 +1,8 @@
 package io.murmur.engine.keys;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
@@ -43,7 +43,7 @@ public final class KeyCommands {
         ListingCommands.addTo(commands);
     }
 
-    private static Reply delete(Call call) {
+    private static Reply delete(Invocation call) {
         int deleted = 0;
         for (Key key : call.keysAt(1, call.request().size())) {
             deleted += call.delete(key) ? 1 : 0;
@@ -51,7 +51,7 @@ public final class KeyCommands {
         return Reply.number(deleted);
     }
 
-    private static Reply count(Call call) {
+    private static Reply count(Invocation call) {
         int found = 0;
         for (int i = 1; i < call.request().size(); i++) {
             found += call.keys().has(call.key(i)) ? 1 : 0;
@@ -59,12 +59,12 @@ public final class KeyCommands {
         return Reply.number(found);
     }
 
-    private static Reply type(Call call) {
+    private static Reply type(Invocation call) {
         Item item = call.keys().find(call.key(1));
         return new Reply.Simple(item == null ? "none" : item.content().typeName());
     }
 
-    private static Reply rename(Call call, boolean replaces) {
+    private static Reply rename(Invocation call, boolean replaces) {
         Key from = call.key(1);
         Key to = call.key(2);
         Item item = call.keys().find(from);
@@ -80,7 +80,7 @@ public final class KeyCommands {
     }
 
     /// `COPY source destination [DB number] [REPLACE]`.
-    private static Reply copy(Call call) {
+    private static Reply copy(Invocation call) {
         Request request = call.request();
         int database = call.database();
         boolean replaces = false;
@@ -90,7 +90,7 @@ public final class KeyCommands {
             } else if (request.is(i, "DB") && i + 1 < request.size()) {
                 database = databaseAt(call, ++i);
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
         Key from = call.key(1);
@@ -107,7 +107,7 @@ public final class KeyCommands {
         return ONE;
     }
 
-    private static Reply move(Call call) {
+    private static Reply move(Invocation call) {
         int database = databaseAt(call, 2);
         if (database == call.database()) {
             throw new MalformedBytes("source and destination objects are the same");
@@ -122,7 +122,7 @@ public final class KeyCommands {
         return ONE;
     }
 
-    private static int databaseAt(Call call, int index) {
+    private static int databaseAt(Invocation call, int index) {
         long database = call.request().number(index);
         if (database < 0 || database >= call.keys().surroundings().databases()) {
             throw new MalformedBytes("DB index is out of range");
@@ -130,7 +130,7 @@ public final class KeyCommands {
         return (int) database;
     }
 
-    private static void moveKey(Call call, Key from, Key to, String event) {
+    private static void moveKey(Invocation call, Key from, Key to, String event) {
         call.keys().move(from, to);
         call.keys().tell(Notice.GENERIC, event + "_from", from);
         call.keys().tell(Notice.GENERIC, event + "_to", to);

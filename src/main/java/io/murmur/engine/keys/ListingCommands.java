@@ -2,10 +2,10 @@ package io.murmur.engine.keys;
 
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.Aborted;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.FlushPermit;
 import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.resp.GlobPattern;
@@ -41,7 +41,7 @@ final class ListingCommands {
         commands.put(FlushPermit.COMMAND, FlushPermit::grant);
     }
 
-    private static Reply keys(Call call) {
+    private static Reply keys(Invocation call) {
         return names(matching(call, new GlobPattern(call.request().at(1))));
     }
 
@@ -50,7 +50,7 @@ final class ListingCommands {
                 keys.stream().map(key -> Reply.bulk(key.name())).toList());
     }
 
-    private static List<Key> matching(Call call, GlobPattern pattern) {
+    private static List<Key> matching(Invocation call, GlobPattern pattern) {
         requireHere(call, pattern);
         List<Key> found = new ArrayList<>();
         walk(call, 0, PAGE_ROWS, (key, item) -> {
@@ -63,7 +63,7 @@ final class ListingCommands {
         return found;
     }
 
-    private static Reply randomKey(Call call) {
+    private static Reply randomKey(Invocation call) {
         requireHere(call, ANY);
         List<Key> found = new ArrayList<>();
         BiPredicate<Key, Item> untilFound = (key, item) -> !(isShown(call, key, item) && found.add(key));
@@ -74,10 +74,10 @@ final class ListingCommands {
         return found.isEmpty() ? Replies.NULL : Reply.bulk(found.getFirst().name());
     }
 
-    private static Reply flush(Call call, boolean isAll) {
+    private static Reply flush(Invocation call, boolean isAll) {
         Request request = call.request();
         if (request.size() > 2 || (request.size() == 2 && !request.is(1, "SYNC") && !request.is(1, "ASYNC"))) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         requireHere(call, ANY);
         List<Key> found = new ArrayList<>();
@@ -94,7 +94,7 @@ final class ListingCommands {
     }
 
     /// A part of the keys would look like all of them.
-    private static void requireHere(Call call, GlobPattern pattern) {
+    private static void requireHere(Invocation call, GlobPattern pattern) {
         if (!call.keys().surroundings().holdsAllWith(Key.in(call.database(), pattern.prefix()))) {
             throw new Aborted(
                     "CROSSSLOT",
@@ -104,18 +104,18 @@ final class ListingCommands {
         }
     }
 
-    private static boolean matches(Call call, GlobPattern pattern, Key key) {
+    private static boolean matches(Invocation call, GlobPattern pattern, Key key) {
         return pattern.matches(key.name(), call.keys()::spend);
     }
 
     /// A key that has expired is deleted, so that it stays away if the time goes back.
-    private static boolean isShown(Call call, Key key, Item item) {
+    private static boolean isShown(Invocation call, Key key, Item item) {
         return key.database() == call.database()
                 && (!item.hasEndedAt(call.keys().wallMillis()) || call.keys().has(key));
     }
 
     /// Shows the rows from a hash on to `visitor`, while it returns true.
-    private static void walk(Call call, long fromHash, int pageRows, BiPredicate<Key, Item> visitor) {
+    private static void walk(Invocation call, long fromHash, int pageRows, BiPredicate<Key, Item> visitor) {
         var page = call.keys().pageAfter(Key.beforeHash(fromHash), pageRows);
         while (!page.isEmpty()) {
             for (var row : page.entrySet()) {
@@ -130,7 +130,7 @@ final class ListingCommands {
 
     /// `SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]`.
     private static final class Scan {
-        private final Call call;
+        private final Invocation call;
         private final List<Key> found = new ArrayList<>();
         private GlobPattern pattern = ANY;
         private @Nullable String type;
@@ -138,7 +138,7 @@ final class ListingCommands {
         private long cursor;
         private long next;
 
-        Scan(Call call) {
+        Scan(Invocation call) {
             this.call = call;
             Request request = call.request();
             cursor = HashedNames.cursorOf(request.text(1));
@@ -150,7 +150,7 @@ final class ListingCommands {
                 } else if (call.hasOption(i, "TYPE", 1)) {
                     type = request.text(i + 1);
                 } else {
-                    throw Call.syntaxError();
+                    throw Invocation.syntaxError();
                 }
             }
         }

@@ -2,10 +2,10 @@ package io.murmur.engine.keys;
 
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.hash.Hash;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.set.Members;
 import io.murmur.engine.sortedset.Ranking;
@@ -27,7 +27,7 @@ final class ObjectCommands {
 
     private ObjectCommands() {}
 
-    static Reply object(Call call) {
+    static Reply object(Invocation call) {
         boolean isEncoding = call.hasOption(1, "ENCODING", 1);
         if (!isEncoding && !call.hasOption(1, "REFCOUNT", 1)) {
             throw call.subcommandError();
@@ -36,7 +36,7 @@ final class ObjectCommands {
         return item == null ? Replies.NULL : isEncoding ? Reply.bulk(encodingOf(call, item)) : Reply.number(1);
     }
 
-    private static String encodingOf(Call call, Item item) {
+    private static String encodingOf(Invocation call, Item item) {
         if (!(item.content() instanceof Content.Head(var type, _))) {
             byte[] text = item.content().value().bytes();
             return Members.isWhole(text) ? "int" : text.length <= EMBEDDED_BYTES_MAX ? "embstr" : "raw";
@@ -85,7 +85,7 @@ final class ObjectCommands {
     }
 
     /// `MEMORY USAGE key [SAMPLES count]`: about how many bytes its rows have.
-    static Reply memory(Call call) {
+    static Reply memory(Invocation call) {
         if (!call.hasOption(1, "USAGE", 1)) {
             throw call.subcommandError();
         }
@@ -93,7 +93,7 @@ final class ObjectCommands {
         for (int at = 3; at < call.request().size(); at += 2) {
             samples = call.hasOption(at, "SAMPLES", 1) ? call.request().number(at + 1) : -1;
             if (samples < 0) {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
         Key key = call.key(2);

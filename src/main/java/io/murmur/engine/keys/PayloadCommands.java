@@ -9,11 +9,11 @@ import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.hash.Hash;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.CommandError;
 import io.murmur.engine.keyspace.Content.Head;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Workspace;
@@ -31,7 +31,7 @@ import java.util.SequencedMap;
 final class PayloadCommands {
     private PayloadCommands() {}
 
-    static Reply dump(Call call) {
+    static Reply dump(Invocation call) {
         Item item = call.keys().find(call.key(1));
         if (item == null) {
             return Replies.NULL;
@@ -42,7 +42,7 @@ final class PayloadCommands {
                         : new Content.Text(item.content().value())));
     }
 
-    private static Content contentOf(Call call, CollectionType type) {
+    private static Content contentOf(Invocation call, CollectionType type) {
         Elements elements = Elements.of(call.keys(), call.key(1), type);
         SequencedMap<Value, Value> held = new LinkedHashMap<>();
         return switch (type) {
@@ -70,12 +70,12 @@ final class PayloadCommands {
         };
     }
 
-    static Reply restore(Call call) {
+    static Reply restore(Invocation call) {
         Workspace keys = call.keys();
         Key key = call.key(1);
         RestoreOptions options = RestoreOptions.of(call.request());
         if (options.hasBothOfEviction()) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         } else if (!options.replaces() && keys.has(key)) {
             throw new CommandError("BUSYKEY", "Target key name already exists.");
         }
@@ -96,7 +96,7 @@ final class PayloadCommands {
     }
 
     /// Does all that may end in an error, and returns the step that stores the content.
-    private static Runnable prepare(Call call, Content content) {
+    private static Runnable prepare(Invocation call, Content content) {
         return switch (content) {
             case Content.Text(var value) -> {
                 call.requireRoom(value.length());
@@ -114,11 +114,11 @@ final class PayloadCommands {
         };
     }
 
-    private static Elements empty(Call call, CollectionType type) {
+    private static Elements empty(Invocation call, CollectionType type) {
         return Elements.replacing(call.keys(), call.key(1), type);
     }
 
-    private static Elements filled(Call call, KeyType type, SequencedMap<Value, Value> held) {
+    private static Elements filled(Invocation call, KeyType type, SequencedMap<Value, Value> held) {
         if (type == KeyType.HASH) {
             Hash hash = new Hash(empty(call, CollectionType.HASH));
             held.forEach((field, value) -> hash.put(field.bytes(), value.bytes()));

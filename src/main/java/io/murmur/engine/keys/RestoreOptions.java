@@ -1,7 +1,7 @@
 package io.murmur.engine.keys;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.Request;
 
 /// The options of `RESTORE`: `[REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]`. The last two concern eviction,
@@ -29,7 +29,7 @@ public record RestoreOptions(boolean replaces, boolean isAbsolute, boolean hasBo
                 upTo(FREQUENCY_MAX, request.number(++at), "Invalid FREQ value, must be >= 0 and <= 255");
                 hasFrequency = true;
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
         return new RestoreOptions(replaces, isAbsolute, hasIdleTime && hasFrequency);

@@ -3,12 +3,12 @@ package io.murmur.engine.keys;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.HashedNames;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.CommandError;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.sortedset.Ranking;
 import io.murmur.machine.Key;
@@ -35,7 +35,7 @@ final class SortCommand {
             .thenComparing(one -> one.text() != null)
             .thenComparing(one -> Objects.requireNonNullElse(one.text(), Value.EMPTY));
 
-    private final Call call;
+    private final Invocation call;
     private final List<SortPattern> shown = new ArrayList<>();
 
     private SortPattern by = SortPattern.ELEMENT;
@@ -46,7 +46,7 @@ final class SortCommand {
     private long count = -1;
     private @Nullable Key target;
 
-    SortCommand(Call call, boolean mayStore) {
+    SortCommand(Invocation call, boolean mayStore) {
         this.call = call;
         Request request = call.request();
         for (int at = 2; at < request.size(); at++) {
@@ -65,7 +65,7 @@ final class SortCommand {
                 requireAllKeys("GET");
                 shown.add(SortPattern.of(request.at(++at)));
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
     }

@@ -2,9 +2,9 @@ package io.murmur.engine.keys;
 
 import io.murmur.bytes.BytesWriter;
 import io.murmur.engine.hash.Hash;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
@@ -33,13 +33,13 @@ record SortPattern(String text, int starAt, int keyEnd) {
     }
 
     /// Null if there is nothing, or a key of another type. The result counts as gathered.
-    byte @Nullable [] lookUp(Call call, byte[] element) {
+    byte @Nullable [] lookUp(Invocation call, byte[] element) {
         byte[] found = namesKeys() ? read(call, element) : equals(ELEMENT) ? element : null;
         call.keys().gather(found == null ? 0 : found.length);
         return found;
     }
 
-    private byte @Nullable [] read(Call call, byte[] element) {
+    private byte @Nullable [] read(Invocation call, byte[] element) {
         BytesWriter name = new BytesWriter(keyEnd + element.length)
                 .raw(part(0, starAt))
                 .raw(element)

@@ -7,5 +7,5 @@ import io.murmur.resp.Reply;
 @FunctionalInterface
 public interface Command {
 
-    Reply run(Call call);
+    Reply run(Invocation call);
 }

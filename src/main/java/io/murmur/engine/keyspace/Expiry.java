@@ -39,7 +39,7 @@ public enum Expiry {
     }
 
     /// The end in wall milliseconds, from the number at argument `index`. It may be past.
-    public long endAt(Call call, int index) {
+    public long endAt(Invocation call, int index) {
         long number = call.request().number(index);
         long from = isFromNow ? call.keys().wallMillis() : 0;
         if (number > Long.MAX_VALUE / millis
@@ -52,14 +52,14 @@ public enum Expiry {
     }
 
     /// The same for a command that writes a value: a number that is not positive is an error.
-    public long endOfValueAt(Call call, int index) {
+    public long endOfValueAt(Invocation call, int index) {
         if (call.request().number(index) <= 0) {
             throw invalid(call);
         }
         return endAt(call, index);
     }
 
-    private static MalformedBytes invalid(Call call) {
+    private static MalformedBytes invalid(Invocation call) {
         String command = call.request().text(0).toLowerCase(Locale.ROOT);
         return new MalformedBytes("invalid expire time in '" + command + "' command");
     }

@@ -30,7 +30,7 @@ public final class FlushPermit {
     }
 
     /// Executes [#COMMAND].
-    public static Reply grant(Call call) {
+    public static Reply grant(Invocation call) {
         call.keys().permitFlush((int) call.request().number(1));
         return Replies.OK;
     }

@@ -5,10 +5,10 @@ import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.Popping;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.Blocked;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -43,11 +43,11 @@ public final class ListCommands {
         ListSearch.addTo(commands);
     }
 
-    static Elements list(Call call, int index) {
+    static Elements list(Invocation call, int index) {
         return Elements.of(call.keys(), call.key(index), CollectionType.LIST);
     }
 
-    private static Reply push(Call call, boolean isLeft, boolean creates) {
+    private static Reply push(Invocation call, boolean isLeft, boolean creates) {
         Elements list = list(call, 1);
         if (creates || list.exists()) {
             for (int i = 2; i < call.request().size(); i++) {
@@ -58,7 +58,7 @@ public final class ListCommands {
         return Reply.number(list.size());
     }
 
-    private static Reply pop(Call call, boolean isLeft) {
+    private static Reply pop(Invocation call, boolean isLeft) {
         int size = call.request().size();
         if (size > 3) {
             throw call.arityError();
@@ -68,14 +68,14 @@ public final class ListCommands {
         return size == 3 && !list.exists() ? Replies.NO_LISTING : Answers.oneOrAll(call, take(list, isLeft, count));
     }
 
-    private static Reply waitForOne(Call call, boolean isLeft) {
+    private static Reply waitForOne(Invocation call, boolean isLeft) {
         return POPPING.waitForOne(
                 call,
                 list -> Reply.listing(
                         Reply.bulk(list.key().name()), take(list, isLeft, 1).getFirst()));
     }
 
-    private static Reply popMany(Call call, boolean waits) {
+    private static Reply popMany(Invocation call, boolean waits) {
         return POPPING.many(call, waits, (list, isLeft, count) -> new Reply.Listing(take(list, isLeft, count)));
     }
 
@@ -95,11 +95,11 @@ public final class ListCommands {
                 .toList();
     }
 
-    private static Reply move(Call call, boolean waits) {
+    private static Reply move(Invocation call, boolean waits) {
         return move(call, POPPING.isFirst(call.request(), 3), POPPING.isFirst(call.request(), 4), waits);
     }
 
-    private static Reply move(Call call, boolean fromLeft, boolean toLeft, boolean waits) {
+    private static Reply move(Invocation call, boolean fromLeft, boolean toLeft, boolean waits) {
         long timeoutMillis = waits ? Popping.timeoutMillis(call, call.request().size() - 1) : 0;
         Elements source = list(call, 1);
         if (!source.exists()) {
@@ -119,18 +119,18 @@ public final class ListCommands {
     }
 
     /// The rank that argument 2 names; negative if the list has no such element.
-    private static long rankIn(Elements list, Call call) {
+    private static long rankIn(Elements list, Invocation call) {
         long index = call.request().number(2);
         return index >= list.size() ? -1 : index < 0 ? list.size() + index : index;
     }
 
-    private static Reply get(Call call) {
+    private static Reply get(Invocation call) {
         Elements list = list(call, 1);
         long rank = list.exists() ? rankIn(list, call) : -1;
         return rank < 0 ? Replies.NULL : Reply.bulk(list.at(rank).value());
     }
 
-    private static Reply set(Call call) {
+    private static Reply set(Invocation call) {
         Elements list = list(call, 1);
         if (!list.exists()) {
             throw new MalformedBytes("no such key");
@@ -145,14 +145,14 @@ public final class ListCommands {
         return Replies.OK;
     }
 
-    private static Reply range(Call call) {
+    private static Reply range(Invocation call) {
         long first = call.request().number(2);
         long last = call.request().number(3);
         Elements list = list(call, 1);
         return new Reply.Listing(shown(list, Ranks.between(first, last, list.size())));
     }
 
-    private static Reply trim(Call call) {
+    private static Reply trim(Invocation call) {
         long first = call.request().number(2);
         long last = call.request().number(3);
         Elements list = list(call, 1);

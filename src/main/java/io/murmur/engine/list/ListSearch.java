@@ -3,9 +3,9 @@ package io.murmur.engine.list;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.RandomElements;
 import io.murmur.engine.collection.Ranks;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -28,7 +28,8 @@ final class ListSearch {
     ///
     /// @param looks at how many elements; 0 for all
     /// @param count how many are wanted; 0 or less for all
-    private static List<Long> find(Call call, Elements list, int index, boolean isBackward, long looks, long count) {
+    private static List<Long> find(
+            Invocation call, Elements list, int index, boolean isBackward, long looks, long count) {
         List<Long> found = new ArrayList<>();
         Ranks ranks = Ranks.atEnd(!isBackward, looks == 0 ? list.size() : looks, list.size());
         list.visit(ranks.from(), ranks.to(), isBackward, (rank, element) -> {
@@ -41,10 +42,10 @@ final class ListSearch {
         return found;
     }
 
-    private static Reply insert(Call call) {
+    private static Reply insert(Invocation call) {
         boolean isAfter = call.request().is(2, "AFTER");
         if (!isAfter && !call.request().is(2, "BEFORE")) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         Elements list = ListCommands.list(call, 1);
         List<Long> pivot = find(call, list, 3, false, 0, 1);
@@ -56,7 +57,7 @@ final class ListSearch {
         return Reply.number(list.size());
     }
 
-    private static Reply remove(Call call) {
+    private static Reply remove(Invocation call) {
         long count = call.request().number(2);
         Elements list = ListCommands.list(call, 1);
         List<Long> found = find(call, list, 3, count < 0, 0, Math.abs(count));
@@ -70,7 +71,7 @@ final class ListSearch {
     }
 
     /// `LPOS key value [RANK rank] [COUNT count] [MAXLEN length]`.
-    private static Reply positions(Call call) {
+    private static Reply positions(Invocation call) {
         Request request = call.request();
         long rank = 1;
         long count = -1;
@@ -84,7 +85,7 @@ final class ListSearch {
             } else if (hasValue && request.is(i, "MAXLEN")) {
                 looks = call.atLeast(0, i + 1, "MAXLEN can't be negative");
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
         long skipped = Math.abs(rank) - 1;

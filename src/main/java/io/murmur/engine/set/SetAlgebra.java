@@ -1,11 +1,11 @@
 package io.murmur.engine.set;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Key;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
@@ -30,12 +30,12 @@ enum SetAlgebra {
         commands.put("SINTERCARD", SetAlgebra::count);
     }
 
-    private Reply show(Call call) {
+    private Reply show(Invocation call) {
         return new Reply.Unordered(SetCommands.shown(
                 Members.membersOf(result(call, 1, call.request().size(), 0))));
     }
 
-    private Reply store(Call call) {
+    private Reply store(Invocation call) {
         Elements target = Elements.replacing(call.keys(), call.key(1), CollectionType.SET);
         result(call, 2, call.request().size(), 0).forEach(element -> target.put(element.name(), element.value()));
         target.save(call.name());
@@ -43,7 +43,7 @@ enum SetAlgebra {
     }
 
     /// `SINTERCARD numkeys key... [LIMIT limit]`.
-    private static Reply count(Call call) {
+    private static Reply count(Invocation call) {
         Request request = call.request();
         long keys = call.atLeast(1, 1, "numkeys should be greater than 0");
         if (keys > request.size() - 2) {
@@ -53,7 +53,7 @@ enum SetAlgebra {
         long limit = 0;
         for (int i = end; i < request.size(); i += 2) {
             if (i + 1 == request.size() || !request.is(i, "LIMIT")) {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
             limit = call.atLeast(0, i + 1, "LIMIT can't be negative");
         }
@@ -61,7 +61,7 @@ enum SetAlgebra {
     }
 
     /// @param limit how many are enough; 0 for all
-    private List<Element> result(Call call, int from, int to, long limit) {
+    private List<Element> result(Invocation call, int from, int to, long limit) {
         List<Elements> sets = new ArrayList<>();
         for (Key key : call.keysAt(from, to)) {
             call.gather(key);

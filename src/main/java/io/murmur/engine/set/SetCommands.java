@@ -3,9 +3,9 @@ package io.murmur.engine.set;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.RandomElements;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -31,7 +31,7 @@ public final class SetCommands {
         SetAlgebra.addTo(commands);
     }
 
-    private static Members set(Call call) {
+    private static Members set(Invocation call) {
         return Members.of(call.keys(), call.key(1));
     }
 
@@ -39,22 +39,22 @@ public final class SetCommands {
         return members.stream().map(Reply::bulk).toList();
     }
 
-    private static Reply add(Call call) {
+    private static Reply add(Invocation call) {
         Members set = set(call);
         return Answers.changed(call, set.elements(), set::add);
     }
 
-    private static Reply remove(Call call) {
+    private static Reply remove(Invocation call) {
         Members set = set(call);
         return Answers.changed(call, set.elements(), set::remove);
     }
 
-    private static Reply hasEach(Call call) {
+    private static Reply hasEach(Invocation call) {
         Members set = set(call);
         return Answers.forEach(call, member -> Reply.number(set.has(member) ? 1 : 0));
     }
 
-    private static Reply move(Call call) {
+    private static Reply move(Invocation call) {
         Members source = set(call);
         if (!source.elements().exists()) {
             return Replies.ZERO;
@@ -71,7 +71,7 @@ public final class SetCommands {
         return Reply.number(isThere ? 1 : 0);
     }
 
-    private static List<byte[]> draw(Call call, Members set, long count) {
+    private static List<byte[]> draw(Invocation call, Members set, long count) {
         return RandomElements.draw(
                         set.elements(),
                         set.elements().size(),
@@ -82,10 +82,10 @@ public final class SetCommands {
                 .toList();
     }
 
-    private static Reply pop(Call call) {
+    private static Reply pop(Invocation call) {
         int size = call.request().size();
         if (size > 3) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         long count = size == 3 ? call.count(2) : 1;
         Members set = set(call);
@@ -97,7 +97,7 @@ public final class SetCommands {
         return size == 3 ? new Reply.Unordered(shown(drawn)) : Answers.oneOrAll(call, shown(drawn));
     }
 
-    private static Reply showRandom(Call call) {
+    private static Reply showRandom(Invocation call) {
         long count = RandomElements.countOf(call.request(), null);
         return Answers.oneOrAll(call, shown(draw(call, set(call), count)));
     }

@@ -1,7 +1,7 @@
 package io.murmur.engine.sortedset;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Replies;
@@ -57,7 +57,7 @@ public final class AddCommand {
 
     private void check(int arguments) {
         if (arguments == 0 || arguments % 2 != 0) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         } else if (has(Option.NX) && has(Option.XX)) {
             throw new MalformedBytes("XX and NX options at the same time are not compatible");
         } else if (has(Option.NX) ? has(Option.GT) || has(Option.LT) : has(Option.GT) && has(Option.LT)) {
@@ -67,7 +67,7 @@ public final class AddCommand {
         }
     }
 
-    public static Reply run(Call call, boolean increments) {
+    public static Reply run(Invocation call, boolean increments) {
         return new AddCommand(call.request(), increments).addTo(Ranking.of(call.keys(), call.key(1)));
     }
 

@@ -2,12 +2,12 @@ package io.murmur.engine.sortedset;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.HashedNames;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.set.Members;
 import io.murmur.machine.Key;
@@ -57,7 +57,7 @@ final class Combination {
         }
     }
 
-    private final Call call;
+    private final Invocation call;
     private final Operation operation;
     private final Result result;
     private final List<Source> sources = new ArrayList<>();
@@ -66,7 +66,7 @@ final class Combination {
     private boolean withScores;
     private long limit;
 
-    private Combination(Call call, Operation operation, Result result) {
+    private Combination(Invocation call, Operation operation, Result result) {
         this.call = call;
         this.operation = operation;
         this.result = result;
@@ -133,7 +133,7 @@ final class Combination {
         if (count < 1) {
             throw new MalformedBytes("at least 1 input key is needed for '" + call.name() + "' command");
         } else if (count > call.request().size() - keysAt) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         for (Key key : call.keysAt(keysAt, keysAt + (int) count)) {
             Item item = call.gather(key);
@@ -167,7 +167,7 @@ final class Combination {
             } else if (result == Result.COUNTED && behind > 0 && request.is(i, "LIMIT")) {
                 limit = call.atLeast(0, ++i, "LIMIT can't be negative");
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
     }
@@ -177,7 +177,7 @@ final class Combination {
             case "SUM" -> Combination::sum;
             case "MIN" -> (one, other) -> other < one ? other : one;
             case "MAX" -> (one, other) -> other > one ? other : one;
-            default -> throw Call.syntaxError();
+            default -> throw Invocation.syntaxError();
         };
     }
 }

@@ -2,8 +2,8 @@ package io.murmur.engine.sortedset;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Ranks;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -43,13 +43,13 @@ final class RangeCommands {
         commands.put("ZREMRANGEBYLEX", call -> remove(call, RangeBy.LEX));
     }
 
-    private static Reply count(Call call, RangeBy by) {
+    private static Reply count(Invocation call, RangeBy by) {
         return Reply.number(by.parse(call.request(), 2, false)
                 .apply(SortedSetCommands.set(call))
                 .count());
     }
 
-    private static Reply remove(Call call, RangeBy by) {
+    private static Reply remove(Invocation call, RangeBy by) {
         Function<Ranking, Ranks> range = by.parse(call.request(), 2, false);
         Ranking set = SortedSetCommands.set(call);
         Ranks ranks = range.apply(set);
@@ -60,12 +60,12 @@ final class RangeCommands {
         return Reply.number(ranks.count());
     }
 
-    private Reply show(Call call) {
+    private Reply show(Invocation call) {
         List<Scored> found = find(call, 1);
         return Scored.shown(call, found, withScores);
     }
 
-    private List<Scored> find(Call call, int keyAt) {
+    private List<Scored> find(Invocation call, int keyAt) {
         readOptions(call.request(), keyAt);
         RangeBy way = by == null ? RangeBy.RANK : by;
         if (limit != -1 && way == RangeBy.RANK) {
@@ -103,7 +103,7 @@ final class RangeCommands {
             } else if (by == null && request.is(i, "BYSCORE")) {
                 by = RangeBy.SCORE;
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.murmur.engine.sortedset;
 
 import io.murmur.engine.collection.Answers;
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public record Scored(Value member, double score) {
         return shown;
     }
 
-    static Reply shown(Call call, List<Scored> members, boolean withScores) {
+    static Reply shown(Invocation call, List<Scored> members, boolean withScores) {
         return Answers.pairs(
                 flat(members, withScores), withScores && call.client().isResp3());
     }

@@ -5,11 +5,11 @@ import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.Popping;
 import io.murmur.engine.collection.RandomElements;
 import io.murmur.engine.collection.Ranks;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -44,11 +44,11 @@ public final class SortedSetCommands {
         Combination.addTo(commands);
     }
 
-    static Ranking set(Call call) {
+    static Ranking set(Invocation call) {
         return Ranking.of(call.keys(), call.key(1));
     }
 
-    private static Reply remove(Call call) {
+    private static Reply remove(Invocation call) {
         Ranking set = set(call);
         return Answers.changed(call, set.elements(), set::remove);
     }
@@ -58,18 +58,18 @@ public final class SortedSetCommands {
         return score == null ? Replies.NULL : new Reply.Real(score);
     }
 
-    private static Reply scores(Call call) {
+    private static Reply scores(Invocation call) {
         Ranking set = set(call);
         return Answers.forEach(call, member -> score(set, member));
     }
 
-    private static Reply rank(Call call, boolean isReversed) {
+    private static Reply rank(Invocation call, boolean isReversed) {
         Request request = call.request();
         boolean withScore = request.size() == 4;
         if (request.size() > 4) {
             throw call.arityError();
         } else if (withScore && !request.is(3, "WITHSCORE")) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         Ranking set = set(call);
         Double score = set.scoreOf(request.at(2));
@@ -93,10 +93,10 @@ public final class SortedSetCommands {
         return Scored.flat(isLowest ? taken : taken.reversed(), true);
     }
 
-    private static Reply pop(Call call, boolean isLowest) {
+    private static Reply pop(Invocation call, boolean isLowest) {
         int size = call.request().size();
         if (size > 3) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         long count = size == 3 ? call.count(2) : 1;
         return Answers.pairs(
@@ -104,18 +104,18 @@ public final class SortedSetCommands {
                 size == 3 && call.client().isResp3());
     }
 
-    private static Reply waitForOne(Call call, boolean isLowest) {
+    private static Reply waitForOne(Invocation call, boolean isLowest) {
         return POPPING.waitForOne(call, set -> {
             List<Reply> taken = take(set, isLowest, 1);
             return Reply.listing(Reply.bulk(set.key().name()), taken.getFirst(), taken.getLast());
         });
     }
 
-    private static Reply popMany(Call call, boolean waits) {
+    private static Reply popMany(Invocation call, boolean waits) {
         return POPPING.many(call, waits, (set, isLowest, count) -> Answers.pairs(take(set, isLowest, count), true));
     }
 
-    private static Reply draw(Call call) {
+    private static Reply draw(Invocation call) {
         long count = RandomElements.countOf(call.request(), "WITHSCORES");
         Ranking set = set(call);
         List<Scored> drawn = RandomElements.draw(

@@ -1,8 +1,8 @@
 package io.murmur.engine.stream;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ final class ClaimCommand {
     /// `XAUTOCLAIM` looks at so many pending entries for each one that is wanted.
     private static final int LOOKS_PER_ENTRY = 10;
 
-    private final Call call;
+    private final Invocation call;
     private final Request request;
     private final long nowMillis;
     private final List<Reply> claimed = new ArrayList<>();
@@ -29,7 +29,7 @@ final class ClaimCommand {
     private boolean isForced;
     private boolean showsIdsOnly;
 
-    ClaimCommand(Call call) {
+    ClaimCommand(Invocation call) {
         this.call = call;
         this.request = call.request();
         this.nowMillis = call.keys().wallMillis();
@@ -92,7 +92,7 @@ final class ClaimCommand {
             } else if (request.is(at, "JUSTID")) {
                 showsIdsOnly = true;
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
             if (count > COUNT_MAX) {
                 throw new MalformedBytes("COUNT must be > 0");

@@ -2,9 +2,9 @@ package io.murmur.engine.stream;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CommandError;
 import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Value;
 import io.murmur.resp.Request;
 import java.util.List;
@@ -65,7 +65,7 @@ final class Group {
     /// The group that two arguments name.
     ///
     /// @param context the end of the error if there is none
-    static Group at(Call call, int keyAt, int nameAt, String context) {
+    static Group at(Invocation call, int keyAt, int nameAt, String context) {
         Request request = call.request();
         Group group = find(StoredStream.at(call, keyAt), request.at(nameAt));
         if (group == null) {

@@ -1,7 +1,7 @@
 package io.murmur.engine.stream;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -13,7 +13,7 @@ final class GroupCommands {
 
     private GroupCommands() {}
 
-    static Reply run(Call call) {
+    static Reply run(Invocation call) {
         if (call.hasOption(1, "CREATE", 3)) {
             return create(call);
         } else if (call.hasOption(1, "SETID", 3)) {
@@ -29,7 +29,7 @@ final class GroupCommands {
     }
 
     private record Options(boolean makesStream, long entriesRead) {
-        static Options of(Call call, boolean mayMakeStream) {
+        static Options of(Invocation call, boolean mayMakeStream) {
             boolean makesStream = false;
             long read = ReadCount.UNKNOWN;
             for (int at = OPTIONS_AT; at < call.request().size(); at++) {
@@ -48,7 +48,7 @@ final class GroupCommands {
         }
     }
 
-    private static StoredStream existing(Call call) {
+    private static StoredStream existing(Invocation call) {
         StoredStream stream = StoredStream.at(call, 2);
         if (!stream.exists()) {
             throw new MalformedBytes("The XGROUP subcommand requires the key to exist. Note that for CREATE you may"
@@ -57,7 +57,7 @@ final class GroupCommands {
         return stream;
     }
 
-    private static Reply create(Call call) {
+    private static Reply create(Invocation call) {
         Request request = call.request();
         Options options = Options.of(call, true);
         StoredStream stream = options.makesStream() ? StoredStream.at(call, 2) : existing(call);
@@ -70,7 +70,7 @@ final class GroupCommands {
         return Replies.OK;
     }
 
-    private static Reply setId(Call call) {
+    private static Reply setId(Invocation call) {
         Request request = call.request();
         Options options = Options.of(call, false);
         Group group = Group.ofSubcommand(existing(call), request);
@@ -84,7 +84,7 @@ final class GroupCommands {
         return Replies.OK;
     }
 
-    private static Reply destroy(Call call) {
+    private static Reply destroy(Invocation call) {
         Group group = Group.find(existing(call), call.request().at(3));
         if (group == null) {
             return Replies.ZERO;
@@ -94,7 +94,7 @@ final class GroupCommands {
         return Reply.number(1);
     }
 
-    private static Reply createConsumer(Call call) {
+    private static Reply createConsumer(Invocation call) {
         Group group = Group.ofSubcommand(existing(call), call.request());
         if (group.reader(call.request().at(4)) != null) {
             return Replies.ZERO;
@@ -104,7 +104,7 @@ final class GroupCommands {
         return Reply.number(1);
     }
 
-    private static Reply deleteConsumer(Call call) {
+    private static Reply deleteConsumer(Invocation call) {
         Group group = Group.ofSubcommand(existing(call), call.request());
         Group.Reader reader = group.reader(call.request().at(4));
         if (reader == null) {

@@ -1,6 +1,6 @@
 package io.murmur.engine.stream;
 
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -13,7 +13,7 @@ final class PendingCommands {
 
     private PendingCommands() {}
 
-    static Reply acknowledge(Call call) {
+    static Reply acknowledge(Invocation call) {
         Group group = Group.find(StoredStream.at(call, 1), call.request().at(2));
         if (group == null) {
             return Replies.ZERO;
@@ -27,7 +27,7 @@ final class PendingCommands {
     }
 
     /// `XPENDING key group [[IDLE millis] start end count [consumer]]`.
-    static Reply show(Call call) {
+    static Reply show(Invocation call) {
         Request request = call.request();
         if (request.size() == 3) {
             return summary(Group.at(call, 1, 2, ""));
@@ -36,7 +36,7 @@ final class PendingCommands {
         long idleMillisMin = hasIdle ? request.number(4) : 0;
         int at = hasIdle ? 5 : 3;
         if (request.size() < at + 3 || request.size() > ARGUMENTS_MAX) {
-            throw Call.syntaxError();
+            throw Invocation.syntaxError();
         }
         long count = request.number(at + 2);
         EntryId first = EntryId.startAt(request, at);

@@ -3,10 +3,10 @@ package io.murmur.engine.stream;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -45,11 +45,11 @@ final class StoredStream {
     }
 
     /// That of the key at argument `index`; an empty one if it does not exist.
-    static StoredStream at(Call call, int index) {
+    static StoredStream at(Invocation call, int index) {
         return new StoredStream(call.keys(), Elements.of(call.keys(), call.key(index), CollectionType.STREAM));
     }
 
-    static StoredStream existingAt(Call call, int index) {
+    static StoredStream existingAt(Invocation call, int index) {
         StoredStream stream = at(call, index);
         if (!stream.exists()) {
             throw new MalformedBytes("no such key");

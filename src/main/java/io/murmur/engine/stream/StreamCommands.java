@@ -2,8 +2,8 @@ package io.murmur.engine.stream;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Ranks;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -35,7 +35,7 @@ public final class StreamCommands {
     }
 
     /// `XADD key [NOMKSTREAM] [trimming] id field value...`.
-    private static Reply add(Call call) {
+    private static Reply add(Invocation call) {
         Request request = call.request();
         Trimming trimming = new Trimming();
         boolean creates = true;
@@ -88,12 +88,12 @@ public final class StreamCommands {
         return id;
     }
 
-    private static Reply trim(Call call) {
+    private static Reply trim(Invocation call) {
         Trimming trimming = new Trimming();
         for (int at = 2; at < call.request().size(); ) {
             int taken = trimming.take(call.request(), at);
             if (taken == 0) {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
             at += taken;
         }
@@ -106,7 +106,7 @@ public final class StreamCommands {
         return Reply.number(count);
     }
 
-    private static Reply delete(Call call) {
+    private static Reply delete(Invocation call) {
         StoredStream stream = StoredStream.at(call, 1);
         if (!stream.exists()) {
             return Replies.ZERO;
@@ -124,14 +124,14 @@ public final class StreamCommands {
         return Reply.number(count);
     }
 
-    private static Reply range(Call call, boolean isBackward) {
+    private static Reply range(Invocation call, boolean isBackward) {
         Request request = call.request();
         EntryId first = EntryId.startAt(request, isBackward ? 3 : 2);
         EntryId last = EntryId.endAt(request, isBackward ? 2 : 3);
         long count = Long.MAX_VALUE;
         for (int at = 4; at < request.size(); at += 2) {
             if (at + 1 == request.size() || !request.is(at, "COUNT")) {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
             count = request.number(at + 1);
         }
@@ -144,7 +144,7 @@ public final class StreamCommands {
     }
 
     /// `XSETID key id [ENTRIESADDED count] [MAXDELETEDID id]`.
-    private static Reply setId(Call call) {
+    private static Reply setId(Invocation call) {
         Request request = call.request();
         EntryId id = EntryId.at(request, 2);
         EntryId deleted = EntryId.MIN;
@@ -159,7 +159,7 @@ public final class StreamCommands {
                 deleted = EntryId.at(request, at + 1);
                 requireNotBefore(id, deleted, "the provided max_deleted_entry_id");
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
         StoredStream stream = StoredStream.existingAt(call, 1);

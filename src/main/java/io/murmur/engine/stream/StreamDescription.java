@@ -1,6 +1,6 @@
 package io.murmur.engine.stream;
 
-import io.murmur.engine.keyspace.Call;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
@@ -30,17 +30,17 @@ final class StreamDescription {
         }
     }
 
-    private final Call call;
+    private final Invocation call;
     private final StoredStream stream;
     private final ReadCount counter;
 
-    private StreamDescription(Call call) {
+    private StreamDescription(Invocation call) {
         this.call = call;
         this.stream = StoredStream.existingAt(call, 2);
         this.counter = ReadCount.of(stream);
     }
 
-    static Reply run(Call call) {
+    static Reply run(Invocation call) {
         if (call.hasOption(1, "STREAM", 1)) {
             return new StreamDescription(call).ofStream();
         } else if (call.hasOption(1, "GROUPS", 1)) {

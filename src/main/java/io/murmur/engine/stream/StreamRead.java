@@ -4,8 +4,8 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.Popping;
 import io.murmur.engine.keyspace.Blocked;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -21,7 +21,7 @@ final class StreamRead {
     /// Stands for `>`, as it does in Redis.
     private static final EntryId UNDELIVERED = EntryId.MAX;
 
-    private final Call call;
+    private final Invocation call;
     private final Request request;
     private final boolean isOfGroup;
 
@@ -31,7 +31,7 @@ final class StreamRead {
     private int groupAt;
     private int keysAt;
 
-    StreamRead(Call call, boolean isOfGroup) {
+    StreamRead(Invocation call, boolean isOfGroup) {
         this.call = call;
         this.request = call.request();
         this.isOfGroup = isOfGroup;
@@ -67,7 +67,7 @@ final class StreamRead {
             keepsPending = false;
             return 1;
         }
-        throw Call.syntaxError();
+        throw Invocation.syntaxError();
     }
 
     private void requireGroup(String option) {

@@ -1,8 +1,8 @@
 package io.murmur.engine.text;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
@@ -34,7 +34,7 @@ final class CommonSubsequence {
         }
     }
 
-    static Reply run(Call call) {
+    static Reply run(Invocation call) {
         Request request = call.request();
         byte[] left = textAt(call, 1);
         byte[] right = textAt(call, 2);
@@ -52,7 +52,7 @@ final class CommonSubsequence {
             } else if (request.is(i, "MINMATCHLEN") && i + 1 < request.size()) {
                 lengthMin = Math.max(0, request.number(++i));
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
         if (asksLength && asksPlaces) {
@@ -73,7 +73,7 @@ final class CommonSubsequence {
         return asksLength ? Reply.number(common.length()) : Reply.bulk(common.bytes());
     }
 
-    private static byte[] textAt(Call call, int index) {
+    private static byte[] textAt(Invocation call, int index) {
         Item item = call.keys().find(call.key(index));
         if (item != null && item.content() instanceof Content.Head) {
             throw new MalformedBytes("The specified keys must contain string values");

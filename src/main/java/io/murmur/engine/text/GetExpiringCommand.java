@@ -1,7 +1,7 @@
 package io.murmur.engine.text;
 
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Expiry;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
@@ -13,7 +13,7 @@ final class GetExpiringCommand {
 
     private GetExpiringCommand() {}
 
-    static Reply run(Call call) {
+    static Reply run(Invocation call) {
         Request request = call.request();
         boolean persists = false;
         Expiry unit = null;
@@ -26,7 +26,7 @@ final class GetExpiringCommand {
                 unit = option;
                 endAt = ++i;
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
         Key key = call.key(1);

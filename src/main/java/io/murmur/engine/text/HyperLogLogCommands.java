@@ -2,9 +2,9 @@ package io.murmur.engine.text;
 
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.encoding.hyperloglog.RedisForm;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.CommandError;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
@@ -29,7 +29,7 @@ public final class HyperLogLogCommands {
         commands.put("PFMERGE", HyperLogLogCommands::merge);
     }
 
-    private static Reply add(Call call) {
+    private static Reply add(Invocation call) {
         Key key = call.key(1);
         byte[] before = formOf(call, key);
         List<byte[]> elements = IntStream.range(2, call.request().size())
@@ -43,19 +43,19 @@ public final class HyperLogLogCommands {
         return Reply.number(1);
     }
 
-    private static Reply merge(Call call) {
+    private static Reply merge(Invocation call) {
         call.change(call.key(1), RedisForm.writeShort(union(call)), "pfadd");
         return Replies.OK;
     }
 
-    private static HyperLogLog union(Call call) {
+    private static HyperLogLog union(Invocation call) {
         return call.keysAt(1, call.request().size()).stream()
                 .map(key -> intact(RedisForm.read(formOf(call, key))))
                 .reduce((one, other) -> HyperLogLog.union(List.of(one, other)))
                 .orElseThrow();
     }
 
-    private static byte[] formOf(Call call, Key key) {
+    private static byte[] formOf(Invocation call, Key key) {
         byte[] form = Objects.requireNonNullElse(call.text(key), EMPTY).bytes();
         if (!RedisForm.hasHeader(form)) {
             throw new CommandError("WRONGTYPE", "Key is not a valid HyperLogLog string value.");

@@ -1,8 +1,8 @@
 package io.murmur.engine.text;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
@@ -25,7 +25,7 @@ public final class NumberCommands {
         commands.put("INCRBYFLOAT", NumberCommands::addReal);
     }
 
-    private static Reply subtract(Call call) {
+    private static Reply subtract(Invocation call) {
         long amount = call.request().number(2);
         if (amount == Long.MIN_VALUE) {
             throw new MalformedBytes("decrement would overflow");
@@ -33,7 +33,7 @@ public final class NumberCommands {
         return add(call, -amount);
     }
 
-    private static Reply add(Call call, long amount) {
+    private static Reply add(Invocation call, long amount) {
         Key key = call.key(1);
         Value before = call.text(key);
         long number = before == null ? 0 : Request.ofBytes(before.bytes()).number(0);
@@ -42,7 +42,7 @@ public final class NumberCommands {
         return Reply.number(sum);
     }
 
-    private static Reply addReal(Call call) {
+    private static Reply addReal(Invocation call) {
         Key key = call.key(1);
         Value before = call.text(key);
         ExtendedReal number = before == null ? ExtendedReal.ZERO : ExtendedReal.parse(before.bytes());

@@ -1,7 +1,7 @@
 package io.murmur.engine.text;
 
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Expiry;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
@@ -34,7 +34,7 @@ final class SetCommand {
                 unit = option;
                 endAt = ++i;
             } else {
-                throw Call.syntaxError();
+                throw Invocation.syntaxError();
             }
         }
     }
@@ -43,7 +43,7 @@ final class SetCommand {
         return ifAbsent || ifPresent || returnsOld || keepsEnd;
     }
 
-    static Reply run(Call call) {
+    static Reply run(Invocation call) {
         SetCommand options = new SetCommand(call.request());
         Expiry unit = options.unit;
         long end = unit == null ? Item.NEVER : unit.endOfValueAt(call, options.endAt);

@@ -1,10 +1,10 @@
 package io.murmur.engine.text;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.engine.keyspace.Call;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Expiry;
+import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -54,7 +54,7 @@ public final class TextCommands {
         return value == null ? 0 : value.length();
     }
 
-    private static Reply setIfAbsent(Call call) {
+    private static Reply setIfAbsent(Invocation call) {
         Key key = call.key(1);
         if (call.keys().has(key)) {
             return Replies.ZERO;
@@ -63,27 +63,27 @@ public final class TextCommands {
         return ONE;
     }
 
-    private static Reply setUntil(Call call, Expiry unit) {
+    private static Reply setUntil(Invocation call, Expiry unit) {
         long end = unit.endOfValueAt(call, 2);
         call.set(call.key(1), call.request().at(3), end);
         return Replies.OK;
     }
 
-    private static Reply getAndSet(Call call) {
+    private static Reply getAndSet(Invocation call) {
         Key key = call.key(1);
         Reply before = shown(call.text(key));
         call.set(key, call.request().at(2), Item.NEVER);
         return before;
     }
 
-    private static Reply getAndDelete(Call call) {
+    private static Reply getAndDelete(Invocation call) {
         Key key = call.key(1);
         Reply before = shown(call.text(key));
         call.delete(key);
         return before;
     }
 
-    private static Reply getMany(Call call) {
+    private static Reply getMany(Invocation call) {
         List<Reply> values = new ArrayList<>();
         for (int i = 1; i < call.request().size(); i++) {
             Item item = call.gather(call.key(i));
@@ -92,13 +92,13 @@ public final class TextCommands {
         return new Reply.Listing(values);
     }
 
-    private static Reply setMany(Call call) {
+    private static Reply setMany(Invocation call) {
         requirePairs(call);
         putPairs(call);
         return Replies.OK;
     }
 
-    private static Reply setManyIfAbsent(Call call) {
+    private static Reply setManyIfAbsent(Invocation call) {
         requirePairs(call);
         for (int i = 1; i < call.request().size(); i += 2) {
             if (call.keys().has(call.key(i))) {
@@ -109,13 +109,13 @@ public final class TextCommands {
         return ONE;
     }
 
-    private static void requirePairs(Call call) {
+    private static void requirePairs(Invocation call) {
         if (call.request().size() % 2 == 0) {
             throw call.arityError();
         }
     }
 
-    private static void putPairs(Call call) {
+    private static void putPairs(Invocation call) {
         // A key may be refused, so all are made before the first is written.
         List<Key> keys = IntStream.range(0, call.request().size() / 2)
                 .mapToObj(i -> call.key(1 + 2 * i))
@@ -125,7 +125,7 @@ public final class TextCommands {
         }
     }
 
-    private static Reply append(Call call) {
+    private static Reply append(Invocation call) {
         Key key = call.key(1);
         Value before = call.text(key);
         byte[] more = call.request().at(2);
@@ -137,7 +137,7 @@ public final class TextCommands {
         return Reply.number(after.length);
     }
 
-    private static Reply getRange(Call call) {
+    private static Reply getRange(Invocation call) {
         long first = call.request().number(2);
         long last = call.request().number(3);
         Value value = call.text(call.key(1));
@@ -150,7 +150,7 @@ public final class TextCommands {
         return from > to ? EMPTY : Reply.bulk(Arrays.copyOfRange(value.bytes(), (int) from, (int) to + 1));
     }
 
-    private static Reply setRange(Call call) {
+    private static Reply setRange(Invocation call) {
         long offset = call.request().number(2);
         if (offset < 0) {
             throw new MalformedBytes("offset is out of range");

@@ -24,7 +24,7 @@ import io.murmur.server.redis.statistics.LookupCounter;
 import io.murmur.server.redis.statistics.NodeStatistics;
 import io.murmur.server.redis.trace.SlowLog;
 import io.murmur.shard.ClientCommands;
-import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.GroupPlan;
 import io.murmur.tls.ServerTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -92,7 +92,7 @@ public final class RedisServer {
     /// @param thread of the shard. Where one thread is enough for all connections it is this one, so that
     ///     no command goes from thread to thread
     public record RaftServices(
-            Supplier<PartitionPlan> plan, ClientCommands commands, CommandMeter meter, LinkThread thread) {}
+            Supplier<GroupPlan> plan, ClientCommands commands, CommandMeter meter, LinkThread thread) {}
 
     private RedisServer(RedisServerSettings settings, Services services, RandomGenerator random) throws IOException {
         this.settings = settings;

@@ -20,8 +20,8 @@ import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.operation.message.BrokerFrame;
-import io.murmur.leaderless.operation.message.PartitionFrame;
 import io.murmur.leaderless.operation.message.PeerMessage;
+import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.machine.Invariant;
@@ -62,7 +62,7 @@ public enum MessageKind {
             RequestBodies::writeMergeChange,
             RequestBodies::readMergeChange),
 
-    PARTITIONS(14, MEMBER, PartitionFrame.class, MessageKind::writePartitions, MessageKind::readPartitions),
+    PARTITIONS(14, MEMBER, ShardFrame.class, MessageKind::writePartitions, MessageKind::readPartitions),
 
     BROKER(15, MEMBER, BrokerFrame.class, BrokerFrame::writeTo, BrokerFrame::readFrom),
     RECALLED(17, MEMBER, ReplicaReply.Recalled.class, ReplyBodies::writeRecalled, ReplyBodies::readRecalled),
@@ -236,12 +236,12 @@ public enum MessageKind {
         return reader.apply(in);
     }
 
-    private static void writePartitions(PartitionFrame frame, BytesWriter out) {
+    private static void writePartitions(ShardFrame frame, BytesWriter out) {
         out.shared(frame.content().bytes());
     }
 
-    private static PartitionFrame readPartitions(BytesReader in) {
-        return new PartitionFrame(Value.ofOwned(in.bytes()));
+    private static ShardFrame readPartitions(BytesReader in) {
+        return new ShardFrame(Value.ofOwned(in.bytes()));
     }
 
     private static Map<Class<?>, MessageKind> byType() {

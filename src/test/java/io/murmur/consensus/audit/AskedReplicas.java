@@ -2,19 +2,19 @@ package io.murmur.consensus.audit;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.partition.KeyedRow;
-import io.murmur.consensus.partition.MemoryRows;
-import io.murmur.consensus.partition.PartitionFormat;
-import io.murmur.consensus.partition.PartitionMessage;
-import io.murmur.consensus.partition.PartitionMessage.AskDigests;
-import io.murmur.consensus.partition.PartitionMessage.AskHeld;
-import io.murmur.consensus.partition.PartitionMessage.Condition;
-import io.murmur.consensus.partition.PartitionMessage.Digests;
-import io.murmur.consensus.partition.PartitionMessage.Held;
-import io.murmur.consensus.partition.PartitionMessage.Standing;
-import io.murmur.consensus.partition.PartitionMessage.ToAuditor;
-import io.murmur.consensus.partition.Row;
-import io.murmur.consensus.partition.RowSummaries;
+import io.murmur.consensus.group.GroupFormat;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupMessage.AskDigests;
+import io.murmur.consensus.group.GroupMessage.AskHeld;
+import io.murmur.consensus.group.GroupMessage.Condition;
+import io.murmur.consensus.group.GroupMessage.Digests;
+import io.murmur.consensus.group.GroupMessage.Held;
+import io.murmur.consensus.group.GroupMessage.Standing;
+import io.murmur.consensus.group.GroupMessage.ToAuditor;
+import io.murmur.consensus.group.KeyedRow;
+import io.murmur.consensus.group.MemoryRows;
+import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.RowSummaries;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -87,7 +87,7 @@ final class AskedReplicas {
         }
     }
 
-    private record Sent(Replica to, PartitionMessage message) {}
+    private record Sent(Replica to, GroupMessage message) {}
 
     final List<Replica> all = new ArrayList<>();
     final List<NodeId> nodes = new ArrayList<>();
@@ -98,8 +98,8 @@ final class AskedReplicas {
     Runnable meanwhile = () -> {};
 
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
-    private final Outputs<Void> out = (to, message, _) ->
-            sent.add(new Sent(all.get((int) to.bits() - 1), throughBytes((PartitionMessage) message)));
+    private final Outputs<Void> out =
+            (to, message, _) -> sent.add(new Sent(all.get((int) to.bits() - 1), throughBytes((GroupMessage) message)));
 
     AskedReplicas() {
         for (int i = 1; i <= 3; i++) {
@@ -113,11 +113,11 @@ final class AskedReplicas {
         all.forEach(replica -> replica.apply(index, key, value));
     }
 
-    private static PartitionMessage throughBytes(PartitionMessage message) {
+    private static GroupMessage throughBytes(GroupMessage message) {
         BytesWriter bytes = new BytesWriter(100);
-        PartitionFormat.write(message, bytes);
+        GroupFormat.write(message, bytes);
         BytesReader in = new BytesReader(bytes.toByteArray());
-        PartitionMessage read = PartitionFormat.read(in);
+        GroupMessage read = GroupFormat.read(in);
         in.expectEnd();
         return read;
     }

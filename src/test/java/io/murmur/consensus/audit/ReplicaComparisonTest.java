@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.audit.ComparedReplicas.DifferingKey;
 import io.murmur.consensus.audit.ComparedReplicas.State;
-import io.murmur.consensus.partition.PartitionMessage.Condition;
+import io.murmur.consensus.group.GroupMessage.Condition;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;

@@ -14,7 +14,8 @@ class LogStateTest {
 
     /// A replica that was suspended twice, with rows up to entry 45.
     private static LogState suspended(Safeguards safeguards) {
-        return LogState.settled(new RaftRecord.Ballot(3, null), 45, 3, new Membership(false, 2, 0), safeguards);
+        return LogState.behindCheckpoint(
+                new RaftRecord.Ballot(3, null), 45, 3, new Membership(false, 2, 0), safeguards);
     }
 
     private LogState state = suspended(Safeguards.ALL);
@@ -23,7 +24,7 @@ class LogStateTest {
     @Test
     void replayOfEarlierTimesEndsNoSuspension() {
         state.apply(new RaftRecord.Suspended(1));
-        state.apply(new RaftRecord.Filled(40, 2, 1));
+        state.apply(new RaftRecord.SnapshotInstalled(40, 2, 1));
         state.apply(new RaftRecord.Reinstated(1));
         assertFalse(state.isMember());
         assertEquals(45, state.entries().baseIndex());
@@ -31,7 +32,7 @@ class LogStateTest {
 
     @Test
     void fetchedRowsEndSuspension() {
-        state.apply(new RaftRecord.Filled(50, 3, 2));
+        state.apply(new RaftRecord.SnapshotInstalled(50, 3, 2));
         assertTrue(state.isMember());
         assertEquals(50, state.entries().baseIndex());
     }

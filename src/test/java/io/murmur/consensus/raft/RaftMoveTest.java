@@ -27,7 +27,7 @@ class RaftMoveTest {
             x = all.get(2);
             y = all.get(3);
             Replicas copying = new Replicas(2, List.of(a.node, b.node, x.node), y.node, null, false);
-            joint = new Replicas(3, copying.whole(), y.node, x.node, true);
+            joint = new Replicas(3, copying.voters(), y.node, x.node, true);
             follow(copying, a, b, x, y);
             a.lead(b, x, y);
         }

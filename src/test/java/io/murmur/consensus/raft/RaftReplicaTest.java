@@ -364,12 +364,12 @@ class RaftReplicaTest {
         TestReplica.settle(a, b);
         a.append("y");
         TestReplica.settle(a, b);
-        b.raft.settle(index);
+        b.raft.compact(index);
         assertTrue(b.raft.baseIndex() < index);
         TestReplica.settle(a, b, c);
         a.append("z");
         TestReplica.settle(a, b, c);
-        b.raft.settle(index);
+        b.raft.compact(index);
         assertEquals(index, b.raft.baseIndex());
     }
 
@@ -379,13 +379,13 @@ class RaftReplicaTest {
         a.append("x".repeat(1 + TestReplica.LAG_BYTES));
         TestReplica.settle(a, b);
         a.sent.clear();
-        a.raft.settle(a.raft.commitIndex());
+        a.raft.compact(a.raft.commitIndex());
         a.append("y");
         TestReplica.settle(a, b, c);
         a.pass(TestReplica.PATIENCE_MILLIS);
         TestReplica.settle(a, b, c);
-        assertTrue(c.raft.needsRows());
-        assertFalse(b.raft.needsRows());
+        assertTrue(c.raft.needsSnapshot());
+        assertFalse(b.raft.needsSnapshot());
     }
 
     /// Only its follower has the last entry, so it cannot lead again, and the follower still takes it for the
@@ -430,7 +430,7 @@ class RaftReplicaTest {
         a.lead(b);
         a.append("x");
         TestReplica.settle(a, b);
-        a.raft.settle(a.raft.commitIndex());
+        a.raft.compact(a.raft.commitIndex());
         a.sent.clear();
         c.raft.receive(b.node, new RaftMessage.AskVote(a.raft.term() + 1, 0, 0, false), c);
         c.sync();
@@ -473,8 +473,8 @@ class RaftReplicaTest {
         TestReplica.settle(a, b, c);
         assertTrue(a.raft.isLeader() && a.raft.isMember());
         assertEquals(3, a.raft.lastIndex() - 1, "with an entry of its own term");
-        assertTrue(b.raft.asksForRows(b) && b.raft.needsRows());
-        b.raft.filled(0, 0, b);
+        assertTrue(b.raft.asksForSnapshot(b) && b.raft.needsSnapshot());
+        b.raft.installSnapshot(0, 0, b);
         a.pass(1_000);
         TestReplica.settle(a, b, c);
         assertEquals(a.raft.lastIndex(), a.raft.commitIndex());
@@ -503,8 +503,8 @@ class RaftReplicaTest {
         assertTrue(a.raft.isLeader());
 
         for (TestReplica filled : List.of(b, c)) {
-            assertTrue(filled.raft.asksForRows(filled));
-            filled.raft.filled(0, 0, filled);
+            assertTrue(filled.raft.asksForSnapshot(filled));
+            filled.raft.installSnapshot(0, 0, filled);
             if (restarts) {
                 filled.sync();
                 filled.restart();

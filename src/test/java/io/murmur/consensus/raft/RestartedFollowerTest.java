@@ -110,6 +110,6 @@ final class RestartedFollowerTest {
         assertNull(leader().raft.leader());
         leader().raft.urgeElection(leader());
         settle();
-        assertTrue(leader().raft.needsRows());
+        assertTrue(leader().raft.needsSnapshot());
     }
 }

@@ -9,7 +9,7 @@ import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Planner;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
-import io.murmur.consensus.partition.PartitionMessage.HeldRow;
+import io.murmur.consensus.group.GroupMessage.HeldRow;
 import io.murmur.leaderless.audit.AuditRefused;
 import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.audit.KeyReport;

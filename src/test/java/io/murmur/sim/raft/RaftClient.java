@@ -1,6 +1,6 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.partition.PartitionCaller;
+import io.murmur.consensus.group.GroupCaller;
 import io.murmur.linear.Operation;
 import io.murmur.linear.Operation.Outcome;
 import io.murmur.resp.Reply;
@@ -90,7 +90,7 @@ final class RaftClient implements RaftWaiter {
         open.put(id, new Sent(operation));
         simulation.waits(id, this);
         simulation.call(
-                node, new PartitionCaller.Call(id, connection, 0, isTransaction, List.of(), commands), TIMEOUT_MILLIS);
+                node, new GroupCaller.Call(id, connection, 0, isTransaction, List.of(), commands), TIMEOUT_MILLIS);
     }
 
     private Request command(String key) {

@@ -1,7 +1,7 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.PartitionMessage.Watched;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupMessage.Watched;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -52,8 +52,7 @@ final class RaftCounter implements RaftWaiter {
         waitsFor = simulation.nextNumber();
         simulation.waits(waitsFor, this);
         int node = random.nextInt(simulation.nodes());
-        var call =
-                new PartitionCaller.Call(waitsFor, waitsFor, 0, isTransaction, watched, List.of(Request.of(command)));
+        var call = new GroupCaller.Call(waitsFor, waitsFor, 0, isTransaction, watched, List.of(Request.of(command)));
         if (simulation.processOf(node) > 0) {
             simulation.call(node, call, TIMEOUT_MILLIS);
         }
@@ -92,7 +91,7 @@ final class RaftCounter implements RaftWaiter {
         if (simulation.processOf(node) > 0 && !simulation.isOver()) {
             long id = simulation.nextNumber();
             Request write = Request.of("SET", EXPIRING + random.nextInt(5), "v", "PX", "200");
-            simulation.call(node, new PartitionCaller.Call(id, id, 0, false, List.of(), List.of(write)), 200);
+            simulation.call(node, new GroupCaller.Call(id, id, 0, false, List.of(), List.of(write)), 200);
         }
         simulation.world().after(random.nextLong(50 * World.MILLI), this::begin);
     }

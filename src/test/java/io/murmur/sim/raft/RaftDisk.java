@@ -2,8 +2,8 @@ package io.murmur.sim.raft;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.partition.Row;
-import io.murmur.consensus.partition.SettledState;
+import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.Row;
 import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
@@ -24,7 +24,7 @@ final class RaftDisk {
     private final SplittableRandom random;
     private final List<byte[]> synced = new ArrayList<>();
     private final List<byte[]> unsynced = new ArrayList<>();
-    private SettledState settled = SettledState.nothing(true);
+    private Checkpoint settled = Checkpoint.nothing(true);
     private TreeMap<Key, Row> settledRows = new TreeMap<>();
     private @Nullable Backup backup;
     private long suspensions;
@@ -52,7 +52,7 @@ final class RaftDisk {
     }
 
     /// What the disk had at some time.
-    private record Backup(List<byte[]> synced, SettledState settled, TreeMap<Key, Row> rows) {}
+    private record Backup(List<byte[]> synced, Checkpoint settled, TreeMap<Key, Row> rows) {}
 
     /// The disk is replaced by a blank one, or put back to an older state.
     ///
@@ -70,14 +70,14 @@ final class RaftDisk {
             sync(1);
             return true;
         }
-        reset(SettledState.nothing(false));
+        reset(Checkpoint.nothing(false));
         return false;
     }
 
     /// Deletes the replica.
     ///
     /// @param blank the state of the one that begins in its place; null if none does
-    void reset(@Nullable SettledState blank) {
+    void reset(@Nullable Checkpoint blank) {
         synced.clear();
         unsynced.clear();
         settledRows = new TreeMap<>();
@@ -97,7 +97,7 @@ final class RaftDisk {
     /// Stores the rows, and drops records from the beginning on that nobody needs any more.
     ///
     /// @param backedUp called if a backup is taken
-    void settle(SettledState state, SortedMap<Key, Row> rows, Runnable backedUp) {
+    void settle(Checkpoint state, SortedMap<Key, Row> rows, Runnable backedUp) {
         settled = state;
         settledRows = new TreeMap<>(rows);
         int dropped = 0;
@@ -115,8 +115,8 @@ final class RaftDisk {
         return switch (record) {
             case RaftRecord.Ballot _ -> true;
             case RaftRecord.Entries(var entries) -> entries.getLast().index() <= settled.index();
-            case RaftRecord.Filled(var index, _, _) -> index <= settled.index();
-            case RaftRecord.Suspended _, RaftRecord.Reinstated _, RaftRecord.FetchesEarly _ -> true;
+            case RaftRecord.SnapshotInstalled(var index, _, _) -> index <= settled.index();
+            case RaftRecord.Suspended _, RaftRecord.Reinstated _, RaftRecord.EarlySnapshot _ -> true;
         };
     }
 
@@ -124,7 +124,7 @@ final class RaftDisk {
         return RaftFormat.readRecord(new BytesReader(bytes));
     }
 
-    SettledState settled() {
+    Checkpoint settled() {
         return settled;
     }
 

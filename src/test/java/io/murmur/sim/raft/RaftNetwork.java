@@ -2,8 +2,8 @@ package io.murmur.sim.raft;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.partition.PartitionFormat;
-import io.murmur.consensus.partition.PartitionMessage;
+import io.murmur.consensus.group.GroupFormat;
+import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.machine.InvariantViolation;
@@ -97,9 +97,9 @@ final class RaftNetwork {
                 RaftFormat.write(raft, out);
                 yield RaftFormat.readMessage(new BytesReader(out.toByteArray()));
             }
-            case PartitionMessage partition -> {
-                PartitionFormat.write(partition, out);
-                yield PartitionFormat.read(new BytesReader(out.toByteArray()));
+            case GroupMessage partition -> {
+                GroupFormat.write(partition, out);
+                yield GroupFormat.read(new BytesReader(out.toByteArray()));
             }
             default -> throw new InvariantViolation("nobody sends " + message);
         };
@@ -110,7 +110,7 @@ final class RaftNetwork {
         long late = from != to && chance(options.latePercent()) ? random.nextLong(LATE_NANOS) : 0;
         long delay = from == to ? 0 : 50_000 + random.nextLong(World.MILLI);
         world.after(late + delay, () -> {
-            boolean isForProcess = message instanceof PartitionMessage;
+            boolean isForProcess = message instanceof GroupMessage;
             if (starts[to] > 0 && (from == to || !linkDown[from][to]) && (!isForProcess || starts[to] == start)) {
                 receiver.receive(from, to, message);
             }

@@ -4,19 +4,19 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
-import io.murmur.consensus.partition.Caller;
-import io.murmur.consensus.partition.CallerSettings;
-import io.murmur.consensus.partition.CallerStep;
-import io.murmur.consensus.partition.MemoryRows;
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.PartitionMessage;
-import io.murmur.consensus.partition.PartitionReplica;
-import io.murmur.consensus.partition.PartitionSettings;
-import io.murmur.consensus.partition.PartitionStep;
-import io.murmur.consensus.partition.Row;
-import io.murmur.consensus.partition.Served;
-import io.murmur.consensus.partition.SettledState;
-import io.murmur.consensus.partition.WantedRows;
+import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.CallerSettings;
+import io.murmur.consensus.group.CallerStep;
+import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupReplica;
+import io.murmur.consensus.group.GroupSettings;
+import io.murmur.consensus.group.GroupStep;
+import io.murmur.consensus.group.MemoryRows;
+import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.Served;
+import io.murmur.consensus.group.WantedRows;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
@@ -43,7 +43,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// A node with a caller for its clients, and with a replica of the partition while the map says so.
-final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
+final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
 
     static final Engine ENGINE = new Engine(1 << 20);
     private static final long TICK_NANOS = 10 * World.MILLI;
@@ -70,12 +70,12 @@ final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
     private boolean isAlive;
     private boolean isSyncing;
     private boolean isBatchOpen;
-    private boolean isSettling;
+    private boolean isCheckpointing;
     private long pausedUntil;
     private long clockOffMillis;
     private @Nullable MemoryRows rows;
-    private @Nullable PartitionReplica replica;
-    private @Nullable PartitionCaller caller;
+    private @Nullable GroupReplica replica;
+    private @Nullable GroupCaller caller;
 
     RaftNode(RaftSimulation simulation, int place, List<NodeId> members) {
         this.simulation = simulation;
@@ -108,9 +108,9 @@ final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
         isAlive = true;
         clockOffMillis = clock;
         host();
-        caller = new PartitionCaller(
+        caller = new GroupCaller(
                 new Caller(members.get(place), start),
-                replicas.whole(),
+                replicas.voters(),
                 new CallerSettings(10, 400, simulation.safeguards()));
         simulation.network().started(place, start);
         long process = start;
@@ -128,25 +128,25 @@ final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
         hostings++;
         isSyncing = false;
         isBatchOpen = false;
-        isSettling = false;
+        isCheckpointing = false;
         if (!replicas.has(members.get(place))) {
             disk.reset(null);
             replica = null;
             return;
         } else if (!disk.hasReplica()) {
-            disk.reset(SettledState.nothing(!hasLostData && replicas.whole().contains(members.get(place))));
+            disk.reset(Checkpoint.nothing(!hasLostData && replicas.voters().contains(members.get(place))));
         }
         RaftSettings settings = new RaftSettings(60, 150, 200, 64, 400, simulation.safeguards());
         RaftReplica raft = new RaftReplica(
                 members.get(place), replicas, disk.replay(simulation.safeguards()), settings, random.split());
         MemoryRows table = new MemoryRows(disk.rows(), _ -> random.nextInt(ON_DISK_EVERY) == 0);
         rows = table;
-        replica = new PartitionReplica(
+        replica = new GroupReplica(
                 raft,
                 ENGINE,
                 table,
                 disk.settled(),
-                new PartitionSettings(1 << 24, Surroundings.ALONE, simulation.safeguards()),
+                new GroupSettings(1 << 24, Surroundings.ALONE, simulation.safeguards()),
                 random.split());
     }
 
@@ -163,7 +163,7 @@ final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
                 return;
             }
             replicas = next;
-            Objects.requireNonNull(caller).follow(next.whole(), this);
+            Objects.requireNonNull(caller).follow(next.voters(), this);
             if (replica != null && next.has(members.get(place))) {
                 replica.follow(next, this);
                 return;
@@ -205,7 +205,7 @@ final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
         return Objects.requireNonNull(rows).rows();
     }
 
-    PartitionReplica replica() {
+    GroupReplica replica() {
         return Objects.requireNonNull(replica);
     }
 
@@ -283,16 +283,16 @@ final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
 
     /// Writes the rows in the background, while the replica goes on.
     void settle() {
-        if (isAlive && !isSettling && replica != null) {
-            isSettling = true;
-            SettledState state = replica().state();
+        if (isAlive && !isCheckpointing && replica != null) {
+            isCheckpointing = true;
+            Checkpoint state = replica().state();
             NavigableMap<Key, Row> as = new TreeMap<>(rows());
             world.after(random.nextLong(SETTLE_NANOS_MAX), ofThisReplica(() -> {
-                isSettling = false;
+                isCheckpointing = false;
                 disk.settle(state, as, steward == null ? () -> {} : steward::takeBackup);
                 whenAwake(ofThisReplica(() -> {
-                    replica().settled(state.index(), this);
-                    if (replica().hasFetched()) {
+                    replica().checkpointed(state.index(), this);
+                    if (replica().hasSnapshot()) {
                         settle();
                     }
                 }));
@@ -315,16 +315,16 @@ final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
     void receive(int from, Message message) {
         whenAwake(() -> {
             switch (message) {
-                case PartitionMessage.ToCaller answer ->
+                case GroupMessage.ToCaller answer ->
                     Objects.requireNonNull(caller).receive(members.get(from), answer, this);
-                case PartitionMessage.Submit submit
-                when replica == null -> send(members.get(from), PartitionReplica.notHere(submit));
+                case GroupMessage.Submit submit
+                when replica == null -> send(members.get(from), GroupReplica.notHere(submit));
                 case Message _ when replica == null -> {}
                 case RaftMessage raft -> replica().receive(members.get(from), raft, this);
-                case PartitionMessage.Submit submit -> replica().submit(submit, this);
-                case PartitionMessage.Seek _ -> replica().seek(members.get(from), this);
-                case PartitionMessage.AskRows ask -> replica().supply(members.get(from), ask, this);
-                case PartitionMessage.Page page -> {
+                case GroupMessage.Submit submit -> replica().submit(submit, this);
+                case GroupMessage.Seek _ -> replica().seek(members.get(from), this);
+                case GroupMessage.AskRows ask -> replica().supply(members.get(from), ask, this);
+                case GroupMessage.Page page -> {
                     replica().take(page, this);
                     settle();
                 }
@@ -333,7 +333,7 @@ final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
         });
     }
 
-    void call(PartitionCaller.Call call, int timeoutMillis) {
+    void call(GroupCaller.Call call, int timeoutMillis) {
         whenAwake(() -> Objects.requireNonNull(caller).submit(call, timeoutMillis, this));
     }
 
@@ -374,7 +374,7 @@ final class RaftNode implements PartitionStep, CallerStep, SimSteward.Shell {
     }
 
     @Override
-    public void announce(PartitionMessage.Announced announced) {
+    public void announce(GroupMessage.Announced announced) {
         members.forEach(member -> send(member, announced));
     }
 

@@ -1,9 +1,9 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.PartitionMessage.Answered;
-import io.murmur.consensus.partition.PartitionMessage.Name;
-import io.murmur.consensus.partition.PartitionMessage.Submit;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupMessage.Answered;
+import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.Submit;
 import io.murmur.machine.Message;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -136,7 +136,7 @@ final class RaftOrder {
             }
         });
         simulation.call(
-                node, new PartitionCaller.Call(id, connection, 0, false, List.of(), List.of(command)), timeoutMillis);
+                node, new GroupCaller.Call(id, connection, 0, false, List.of(), List.of(command)), timeoutMillis);
     }
 
     private static long numberIn(Reply reply) {

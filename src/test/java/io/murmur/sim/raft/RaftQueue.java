@@ -1,7 +1,7 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.Row;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.Row;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Notice;
@@ -56,10 +56,10 @@ final class RaftQueue {
         simulation.world().after(random.nextLong(200 * World.MILLI), this::act);
     }
 
-    private PartitionCaller.Call push(long id) {
+    private GroupCaller.Call push(long id) {
         String job = "job" + id;
         await(id, _ -> acknowledged.add(job), () -> {});
-        return new PartitionCaller.Call(
+        return new GroupCaller.Call(
                 id,
                 id,
                 0,
@@ -68,7 +68,7 @@ final class RaftQueue {
                 List.of(Request.of("LPUSH", QUEUE, job + PADDING), Request.of("PUBLISH", "news", job)));
     }
 
-    private PartitionCaller.Call take(long id) {
+    private GroupCaller.Call take(long id) {
         unknown++;
         await(
                 id,
@@ -79,8 +79,7 @@ final class RaftQueue {
                     }
                 },
                 () -> unknown--);
-        return new PartitionCaller.Call(
-                        id, id, 0, false, List.of(), List.of(Request.of("BRPOPLPUSH", QUEUE, TAKEN, "0.4")))
+        return new GroupCaller.Call(id, id, 0, false, List.of(), List.of(Request.of("BRPOPLPUSH", QUEUE, TAKEN, "0.4")))
                 .blocking();
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.Row;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.Row;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
@@ -256,7 +256,7 @@ public final class RaftSimulation {
             Operation read =
                     Operation.single(name, world.nanos(), new Outcome.Unanswered(), "MGET", "key0", "key1", "key2");
             lastReads.put(id, read);
-            call(place, new PartitionCaller.Call(id, id, 0, false, List.of(), read.commands()), ANSWER_MILLIS);
+            call(place, new GroupCaller.Call(id, id, 0, false, List.of(), read.commands()), ANSWER_MILLIS);
         }
     }
 
@@ -373,7 +373,7 @@ public final class RaftSimulation {
         waiting.put(id, client);
     }
 
-    void call(int node, PartitionCaller.Call call, int timeoutMillis) {
+    void call(int node, GroupCaller.Call call, int timeoutMillis) {
         nodes.get(node).call(call, timeoutMillis);
     }
 

@@ -8,7 +8,7 @@ import io.murmur.machine.Key;
 import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.cluster.SlotShare;
 import io.murmur.server.redis.command.Call;
-import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -86,7 +86,7 @@ final class KeyWalk {
     /// it may stand before the last keys.
     boolean isAhead(Key key, NamespaceSource namespaces) {
         ScanCursor now = cursor();
-        return PartitionPlan.homeOf(key, namespaces.current(), partitions) == partitions.ofSlot(now.slot())
+        return GroupPlan.homeOf(key, namespaces.current(), partitions) == partitions.ofSlot(now.slot())
                 && Long.compareUnsigned(key.hash(), now.hash()) >= 0;
     }
 

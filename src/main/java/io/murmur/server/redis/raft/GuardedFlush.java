@@ -1,7 +1,7 @@
 package io.murmur.server.redis.raft;
 
 import io.murmur.cluster.namespace.Namespace;
-import io.murmur.consensus.partition.PartitionCaller;
+import io.murmur.consensus.group.GroupCaller;
 import io.murmur.engine.keyspace.FlushPermit;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
@@ -9,7 +9,7 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.keyspace.KeySearch;
-import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,14 +27,14 @@ final class GuardedFlush {
     /// Sends commands to the leader that got the first attempt.
     @FunctionalInterface
     interface Sender {
-        void send(PartitionCaller.Call commands, Consumer<Reply> then);
+        void send(GroupCaller.Call commands, Consumer<Reply> then);
     }
 
     private final Call call;
-    private final PartitionCaller.Call sent;
+    private final GroupCaller.Call sent;
     private final Sender sender;
     private final ShownClusterCache cluster;
-    private final PartitionPlan plan;
+    private final GroupPlan plan;
     private final Consumer<Reply> then;
     private final long commands;
     private int permitted;
@@ -42,10 +42,10 @@ final class GuardedFlush {
     /// @param then gets the last reply of the leader
     GuardedFlush(
             Call call,
-            PartitionCaller.Call sent,
+            GroupCaller.Call sent,
             Sender sender,
             ShownClusterCache cluster,
-            PartitionPlan plan,
+            GroupPlan plan,
             Consumer<Reply> then) {
         this.call = call;
         this.sent = sent;
@@ -67,7 +67,7 @@ final class GuardedFlush {
             return;
         }
         permitted |= missed;
-        Namespace own = plan.namespaceOf(plan.partitionWithoutKeys());
+        Namespace own = plan.namespaceOf(plan.groupWithoutKeys());
         new KeySearch(
                         call,
                         cluster.current(),
@@ -91,8 +91,7 @@ final class GuardedFlush {
             List<Request> requests = new ArrayList<>(sent.commands());
             requests.addFirst(FlushPermit.of(permitted));
             sender.send(
-                    new PartitionCaller.Call(
-                            0, sent.connection(), sent.client(), true, false, sent.watched(), requests),
+                    new GroupCaller.Call(0, sent.connection(), sent.client(), true, false, sent.watched(), requests),
                     this::answered);
         }
     }

@@ -22,7 +22,7 @@ public final class NamespaceErrors {
                 : supplies.withNamespace(facts.refusal(), call.request(), places.getFirst());
     }
 
-    /// The error for keys that are in different partitions, or of which only one has a leader.
+    /// The error for keys that are in different groups, or of which only one has a leader.
     static Reply apart(Namespace one, Namespace other) {
         if (one.equals(other)) {
             return Transaction.SPREAD;

@@ -4,9 +4,9 @@ import io.murmur.access.rules.Refusal;
 import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.namespace.Namespace;
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.PartitionMessage.Watched;
-import io.murmur.consensus.partition.Served;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupMessage.Watched;
+import io.murmur.consensus.group.Served;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.leaderless.operation.message.Failure;
@@ -32,7 +32,7 @@ import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.server.redis.session.WatchedKeys;
 import io.murmur.shard.ClientCommands;
-import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.GroupPlan;
 import io.murmur.shard.ShardClients;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Sends commands on keys of `raft` namespaces to the leader of their partition.
+/// Sends commands on keys of `raft` namespaces to the leader of their group.
 public final class RaftCommands implements CommandRoute {
 
     static final Reply WATCH_INSIDE = Reply.error("WATCH inside MULTI is not allowed");
@@ -76,7 +76,7 @@ public final class RaftCommands implements CommandRoute {
     /// Stands for any answer.
     private static final Outcome ANSWERED = new Outcome.Counted(0);
 
-    private final Supplier<PartitionPlan> plans;
+    private final Supplier<GroupPlan> plans;
     private final ClientCommands commands;
     private final CommandMeter meter;
     private final Engine engine;
@@ -87,7 +87,7 @@ public final class RaftCommands implements CommandRoute {
     /// @param cluster as clients of this port see it
     /// @param timeoutMillis after which clients are told that nobody has answered
     public RaftCommands(
-            Supplier<PartitionPlan> plans,
+            Supplier<GroupPlan> plans,
             ClientCommands commands,
             CommandMeter meter,
             Arguments arguments,
@@ -109,13 +109,13 @@ public final class RaftCommands implements CommandRoute {
 
     @Override
     public boolean isOpen() {
-        PartitionPlan plan = plans.get();
+        GroupPlan plan = plans.get();
         return !plan.isEmpty() || plan.hasReserved();
     }
 
     @Override
     public CommandRegistry.@Nullable Entry entryOf(CommandFacts facts, Request request, Session session) {
-        PartitionPlan plan = plans.get();
+        GroupPlan plan = plans.get();
         if (plan.hasReserved()
                 && placesOfKeys(facts, request).stream()
                         .anyMatch(at -> plan.isReserved(arguments.key(request, at, 0)))) {
@@ -128,7 +128,7 @@ public final class RaftCommands implements CommandRoute {
     }
 
     /// `EXEC` refuses such keys later, and names their namespace.
-    private void noteLeaderless(CommandFacts facts, Request request, Session session, PartitionPlan plan) {
+    private void noteLeaderless(CommandFacts facts, Request request, Session session, GroupPlan plan) {
         placesOfKeys(facts, request).stream()
                 .map(at -> plan.namespaceOf(arguments.key(request, at, 0)))
                 .filter(namespace -> !namespace.isLed())
@@ -137,7 +137,7 @@ public final class RaftCommands implements CommandRoute {
     }
 
     private CommandRegistry.@Nullable Entry entryOf(
-            CommandFacts facts, Request request, Session session, PartitionPlan plan) {
+            CommandFacts facts, Request request, Session session, GroupPlan plan) {
         boolean isKnown = facts.state() == CommandState.RAFT || (facts.isServed() && engine.knows(request.at(0)));
         if (facts.name().equals(ONCE)) {
             // Its keys are those of another command, so a transaction could not tell where they are.
@@ -153,7 +153,7 @@ public final class RaftCommands implements CommandRoute {
         if (keys.isEmpty()) {
             return isKnown ? withoutKeys(facts, request, session) : null;
         }
-        int partition = PartitionPlan.NONE;
+        int partition = GroupPlan.NONE;
         Reply fault = null;
         for (int i = 0; i < keys.size(); i++) {
             int one = plan.partitionOf(keys.get(i));
@@ -162,7 +162,7 @@ public final class RaftCommands implements CommandRoute {
                 fault = NamespaceErrors.apart(plan.namespaceOf(keys.getFirst()), plan.namespaceOf(keys.get(i)));
             }
         }
-        if (fault == null && partition == PartitionPlan.NONE) {
+        if (fault == null && partition == GroupPlan.NONE) {
             return null;
         }
         if (fault == null && !plan.isTogether(partition)) {
@@ -185,7 +185,7 @@ public final class RaftCommands implements CommandRoute {
     }
 
     private Reply apart(int partition, int other) {
-        PartitionPlan plan = plans.get();
+        GroupPlan plan = plans.get();
         return NamespaceErrors.apart(plan.namespaceOf(partition), plan.namespaceOf(other));
     }
 
@@ -211,12 +211,12 @@ public final class RaftCommands implements CommandRoute {
         } else if (facts.isSubcommand()) {
             return new CommandRegistry.Entry(facts, facts.shownName(), this::sendToAll, true, false);
         }
-        return facts.keys().hasAny() ? plain(facts, request, plans.get().partitionWithoutKeys()) : null;
+        return facts.keys().hasAny() ? plain(facts, request, plans.get().groupWithoutKeys()) : null;
     }
 
-    /// `SCRIPT`: each partition has scripts of its own.
+    /// `SCRIPT`: each group has scripts of its own.
     private void sendToAll(Call call) {
-        PartitionPlan plan = plans.get();
+        GroupPlan plan = plans.get();
         List<Reply> replies = new ArrayList<>();
         if (plan.isEmpty()) {
             // The last namespace with a leader has lost it since the command was read.
@@ -243,7 +243,7 @@ public final class RaftCommands implements CommandRoute {
         return other instanceof Reply.Failure || other.equals(Replies.ZERO) ? other : one;
     }
 
-    /// The rules of Redis Cluster, so that what works does not depend on how many partitions there are.
+    /// The rules of Redis Cluster, so that what works does not depend on how many groups there are.
     private static @Nullable Reply faultOfSpread(
             CommandFacts facts, Request request, List<Key> keys, Namespace namespace) {
         for (Key key : keys) {
@@ -272,7 +272,7 @@ public final class RaftCommands implements CommandRoute {
         boolean isRead = facts.flags().contains("readonly");
         boolean mayBlock = facts.flags().contains("blocking");
         CommandHandler handler = call -> {
-            PartitionCaller.Call sent = callOf(call, false, List.of(), List.of(call.sent()));
+            GroupCaller.Call sent = callOf(call, false, List.of(), List.of(call.sent()));
             if (facts.name().equals("EVAL") || facts.name().equals("EVALSHA")) {
                 sendGuarded(call, partition, sent, call::answer);
                 return;
@@ -314,7 +314,7 @@ public final class RaftCommands implements CommandRoute {
         }
     }
 
-    private static PartitionCaller.Call callOf(
+    private static GroupCaller.Call callOf(
             Call call, boolean isTransaction, List<Watched> watched, List<Request> requests) {
         Session session = call.session();
         User user = session.checked();
@@ -323,7 +323,7 @@ public final class RaftCommands implements CommandRoute {
                         && (choosesKeys(call.request()) || requests.stream().anyMatch(RaftCommands::choosesKeys))
                 ? new Client(session.database(), isResp3, user.name(), user.text())
                 : new Client(session.database(), isResp3, "", "");
-        return new PartitionCaller.Call(0, session.id(), client, isTransaction, false, watched, requests);
+        return new GroupCaller.Call(0, session.id(), client, isTransaction, false, watched, requests);
     }
 
     /// Whether permissions have to be checked while the command runs.
@@ -396,8 +396,8 @@ public final class RaftCommands implements CommandRoute {
             call.answer(apart(watched.partition(), partition));
             return;
         }
-        PartitionPlan plan = plans.get();
-        partition = partition == WatchedKeys.ANY ? plan.partitionWithoutKeys() : partition;
+        GroupPlan plan = plans.get();
+        partition = partition == WatchedKeys.ANY ? plan.groupWithoutKeys() : partition;
         if (!plan.members().containsKey(partition)) {
             call.answer(PROTOCOL_CHANGED);
             return;
@@ -419,12 +419,12 @@ public final class RaftCommands implements CommandRoute {
     }
 
     /// Sends a script or transaction, which may contain a flush.
-    private void sendGuarded(Call call, int partition, PartitionCaller.Call sent, Consumer<Reply> then) {
+    private void sendGuarded(Call call, int partition, GroupCaller.Call sent, Consumer<Reply> then) {
         GuardedFlush.Sender sender = (attempt, answered) -> send(call, partition, false, attempt, answered);
         new GuardedFlush(call, sent, sender, cluster, plans.get(), then).begin();
     }
 
-    private void send(Call call, int partition, boolean isRead, PartitionCaller.Call sent, Consumer<Reply> then) {
+    private void send(Call call, int partition, boolean isRead, GroupCaller.Call sent, Consumer<Reply> then) {
         Session session = call.session();
         long read = System.nanoTime();
         session.order().submit(partition, isRead, () -> {

@@ -2,9 +2,9 @@ package io.murmur.server.redis.raft;
 
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.coordinator.OutcomeReceiver;
-import io.murmur.consensus.partition.KeyPages;
-import io.murmur.consensus.partition.PartitionCaller;
-import io.murmur.consensus.partition.Served;
+import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.KeyPages;
+import io.murmur.consensus.group.Served;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.Lookups;
 import io.murmur.leaderless.operation.message.ClientOperation;
@@ -27,7 +27,7 @@ import io.murmur.machine.trace.Span;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.shard.ClientCommands;
-import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.GroupPlan;
 import io.murmur.shard.ShardClients;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,16 +44,16 @@ public final class RaftOperations implements ClientOperations {
     /// Stands for the one event that a key of a `raft` namespace shows.
     private static final Dot SHOWN = new Dot(new ActorId(new NodeId(0), 0), 1);
 
-    /// An estimate reads so many rows of each partition of a spread namespace.
+    /// An estimate reads so many rows of each group of a spread namespace.
     private static final int SAMPLE_ROWS = 32;
 
     private final ClientOperations others;
-    private final Supplier<PartitionPlan> plans;
+    private final Supplier<GroupPlan> plans;
     private final ClientCommands commands;
     private final AtomicLong connections = new AtomicLong();
 
     /// @param others carries out operations on keys of other namespaces
-    public RaftOperations(ClientOperations others, Supplier<PartitionPlan> plans, ClientCommands commands) {
+    public RaftOperations(ClientOperations others, Supplier<GroupPlan> plans, ClientCommands commands) {
         this.others = others;
         this.plans = plans;
         this.commands = commands;
@@ -66,7 +66,7 @@ public final class RaftOperations implements ClientOperations {
 
     @Override
     public void submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver) {
-        PartitionPlan plan = plans.get();
+        GroupPlan plan = plans.get();
         if (plan.isEmpty()) {
             others.submit(operation, timeoutMillis, receiver);
             return;
@@ -94,7 +94,7 @@ public final class RaftOperations implements ClientOperations {
                 led.forEach(partition -> count(partition, count.mayEstimate(), 0, KeyCounts.NONE, timeout, sum));
             }
             case ClientOperation.OfKey ofKey
-            when plan.partitionOf(ofKey.key()) != PartitionPlan.NONE -> carryOut(ofKey, timeout, receiver);
+            when plan.partitionOf(ofKey.key()) != GroupPlan.NONE -> carryOut(ofKey, timeout, receiver);
             case ClientOperation other -> others.submit(other, timeoutMillis, receiver);
         }
     }
@@ -221,7 +221,7 @@ public final class RaftOperations implements ClientOperations {
             int partition, int database, boolean isTransaction, List<Request> requests, int timeout, Taker taker) {
         // No connection has such a number, so nobody waits in line.
         long connection = -connections.incrementAndGet();
-        var call = new PartitionCaller.Call(0, connection, database, isTransaction, List.of(), requests);
+        var call = new GroupCaller.Call(0, connection, database, isTransaction, List.of(), requests);
         commands.submit(partition, call, timeout, new ClientCommands.Receiver() {
             @Override
             public void answered(Reply reply, Served served) {

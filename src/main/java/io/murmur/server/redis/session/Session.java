@@ -49,7 +49,7 @@ public final class Session {
     private volatile @Nullable CausalSession causal;
     private volatile int database;
     private final ConnectionWrites writes = new ConnectionWrites();
-    private final PartitionOrder order = new PartitionOrder();
+    private final GroupOrder order = new GroupOrder();
     private volatile WatchedKeys watched = WatchedKeys.NONE;
     private final SessionBuffers buffers = new SessionBuffers();
     private volatile boolean isBlocked;
@@ -295,7 +295,7 @@ public final class Session {
 
     /// Adds a command to the open transaction, to be carried out at `EXEC`.
     ///
-    /// @param partition of its keys; [WatchedKeys#ANY] if it has none
+    /// @param group of its keys; [WatchedKeys#ANY] if it has none
     public Reply queue(Transaction.Queued command, int partition) {
         Transaction open = transaction;
         if (open != null) {
@@ -325,7 +325,7 @@ public final class Session {
     }
 
     /// The order of commands on keys of `raft` namespaces.
-    public PartitionOrder order() {
+    public GroupOrder order() {
         return order;
     }
 

@@ -81,7 +81,7 @@ public final class Transaction {
         return Collections.unmodifiableList(nodeCommands);
     }
 
-    /// The partition of the keys; [WatchedKeys#ANY] if they have none.
+    /// The group of the keys; [WatchedKeys#ANY] if they have none.
     public int partition() {
         return partition;
     }
@@ -119,7 +119,7 @@ public final class Transaction {
 
     /// Adds a command for `EXEC`.
     ///
-    /// @param where the partition of its keys; [WatchedKeys#ANY] if it has none
+    /// @param where the group of its keys; [WatchedKeys#ANY] if it has none
     void add(Queued command, int where) {
         add();
         bytes += command.request().weight();

@@ -1,15 +1,15 @@
 package io.murmur.server.redis.session;
 
-import io.murmur.consensus.partition.PartitionMessage.Watched;
+import io.murmur.consensus.group.GroupMessage.Watched;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The keys that a connection watches, all of one partition.
+/// The keys that a connection watches, all of one group.
 ///
-/// @param partition [#ANY] if there are none
+/// @param group [#ANY] if there are none
 public record WatchedKeys(int partition, List<Watched> keys) {
 
-    /// Stands for every partition.
+    /// Stands for every group.
     public static final int ANY = -1;
 
     /// Stands for keys of a namespace in which nobody can tell whether they change.
@@ -24,7 +24,7 @@ public record WatchedKeys(int partition, List<Watched> keys) {
         keys = List.copyOf(keys);
     }
 
-    /// With more keys of the same partition.
+    /// With more keys of the same group.
     public WatchedKeys with(int more, List<Watched> others) {
         List<Watched> all = new ArrayList<>(keys);
         all.addAll(others);

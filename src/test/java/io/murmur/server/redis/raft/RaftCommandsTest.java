@@ -309,7 +309,7 @@ final class RaftCommandsTest {
         assertEquals("-ERR syntax error", client.ask("SET", "raft:a", "1", "BAD"));
     }
 
-    /// Commands of one connection for several partitions take effect in their order.
+    /// Commands of one connection for several groups take effect in their order.
     @Test
     void keepsOrderAcrossPartitions() throws IOException {
         StringBuilder pipeline = new StringBuilder();
@@ -376,7 +376,7 @@ final class RaftCommandsTest {
         return found;
     }
 
-    /// Keys that are together have slots of the whole cluster, but are in one partition.
+    /// Keys that are together have slots of the whole cluster, but are in one group.
     @Test
     void listsKeysOfSlot() throws IOException {
         try (RawClient ofCluster = server.connectToCluster()) {

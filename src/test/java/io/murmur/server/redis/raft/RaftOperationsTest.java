@@ -6,7 +6,7 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
-import io.murmur.consensus.partition.Served;
+import io.murmur.consensus.group.Served;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -19,7 +19,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.shard.ClientCommands;
-import io.murmur.shard.PartitionPlan;
+import io.murmur.shard.GroupPlan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ final class RaftOperationsTest {
     void flushesWithDelWhereTheLeaderIsOfAnEarlierVersion() {
         NodeId leader = new NodeId(1);
         Partitions partitions = new Partitions(1);
-        PartitionPlan plan = new PartitionPlan(
+        GroupPlan plan = new GroupPlan(
                 new Namespaces(Namespace.led("default", 1, true), List.of()),
                 new PartitionMap(1, partitions, List.of(new PartitionMap.ReplicaSet(1, List.of(leader)))));
         Queue<Runnable> tasks = new ArrayDeque<>();

@@ -1,0 +1,135 @@
+package io.murmur.consensus.group;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.consensus.group.GroupMessage.AskDigests;
+import io.murmur.consensus.group.GroupMessage.AskHeld;
+import io.murmur.consensus.group.GroupMessage.Condition;
+import io.murmur.consensus.group.GroupMessage.Digests;
+import io.murmur.consensus.group.GroupMessage.Held;
+import io.murmur.consensus.group.GroupMessage.HeldRow;
+import io.murmur.consensus.group.GroupMessage.OfAudit;
+import io.murmur.consensus.group.GroupMessage.RowDigest;
+import io.murmur.consensus.group.GroupMessage.Standing;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Messages between replicas that are compared, as bytes.
+final class AuditFormat {
+
+    private static final int ASK_DIGESTS = 1;
+    private static final int DIGESTS = 2;
+    private static final int ASK_HELD = 3;
+    private static final int HELD = 4;
+
+    private AuditFormat() {}
+
+    static void write(OfAudit message, BytesWriter out) {
+        switch (message) {
+            case AskDigests(var question, var after) ->
+                GroupFormat.writeKey(after, out.u8(ASK_DIGESTS).i64(question));
+            case Digests(var question, var standing, var rows, var upTo) -> {
+                write(standing, out.u8(DIGESTS).i64(question));
+                out.varint(rows.size());
+                rows.forEach(
+                        row -> out.bytes(row.key().bytes()).varint(row.index()).i64(row.digest()));
+                GroupFormat.writeKey(upTo, out);
+            }
+            case AskHeld(var question, var keys) -> {
+                out.u8(ASK_HELD).i64(question).varint(keys.size());
+                keys.forEach(key -> out.bytes(key.bytes()));
+            }
+            case Held(var question, var standing, var rows) -> {
+                write(standing, out.u8(HELD).i64(question));
+                out.varint(rows.size());
+                rows.forEach(row -> write(row, out));
+            }
+        }
+    }
+
+    private static void write(Standing standing, BytesWriter out) {
+        NodeId leader = standing.leader();
+        out.varint(standing.applied()).u8(codeOf(standing.condition())).u8(leader == null ? 0 : 1);
+        if (leader != null) {
+            out.i64(leader.bits());
+        }
+    }
+
+    private static int codeOf(Condition condition) {
+        return switch (condition) {
+            case WHOLE -> 0;
+            case FETCHING -> 1;
+            case UNREADABLE -> 2;
+        };
+    }
+
+    private static void write(HeldRow row, BytesWriter out) {
+        out.varint(row.index());
+        if (row.exists()) {
+            out.i64(row.digest())
+                    .bytes(row.type().getBytes(StandardCharsets.UTF_8))
+                    .varint(row.bytes())
+                    .bytes(row.start().bytes())
+                    .i64(row.expiresAt());
+        }
+    }
+
+    static OfAudit read(BytesReader in) {
+        int kind = in.u8();
+        long question = in.i64();
+        return switch (kind) {
+            case ASK_DIGESTS -> new AskDigests(question, GroupFormat.readKey(in));
+            case DIGESTS ->
+                new Digests(question, readStanding(in), list(in, AuditFormat::readDigest), GroupFormat.readKey(in));
+            case ASK_HELD -> new AskHeld(question, list(in, one -> Key.ofOwned(one.bytes())));
+            case HELD -> new Held(question, readStanding(in), list(in, AuditFormat::readHeld));
+            default -> throw new MalformedBytes("no message about the rows of a replica has the number " + kind);
+        };
+    }
+
+    private static <T> List<T> list(BytesReader in, Function<BytesReader, T> one) {
+        int count = in.count(in.remaining());
+        List<T> all = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            all.add(one.apply(in));
+        }
+        return all;
+    }
+
+    private static Standing readStanding(BytesReader in) {
+        long applied = in.varint();
+        int code = in.u8();
+        Condition condition = switch (code) {
+            case 0 -> Condition.WHOLE;
+            case 1 -> Condition.FETCHING;
+            case 2 -> Condition.UNREADABLE;
+            default -> throw new MalformedBytes("no replica is in condition " + code);
+        };
+        @Nullable NodeId leader = in.u8() == 0 ? null : new NodeId(in.i64());
+        return new Standing(applied, condition, leader);
+    }
+
+    private static RowDigest readDigest(BytesReader in) {
+        return new RowDigest(Key.ofOwned(in.bytes()), in.varint(), in.i64());
+    }
+
+    private static HeldRow readHeld(BytesReader in) {
+        long index = in.varint();
+        return index == 0
+                ? HeldRow.NONE
+                : new HeldRow(
+                        index,
+                        in.i64(),
+                        new String(in.bytes(), StandardCharsets.UTF_8),
+                        in.varint(),
+                        Value.ofOwned(in.bytes()),
+                        in.i64());
+    }
+}

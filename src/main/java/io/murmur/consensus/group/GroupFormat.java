@@ -1,0 +1,290 @@
+package io.murmur.consensus.group;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.consensus.group.GroupMessage.Answered;
+import io.murmur.consensus.group.GroupMessage.AskRows;
+import io.murmur.consensus.group.GroupMessage.Declined;
+import io.murmur.consensus.group.GroupMessage.End;
+import io.murmur.consensus.group.GroupMessage.Found;
+import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.Page;
+import io.murmur.consensus.group.GroupMessage.Range;
+import io.murmur.consensus.group.GroupMessage.Seek;
+import io.murmur.consensus.group.GroupMessage.Submit;
+import io.murmur.consensus.group.GroupMessage.Watched;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import io.murmur.resp.ReplyFormat;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Messages of a group as bytes.
+public final class GroupFormat {
+
+    private static final int SUBMIT = 1;
+    private static final int ANSWERED = 2;
+    private static final int DECLINED = 3;
+    private static final int ASK_ROWS = 4;
+    private static final int PAGE = 5;
+    private static final int SEEK = 6;
+    private static final int FOUND = 7;
+    private static final int OF_AUDIT = 8;
+    private static final int WOKEN = 9;
+    private static final int ANNOUNCED = 10;
+
+    private static final int MAY_HAVE_RUN = 1;
+    private static final int IS_TRANSACTION = 2;
+    private static final int IS_RESP3 = 4;
+    private static final int HAS_USER = 8;
+    private static final int HAS_WAITER = 16;
+    private static final int HAS_LEADER = 2;
+
+    private GroupFormat() {}
+
+    public static void write(GroupMessage message, BytesWriter out) {
+        switch (message) {
+            case Submit submit -> writeSubmit(submit, out);
+            case GroupMessage.Woken(var waiter) -> out.u8(WOKEN).varint(waiter);
+            case GroupMessage.Announced(var index, var term, var notices) ->
+                Notice.write(notices, out.u8(ANNOUNCED).varint(index).varint(term));
+            case Answered(var name, var reply, var micros) -> {
+                writeName(ANSWERED, name, out);
+                ReplyFormat.write(reply, out);
+                out.varint(micros);
+            }
+            case GroupMessage.Outdated(var name, var mayHaveRun, var start) -> {
+                // Written as the answer to attempt 0, which earlier versions ignore.
+                writeName(ANSWERED, new Name(name.caller(), name.number(), 0), out);
+                ReplyFormat.write(Reply.number(mayHaveRun ? -start : start), out);
+                out.varint(name.attempt());
+            }
+            case Declined(var name, var mayHaveRun, var leader) -> {
+                writeName(DECLINED, name, out);
+                out.u8((mayHaveRun ? MAY_HAVE_RUN : 0) | (leader != null ? HAS_LEADER : 0));
+                if (leader != null) {
+                    out.i64(leader.bits());
+                }
+            }
+            case AskRows(var term, var isMember, var fetch, var since, var taken) ->
+                out.u8(ASK_ROWS)
+                        .varint(term)
+                        .u8(isMember ? 1 : 0)
+                        .i64(fetch)
+                        .varint(since)
+                        .varint(taken);
+            case Page page -> writePage(page, out);
+            case Seek() -> out.u8(SEEK);
+            case Found(var leader) -> out.u8(FOUND).i64(leader.bits());
+            case GroupMessage.OfAudit audit -> AuditFormat.write(audit, out.u8(OF_AUDIT));
+        }
+    }
+
+    private static void writeSubmit(Submit submit, BytesWriter out) {
+        Client client = submit.client();
+        GroupMessage.Waiter waiter = submit.waiter();
+        boolean hasUser = !client.userRules().isEmpty();
+        writeName(SUBMIT, submit.name(), out);
+        out.varint(submit.name().number() - submit.floor()).varint(submit.after());
+        out.u8((submit.mayHaveRun() ? MAY_HAVE_RUN : 0)
+                | (submit.isTransaction() ? IS_TRANSACTION : 0)
+                | (client.isResp3() ? IS_RESP3 : 0)
+                | (hasUser ? HAS_USER : 0)
+                | (waiter != null ? HAS_WAITER : 0));
+        out.varint(client.database());
+        if (hasUser) {
+            out.bytes(Value.of(client.userName()).bytes())
+                    .bytes(Value.of(client.userRules()).bytes());
+        }
+        if (waiter != null) {
+            out.varint(waiter.id()).varint(waiter.waitedMillis());
+        }
+        out.varint(submit.commands().size());
+        submit.commands().forEach(command -> write(command, out));
+        out.varint(submit.watched().size());
+        submit.watched().forEach(one -> out.bytes(one.key().bytes()).varint(one.version()));
+    }
+
+    static void writeKey(@Nullable Key key, BytesWriter out) {
+        out.u8(key == null ? 0 : 1);
+        if (key != null) {
+            out.bytes(key.bytes());
+        }
+    }
+
+    static @Nullable Key readKey(BytesReader in) {
+        return in.u8() == 0 ? null : Key.ofOwned(in.bytes());
+    }
+
+    private static void writePage(Page page, BytesWriter out) {
+        out.u8(PAGE).varint(page.term()).i64(page.fetch()).varint(page.number()).varint(page.previous());
+        Range range = page.range();
+        out.u8(range == null ? 0 : 1);
+        if (range != null) {
+            writeKey(range.after(), out);
+            writeKey(range.upTo(), out);
+            out.varint(range.rows().size());
+            range.rows().forEach(one -> writeRow(one.row(), out.bytes(one.key().bytes())));
+            out.varint(range.same().size());
+            range.same().forEach(key -> out.bytes(key.bytes()));
+        }
+        out.varint(page.changes().size());
+        page.changes().forEach((key, row) -> {
+            out.bytes(key.bytes()).u8(row == null ? 0 : 1);
+            if (row != null) {
+                writeRow(row, out);
+            }
+        });
+        End end = page.end();
+        out.u8(end == null ? 0 : 1);
+        if (end != null) {
+            end.results()
+                    .writeTo(out.varint(end.index()).varint(end.indexTerm()).i64(end.wallMillis()));
+        }
+    }
+
+    private static void writeRow(Row row, BytesWriter out) {
+        row.item().writeTo(out.varint(row.index()));
+    }
+
+    private static Row readRow(BytesReader in) {
+        long index = in.varint();
+        return new Row(Item.readFrom(in), index);
+    }
+
+    private static Page readPage(BytesReader in) {
+        long term = in.varint();
+        long fetch = in.i64();
+        long number = in.varint();
+        long previous = in.varint();
+        Range range = in.u8() == 0 ? null : readRange(in);
+        SortedMap<Key, @Nullable Row> changes = new TreeMap<>();
+        int count = in.count(in.remaining());
+        for (int i = 0; i < count; i++) {
+            Key key = Key.ofOwned(in.bytes());
+            changes.put(key, in.u8() == 0 ? null : readRow(in));
+        }
+        End end = in.u8() == 0 ? null : new End(in.varint(), in.varint(), in.i64(), ResultMemory.readFrom(in));
+        return new Page(term, fetch, number, previous, range, changes, end);
+    }
+
+    private static Range readRange(BytesReader in) {
+        Key after = readKey(in);
+        Key upTo = readKey(in);
+        int changed = in.count(in.remaining());
+        List<KeyedRow> rows = new ArrayList<>(changed);
+        for (int i = 0; i < changed; i++) {
+            rows.add(new KeyedRow(Key.ofOwned(in.bytes()), readRow(in)));
+        }
+        int unchanged = in.count(in.remaining());
+        List<Key> same = new ArrayList<>(unchanged);
+        for (int i = 0; i < unchanged; i++) {
+            same.add(Key.ofOwned(in.bytes()));
+        }
+        return new Range(after, upTo, rows, same);
+    }
+
+    private static void writeName(int kind, Name name, BytesWriter out) {
+        out.u8(kind);
+        name.caller().writeTo(out);
+        out.varint(name.number()).varint(name.attempt());
+    }
+
+    private static void write(Request command, BytesWriter out) {
+        out.varint(command.size());
+        for (int i = 0; i < command.size(); i++) {
+            out.shared(command.at(i));
+        }
+    }
+
+    public static GroupMessage read(BytesReader in) {
+        int kind = in.u8();
+        return switch (kind) {
+            case ASK_ROWS -> new AskRows(in.varint(), in.u8() != 0, in.i64(), in.varint(), in.varint());
+            case PAGE -> readPage(in);
+            case WOKEN -> new GroupMessage.Woken(in.varint());
+            case ANNOUNCED -> new GroupMessage.Announced(in.varint(), in.varint(), Notice.read(in));
+            case SEEK -> new Seek();
+            case FOUND -> new Found(new NodeId(in.i64()));
+            case OF_AUDIT -> AuditFormat.read(in);
+            default -> readNamed(kind, in);
+        };
+    }
+
+    private static GroupMessage readNamed(int kind, BytesReader in) {
+        Name name = new Name(Caller.readFrom(in), in.varint(), in.count(Integer.MAX_VALUE));
+        return switch (kind) {
+            case SUBMIT -> readSubmit(name, in);
+            case ANSWERED ->
+                name.attempt() == 0 ? readOutdated(name, in) : new Answered(name, ReplyFormat.read(in), in.varint());
+            case DECLINED -> {
+                int flags = in.u8();
+                @Nullable NodeId leader = (flags & HAS_LEADER) != 0 ? new NodeId(in.i64()) : null;
+                yield new Declined(name, (flags & MAY_HAVE_RUN) != 0, leader);
+            }
+            default -> throw new MalformedBytes("no message to a partition has the number " + kind);
+        };
+    }
+
+    private static GroupMessage readOutdated(Name name, BytesReader in) {
+        if (!(ReplyFormat.read(in) instanceof Reply.Whole(var start))) {
+            throw new MalformedBytes("the answer to attempt 0 has no start number");
+        }
+        Name attempt = new Name(name.caller(), name.number(), in.count(Integer.MAX_VALUE));
+        return new GroupMessage.Outdated(attempt, start < 0, Math.abs(start));
+    }
+
+    private static Submit readSubmit(Name name, BytesReader in) {
+        long floor = name.number() - in.varint();
+        long after = in.varint();
+        int flags = in.u8();
+        int database = in.count(Integer.MAX_VALUE);
+        String userName =
+                (flags & HAS_USER) == 0 ? "" : Value.ofOwned(in.bytes()).toString();
+        String userRules =
+                (flags & HAS_USER) == 0 ? "" : Value.ofOwned(in.bytes()).toString();
+        GroupMessage.Waiter waiter =
+                (flags & HAS_WAITER) == 0 ? null : new GroupMessage.Waiter(in.varint(), in.varint());
+        int count = in.count(in.remaining());
+        List<Request> commands = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            commands.add(readRequest(in));
+        }
+        if (commands.isEmpty() && (flags & IS_TRANSACTION) == 0) {
+            throw new MalformedBytes("a message to a partition has no command");
+        }
+        int watches = in.count(in.remaining());
+        List<Watched> watched = new ArrayList<>(watches);
+        for (int i = 0; i < watches; i++) {
+            watched.add(new Watched(Key.ofOwned(in.bytes()), in.varint()));
+        }
+        return new Submit(
+                name,
+                floor,
+                after,
+                (flags & MAY_HAVE_RUN) != 0,
+                new Client(database, (flags & IS_RESP3) != 0, userName, userRules),
+                (flags & IS_TRANSACTION) != 0,
+                waiter,
+                watched,
+                commands);
+    }
+
+    private static Request readRequest(BytesReader in) {
+        byte[][] arguments = new byte[in.count(in.remaining())][];
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = in.bytes();
+        }
+        return Request.ofBytes(arguments);
+    }
+}

@@ -1,0 +1,31 @@
+package io.murmur.consensus.group;
+
+import io.murmur.consensus.raft.RaftStep;
+
+/// What a [GroupReplica] sees and does in one step with commands.
+public interface GroupStep extends RaftStep {
+
+    /// Has rows read from disk; [GroupReplica#loaded] says when they are there.
+    void load(WantedRows wanted);
+
+    /// Sends a message to all nodes, this one included.
+    void announce(GroupMessage.Announced announced);
+
+    /// A command has added about so much to the open batch.
+    default void grew(long bytes) {}
+
+    /// Whether the rate at which this node copies groups allows another page of rows.
+    default boolean mayCopy() {
+        return true;
+    }
+
+    /// The monotonic time. Unlike [#now] it goes on during the step, while a long command runs.
+    default long runningNanos() {
+        return now().nanos();
+    }
+
+    /// Whether another command may run before the log is written.
+    default boolean hasRoom() {
+        return true;
+    }
+}

@@ -1,0 +1,80 @@
+package io.murmur.consensus.group;
+
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Lists and counts the keys of a group for commands such as `SCAN`, which ask all groups. Clients cannot
+/// send these two requests themselves.
+///
+/// | request | answer |
+/// |---|---|
+/// | [#LIST] hash limit database | the hash behind the page, whether it is the last one, keys |
+/// | [#COUNT] hash rows | the same, then how many keys each database has from `hash` on |
+public final class KeyPages {
+
+    public static final String LIST = "KV.LIST";
+    public static final String COUNT = "KV.COUNT";
+
+    /// How many rows one request looks at, so that it keeps others waiting for a few milliseconds only.
+    public static final int ROWS_MAX = 2_000;
+
+    /// A short list is looked for in pages of so many rows.
+    private static final int PAGE_ROWS_MIN = 250;
+
+    private KeyPages() {}
+
+    static boolean isAsked(Request request) {
+        return request.is(0, LIST) || request.is(0, COUNT);
+    }
+
+    static Reply answer(Request request, Rows rows, Workspace newest) {
+        boolean isList = request.is(0, LIST);
+        long limit = isList ? request.number(2) : Long.MAX_VALUE;
+        long database = isList ? request.number(3) : 0;
+        int rowsMax = isList ? ROWS_MAX : (int) Math.min(request.number(2), ROWS_MAX);
+        long[] counts = new long[Key.DATABASES];
+        List<Reply> keys = new ArrayList<>();
+        Key at = Key.beforeHash(request.number(1));
+        List<KeyedRow> page = List.of();
+        for (int looked = 0; looked < rowsMax && keys.size() < limit; looked += page.size()) {
+            page = rows.afterInMemory(at, (int) Math.min(rowsMax - looked, Math.max(limit, PAGE_ROWS_MIN)));
+            if (page.isEmpty()) {
+                return answer(0, true, isList, keys, counts);
+            }
+            for (KeyedRow one : page) {
+                // Looking up a key that has expired deletes it, so it stays away if the time goes back.
+                boolean isShown = !HiddenKeys.isHidden(one.key())
+                        && (!one.row().item().hasEndedAt(newest.wallMillis()) || newest.has(one.key()));
+                if (isShown && isList && one.key().database() == database) {
+                    keys.add(Reply.bulk(one.key().bytes()));
+                } else if (isShown) {
+                    counts[one.key().database()]++;
+                }
+                at = one.key();
+                if (keys.size() >= limit) {
+                    break;
+                }
+            }
+        }
+        return answer(at.hash() + 1, false, isList, keys, counts);
+    }
+
+    private static Reply answer(long next, boolean isLast, boolean isList, List<Reply> keys, long[] counts) {
+        List<Reply> parts = new ArrayList<>();
+        parts.add(Reply.number(next));
+        parts.add(new Reply.Truth(isLast));
+        if (isList) {
+            parts.addAll(keys);
+        } else {
+            for (long count : counts) {
+                parts.add(Reply.number(count));
+            }
+        }
+        return new Reply.Listing(parts);
+    }
+}

@@ -1,0 +1,585 @@
+package io.murmur.consensus.group;
+
+import io.murmur.consensus.group.GroupMessage.Answered;
+import io.murmur.consensus.group.GroupMessage.AskRows;
+import io.murmur.consensus.group.GroupMessage.Declined;
+import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.Submit;
+import io.murmur.consensus.group.GroupMessage.Watched;
+import io.murmur.consensus.raft.LogEntry;
+import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.engine.CommandDefect;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Blocked;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the commands of a group while its replica leads, for one term. Not thread-safe.
+///
+/// It knows what the log has beyond the committed rows, and who waits for an answer.
+final class LeaderTerm {
+
+    private static final String WATCH = "WATCH";
+    /// With so much a batch ends, so that its entry has room in a message.
+    private static final long BATCH_BYTES = 1 << 20;
+    /// How much the answers may take up that go to the log only because a later command of their connection does.
+    private static final long EARLIER_ANSWERS_BYTES = 64 << 10;
+    /// A node with so many bytes of answers on their way to it gets no more, or large values that many ask for at
+    /// once would fill the memory of both nodes.
+    private static final long UNCONFIRMED_BYTES = 8 << 20;
+    /// A command that has waited for so many rows reads the others at once. It begins anew after each wait.
+    private static final int LOADS_MAX = 16;
+    /// So does a command that has run for so long.
+    private static final int REPEATED_MILLIS_MAX = 10;
+
+    /// With so many changed rows a round of expiry ends: one row may stand for many pages.
+    private static final int EXPIRED_ROWS_MAX = 2_000;
+
+    /// Older notices are dropped. After a start, entries are committed again that were announced long ago.
+    private static final long NOTICE_MILLIS = 10_000;
+
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /// A command that waits for the disk, or behind one that does.
+    ///
+    /// @param loads for how many different rows it has waited
+    private record Held(Submit submit, @Nullable WantedRows wanted, int loads) {}
+
+    /// The newest state, for one command.
+    private final class NewestKeys implements StoredKeys {
+        private final GroupStep step;
+        private boolean readsDisk;
+        /// Short commands never look at the time, so it counts from the first look.
+        private boolean isTimed;
+
+        private long sinceNanos;
+
+        private NewestKeys(boolean readsDisk, GroupStep step) {
+            this.readsDisk = readsDisk;
+            this.step = step;
+        }
+
+        @Override
+        public void checkTime() {
+            long nanos = step.runningNanos();
+            sinceNanos = isTimed ? sinceNanos : nanos;
+            isTimed = true;
+            long millis = (nanos - sinceNanos) / NANOS_PER_MILLI;
+            readsDisk |= millis >= REPEATED_MILLIS_MAX;
+            if (millis > settings.runMillisMax()) {
+                throw new Aborted(
+                        "TOOLARGE",
+                        "the command has passed its limit of " + settings.runMillisMax()
+                                + " ms (murmur.commands.time-max); nothing was done");
+            }
+        }
+
+        @Override
+        public @Nullable Item find(Key key) {
+            Newest changed = newest.get(key);
+            if (changed != null) {
+                seenIndex = Math.max(seenIndex, changed.index());
+                return changed.item();
+            }
+            Row row = readsDisk ? rows.find(key) : rows.findInMemory(key);
+            return row == null ? null : row.item();
+        }
+
+        @Override
+        public NavigableMap<Key, @Nullable Item> pageAfter(Key key, int limit) {
+            NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
+            // Read at once: the command would begin anew after each page that it has waited for.
+            for (KeyedRow one : rows.after(key, limit)) {
+                page.put(one.key(), one.row().item());
+            }
+            Key last = page.isEmpty() ? null : page.lastKey();
+            for (Key changed : newest.keySet()) {
+                if (changed.compareTo(key) > 0 && (last == null || changed.compareTo(last) <= 0)) {
+                    page.put(changed, find(changed));
+                }
+            }
+            return page;
+        }
+
+        @Override
+        public boolean mayHavePages() {
+            return hasPages;
+        }
+    }
+
+    /// What a key holds according to entries that may not be committed yet; without an item if they delete it.
+    private record Newest(@Nullable Item item, long index) {}
+
+    /// An answer that is given when all that its command has seen is committed.
+    ///
+    /// @param index of the last entry that it has seen, or its own
+    /// @param round that has to confirm that this replica still led when the command ran; 0 if none has to
+    /// @param sinceNanos when the command arrived
+    private record Waiting(Name name, Reply reply, long index, long round, long sinceNanos) {}
+
+    private final RaftReplica raft;
+    private final Engine engine;
+    private final Rows rows;
+    private final GroupSettings settings;
+    private final Safeguards safeguards;
+    private final SeenCommands seen;
+    private final long term;
+    private final SnapshotSender supply;
+    private final RandomGenerator random;
+    private final WaitingLines lines;
+    private long wallMillis;
+    private boolean hasPages;
+
+    private final Map<Key, Newest> newest = new LinkedHashMap<>();
+    private final LookupTable<Long, Change> uncommitted = new LookupTable<>();
+    private final ResultMemory newestResults;
+    private final DeletedKeys deleted;
+    private final ArrayDeque<Waiting> writes = new ArrayDeque<>();
+    private final ArrayDeque<Waiting> reads = new ArrayDeque<>();
+
+    // The open batch.
+    private SortedMap<Key, @Nullable Item> changes = new TreeMap<>();
+    private List<Result> answers = new ArrayList<>();
+    private List<Notice> notices = new ArrayList<>();
+    private final List<Waiting> newReads = new ArrayList<>();
+    private long batchBytes;
+
+    /// The place in the log on which its answers count.
+    private long batchIndex;
+    /// The last entry that the command at work has seen.
+    private long seenIndex;
+
+    /// Commands that wait for rows from disk, in the order in which they arrived.
+    private final List<Held> held = new ArrayList<>();
+
+    /// @param rows the committed rows
+    /// @param state what belongs to them
+    /// @param seen the commands that this process has received
+    LeaderTerm(
+            RaftReplica raft,
+            Engine engine,
+            Rows rows,
+            Checkpoint state,
+            GroupSettings settings,
+            SeenCommands seen,
+            RandomGenerator random) {
+        this.random = random;
+        this.lines = new WaitingLines(engine);
+        this.raft = raft;
+        this.engine = engine;
+        this.rows = rows;
+        this.settings = settings;
+        this.safeguards = settings.safeguards();
+        this.seen = seen;
+        this.term = raft.term();
+        this.supply = new SnapshotSender(raft, rows, safeguards);
+        this.wallMillis = state.wallMillis();
+        this.newestResults = state.results();
+        this.deleted = new DeletedKeys(raft.lastIndex());
+        layLogOverRows(state.index());
+        this.hasPages = newest.containsKey(HiddenKeys.LAST_PAGE) || rows.find(HiddenKeys.LAST_PAGE) != null;
+    }
+
+    long term() {
+        return term;
+    }
+
+    /// The commands of a node's clients.
+    void submit(Submit submit, GroupStep step) {
+        submit(new Held(submit, null, 0), step);
+    }
+
+    private void submit(Held one, GroupStep step) {
+        if (!held.isEmpty() && one.submit().after() != 0) {
+            // The one before it on its connection may be among those that wait for the disk.
+            held.add(one);
+        } else {
+            runOrHold(one, step);
+        }
+    }
+
+    private void runOrHold(Held one, GroupStep step) {
+        Submit submit = one.submit();
+        if (submit.commands().getFirst().is(0, WATCH)) {
+            // A later change of the key needs another version than what the open batch has put there.
+            endBatch(step);
+        }
+        try {
+            run(submit, one.loads() >= LOADS_MAX, step);
+            if (submit.commands().getFirst().is(0, WATCH)) {
+                endBatch(step);
+            }
+        } catch (RowOnDisk missing) {
+            held.add(new Held(
+                    submit, missing.wanted(), one.loads() + (missing.wanted().equals(one.wanted()) ? 0 : 1)));
+            step.load(missing.wanted());
+        }
+    }
+
+    /// Whether commands wait for rows from disk.
+    boolean isHolding() {
+        return !held.isEmpty();
+    }
+
+    /// A row is there that a command has waited for. Commands for which the step has no room wait for the next call.
+    void loaded(GroupStep step) {
+        supply.loaded();
+        List<Held> waiting = List.copyOf(held);
+        held.clear();
+        for (Held one : waiting) {
+            if (step.hasRoom()) {
+                submit(one, step);
+            } else {
+                held.add(one);
+            }
+        }
+    }
+
+    private void run(Submit submit, boolean readsDisk, GroupStep step) {
+        Name name = submit.name();
+        ResultMemory.Known known = newestResults.find(name.caller(), name.number());
+        if (known != null) {
+            writes.add(new Waiting(
+                    name, known.reply(), known.index(), 0, step.now().nanos()));
+            return;
+        }
+        if (newestResults.mayHaveForgotten(name.caller(), name.number())) {
+            long start = newestResults.startOf(name.caller().node());
+            if (start > name.caller().start()) {
+                step.send(name.caller().node(), new GroupMessage.Outdated(name, false, start));
+            }
+            return;
+        }
+        if (!isInTurn(submit) || !hasRoomForAnswer(submit)) {
+            step.send(name.caller().node(), new Declined(name, false, raft.leader()));
+            return;
+        }
+        if (KeyPages.isAsked(submit.commands().getFirst()) && !raft.isReady()) {
+            // The rows may lack what an earlier leader has acknowledged.
+            step.send(name.caller().node(), new Declined(name, false, raft.leader()));
+            return;
+        }
+        seenIndex = 0;
+        Workspace keys = open(readsDisk, settings.changeBytesMax(), step);
+        // Later commands of the connection may have run since an earlier attempt, so its reply stands.
+        Reply earlier = safeguards.has(Safeguard.RUN_ONCE_PER_TERM) ? seen.unloggedReply(name, term) : null;
+        Reply reply;
+        try {
+            reply = earlier != null ? earlier : answer(submit, keys);
+            keys.requireRoom(Replies.weightOf(reply));
+        } catch (CommandDefect defect) {
+            keys = open(false, 0, step);
+            reply = Reply.error("internal error, nothing was done: " + defect.getMessage());
+        } catch (Aborted aborted) {
+            keys = open(false, 0, step);
+            reply = aborted.reply();
+        }
+        if (submit.waiter() != null && earlier == null) {
+            Blocked blocked = keys.takeBlocked();
+            lines.attempted(name.caller().node(), submit.waiter(), blocked, submit.client(), step.now());
+            reply = blocked == null ? reply : BlockedCalls.replyTo(blocked);
+        }
+        if (keys.changedBytes() == 0 && !submit.mayHaveRun() && earlier == null) {
+            keys.lookups().report();
+            seen.ran(name, term, reply, false);
+            newReads.add(new Waiting(name, reply, seenIndex, 0, step.now().nanos()));
+        } else if (seen.unloggedBytes(name.caller(), submit.after(), term) > EARLIER_ANSWERS_BYTES) {
+            // Earlier answers would go to the log with it. They are given in a moment, and then need not.
+            step.send(name.caller().node(), new Declined(name, false, raft.leader()));
+        } else {
+            log(submit, reply, keys, step.now().nanos());
+            long bytes = keys.changedBytes() + Replies.weightOf(reply);
+            step.grew(bytes);
+            batchBytes += bytes;
+            if (batchBytes > BATCH_BYTES) {
+                endBatch(step);
+            }
+        }
+    }
+
+    /// Whether the command before it on its connection has run.
+    private boolean isInTurn(Submit submit) {
+        Caller caller = submit.name().caller();
+        long after = submit.after();
+        return after == 0
+                || !safeguards.has(Safeguard.KEEP_ORDER_OF_CONNECTION)
+                || seen.hasRun(caller, after, term)
+                || newestResults.find(caller, after) != null
+                || newestResults.mayHaveForgotten(caller, after);
+    }
+
+    /// There is always room for the command on which the floor of its caller depends.
+    private boolean hasRoomForAnswer(Submit submit) {
+        return submit.name().number() == submit.floor()
+                || seen.unconfirmedBytes(submit.name().caller()) <= UNCONFIRMED_BYTES;
+    }
+
+    private Workspace open(boolean readsDisk, long bytesMax, GroupStep step) {
+        return new Workspace(new NewestKeys(readsDisk, step), now(step), settings.surroundings(), random, bytesMax);
+    }
+
+    private Reply answer(Submit submit, Workspace keys) {
+        Blocked behind = submit.waiter() == null
+                ? null
+                : lines.behindOthers(submit.name().caller().node(), submit.waiter());
+        if (behind != null) {
+            keys.block(behind);
+            return Replies.NO_LISTING;
+        }
+        for (Watched watched : submit.watched()) {
+            if (hasChanged(watched, keys)) {
+                return Replies.NO_LISTING;
+            }
+        }
+        if (submit.commands().getFirst().is(0, WATCH)) {
+            return versions(submit, keys);
+        }
+        if (KeyPages.isAsked(submit.commands().getFirst())) {
+            awaitReservedKeys(keys);
+            return KeyPages.answer(submit.commands().getFirst(), rows, keys);
+        }
+        if (!submit.isTransaction()) {
+            return carryOut(submit.commands().getFirst(), keys, submit.client());
+        }
+        List<Reply> replies = new ArrayList<>(submit.commands().size());
+        long bytes = 0;
+        Client client = submit.client();
+        for (Request command : submit.commands()) {
+            keys.checkTime();
+            replies.add(carryOut(command, keys, client));
+            client = client.after(command, replies.getLast());
+            bytes += Replies.weightOf(replies.getLast());
+            keys.requireRoom(bytes);
+        }
+        return new Reply.Listing(replies);
+    }
+
+    /// Pages show committed rows. The search before a change of protocol must not overlook a write that commits later.
+    private void awaitReservedKeys(Workspace keys) {
+        if (safeguards.has(Safeguard.SEARCH_AFTER_WRITES)
+                && newest.keySet().stream().anyMatch(keys.surroundings()::isReserved)) {
+            throw new Aborted("TRYAGAIN", "writes to a namespace that is being changed are not committed yet");
+        }
+    }
+
+    /// A node of a later version may send a command that this one does not know.
+    private Reply carryOut(Request command, Workspace keys, Client client) {
+        if (!engine.knows(command.at(0))) {
+            throw new Aborted("NOTSUPPORTED", "the leader does not know " + command.text(0) + "; nothing was done");
+        }
+        return engine.run(command, keys, client);
+    }
+
+    private Reply versions(Submit submit, Workspace keys) {
+        Request command = submit.commands().getFirst();
+        for (int i = 1; i < command.size(); i++) {
+            // This deletes a key that has expired, which is no change after the WATCH.
+            keys.has(Key.in(submit.client().database(), command.at(i)));
+        }
+        List<Reply> versions = new ArrayList<>(command.size() - 1);
+        for (int i = 1; i < command.size(); i++) {
+            versions.add(Reply.number(versionOf(Key.in(submit.client().database(), command.at(i)), keys)));
+        }
+        return new Reply.Listing(versions);
+    }
+
+    /// The log entry that changed a key last. For a key that does not exist a negative number, from which
+    /// [#hasChanged] knows the last entry of now.
+    private long versionOf(Key key, Workspace keys) {
+        if (!keys.has(key)) {
+            return -1 - raft.lastIndex() - (keys.changes().isEmpty() ? 0 : 1);
+        }
+        Newest changed = newest.get(key);
+        Row row = changed != null ? null : rows.findInMemory(key);
+        return changed != null ? changed.index() : row != null ? row.index() : 0;
+    }
+
+    private boolean hasChanged(Watched watched, Workspace keys) {
+        Key key = watched.key();
+        return watched.version() < 0
+                ? keys.has(key) || !deleted.isUntouchedSince(-1 - watched.version(), key)
+                : versionOf(key, keys) != watched.version();
+    }
+
+    private long now(GroupStep step) {
+        return LogTime.now(wallMillis, step.now().wallMillis(), settings.surroundings());
+    }
+
+    /// Deletes keys that have expired.
+    void expire(List<Key> ended, GroupStep step) {
+        Workspace keys = open(true, Long.MAX_VALUE, step);
+        for (int i = 0;
+                i < ended.size() && keys.changes().size() < EXPIRED_ROWS_MAX && keys.changedBytes() < BATCH_BYTES;
+                i++) {
+            keys.has(ended.get(i));
+        }
+        change(keys, raft.lastIndex() + 1);
+        endBatch(step);
+    }
+
+    private void change(Workspace keys, long index) {
+        batchIndex = changes.isEmpty() && answers.isEmpty() ? index : batchIndex;
+        keys.changes().forEach((key, item) -> {
+            changes.put(key, item);
+            newest.put(key, new Newest(item, index));
+            lines.note(key);
+            hasPages |= key.equals(HiddenKeys.LAST_PAGE);
+            if (item == null && !HiddenKeys.isHidden(key)) {
+                deleted.add(key, index);
+            }
+        });
+        notices.addAll(keys.notices());
+        keys.lookups().report();
+    }
+
+    private void log(Submit submit, Reply reply, Workspace keys, long nowNanos) {
+        Name name = submit.name();
+        long index = raft.lastIndex() + 1;
+        change(keys, index);
+        seen.ran(name, term, reply, true);
+        if (safeguards.has(Safeguard.LOG_EARLIER_ANSWERS)) {
+            seen.takeUnlogged(name.caller(), submit.floor(), submit.after(), term)
+                    .forEach(earlier -> log(earlier, index));
+        }
+        if (safeguards.has(Safeguard.REMEMBER_RESULTS)) {
+            log(new Result(name.caller(), name.number(), submit.floor(), reply), index);
+        }
+        writes.add(new Waiting(name, reply, index, 0, nowNanos));
+    }
+
+    private void log(Result result, long index) {
+        answers.add(result);
+        newestResults.add(result, index);
+    }
+
+    /// Appends and sends what the commands since the last call have changed.
+    void endBatch(GroupStep step) {
+        if (!changes.isEmpty() || !answers.isEmpty()) {
+            wallMillis = now(step);
+            Change change = new Change(wallMillis, changes, answers, notices);
+            notices = new ArrayList<>();
+            long index = raft.append(change.encoded(), step);
+            Invariant.check(index == batchIndex, "nothing is appended while a batch is open");
+            uncommitted.put(index, change);
+            changes = new TreeMap<>();
+            answers = new ArrayList<>();
+            batchBytes = 0;
+        }
+        if (!newReads.isEmpty()) {
+            long round = safeguards.has(Safeguard.CONFIRM_READS) ? raft.confirm() : 0;
+            newReads.forEach(
+                    read -> reads.add(new Waiting(read.name(), read.reply(), read.index(), round, read.sinceNanos())));
+            newReads.clear();
+        }
+        lines.wake(() -> open(true, settings.changeBytesMax(), step), step);
+        raft.flush(step);
+    }
+
+    /// Whether [#endBatch] has something to do when time has passed.
+    boolean needsTicks() {
+        return lines.needsTicks();
+    }
+
+    /// Another replica asks for rows.
+    void supply(NodeId from, AskRows ask, GroupStep step) {
+        // The open batch counts on the next place in the log.
+        endBatch(step);
+        supply.ask(from, ask, step);
+    }
+
+    /// An entry was committed that changes a key, see [#takeCommitted].
+    void committed(Key key, long index) {
+        Newest changed = newest.get(key);
+        if (changed != null && changed.index() == index) {
+            newest.remove(key);
+        }
+        supply.note(key);
+    }
+
+    /// What an entry changes that is committed now. Subscribers are told.
+    Change takeCommitted(LogEntry entry, GroupStep step) {
+        Change known = uncommitted.remove(entry.index());
+        Change change = known != null ? known : Change.of(entry.payload());
+        if (!change.notices().isEmpty()
+                && (entry.term() == term || Math.abs(now(step) - change.wallMillis()) < NOTICE_MILLIS)) {
+            step.announce(new GroupMessage.Announced(entry.index(), entry.term(), change.notices()));
+        }
+        return change;
+    }
+
+    /// Gives the answers, and the rows for other replicas, whose time has come.
+    ///
+    /// @param applied the last entry that the committed rows include
+    /// @param committedMillis its time
+    /// @param results as of this entry
+    void answer(long applied, long committedMillis, ResultMemory results, GroupStep step) {
+        answerAll(writes, true, step);
+        answerAll(reads, safeguards.has(Safeguard.ANSWER_WHAT_IS_COMMITTED), step);
+        supply.sendPages(applied, committedMillis, results, step);
+    }
+
+    private void answerAll(ArrayDeque<Waiting> queue, boolean waits, GroupStep step) {
+        while (!queue.isEmpty()) {
+            Waiting first = queue.getFirst();
+            if ((waits && first.index() > raft.commitIndex())
+                    || (first.round() > 0 && first.round() > raft.confirmedRound())) {
+                return;
+            }
+            queue.removeFirst();
+            long micros = (step.now().nanos() - first.sinceNanos()) / NANOS_PER_MICRO;
+            step.send(first.name().caller().node(), new Answered(first.name(), first.reply(), micros));
+        }
+    }
+
+    /// It leads no more. Whoever waits is told, and sends its commands again.
+    void resign(GroupStep step) {
+        for (ArrayDeque<Waiting> queue : List.of(writes, reads)) {
+            queue.forEach(one -> step.send(one.name().caller().node(), new Declined(one.name(), true, raft.leader())));
+            queue.clear();
+        }
+        newReads.forEach(one -> step.send(one.name().caller().node(), new Declined(one.name(), true, raft.leader())));
+        newReads.clear();
+        held.stream()
+                .map(one -> one.submit().name())
+                .forEach(name -> step.send(name.caller().node(), new Declined(name, false, raft.leader())));
+        held.clear();
+        lines.wakeAll(step);
+    }
+
+    /// A new leader works on all that its log has, committed or not.
+    private void layLogOverRows(long applied) {
+        for (long index = applied + 1; index <= raft.lastIndex(); index++) {
+            long at = index;
+            Change change = Change.of(raft.entry(index).payload());
+            uncommitted.put(index, change);
+            change.items().forEach((key, item) -> newest.put(key, new Newest(item, at)));
+            change.results().forEach(result -> newestResults.add(result, at));
+            wallMillis = change.timeAfter(wallMillis);
+        }
+    }
+}

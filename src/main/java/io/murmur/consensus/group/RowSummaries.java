@@ -1,0 +1,78 @@
+package io.murmur.consensus.group;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.XxHash64;
+import io.murmur.consensus.group.GroupMessage.AskHeld;
+import io.murmur.consensus.group.GroupMessage.Digests;
+import io.murmur.consensus.group.GroupMessage.Held;
+import io.murmur.consensus.group.GroupMessage.HeldRow;
+import io.murmur.consensus.group.GroupMessage.RowDigest;
+import io.murmur.consensus.group.GroupMessage.Standing;
+import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Sums up the rows of a replica for who compares it with others.
+public final class RowSummaries {
+
+    private static final int START_BYTES = 64;
+
+    private RowSummaries() {}
+
+    /// The digests of a page of rows.
+    ///
+    /// @param upTo the last key that was looked at; null if there are no more
+    public static Digests digests(long question, Standing standing, List<KeyedRow> rows, @Nullable Key upTo) {
+        List<RowDigest> digests = new ArrayList<>(rows.size());
+        long bytes = 0;
+        for (KeyedRow one : rows) {
+            digests.add(new RowDigest(one.key(), one.row().index(), digestOf(one.row())));
+            bytes += one.key().length();
+            if (bytes >= Rows.PAGE_BYTES) {
+                return new Digests(question, standing, digests, one.key());
+            }
+        }
+        return new Digests(question, standing, digests, upTo);
+    }
+
+    private static long digestOf(Row row) {
+        BytesWriter bytes = new BytesWriter(64);
+        row.item().writeTo(bytes);
+        byte[] all = bytes.toByteArray();
+        return XxHash64.hash(all, 0, all.length, 0);
+    }
+
+    /// What keys hold.
+    public static Held held(AskHeld ask, Standing standing, Rows rows) {
+        List<HeldRow> held = new ArrayList<>(ask.keys().size());
+        long bytes = 0;
+        for (Key key : ask.keys()) {
+            Row row = rows.find(key);
+            held.add(row == null ? HeldRow.NONE : held(row));
+            bytes += row == null ? 0 : row.item().weight();
+            if (bytes >= Rows.PAGE_BYTES) {
+                break;
+            }
+        }
+        return new Held(ask.question(), standing, held);
+    }
+
+    private static HeldRow held(Row row) {
+        Item item = row.item();
+        Value value = item.content().value();
+        // The head of a collection tells people nothing.
+        int shown = item.content() instanceof Content.Text ? Math.min(value.length(), START_BYTES) : 0;
+        return new HeldRow(
+                row.index(),
+                digestOf(row),
+                item.content().typeName(),
+                value.length(),
+                Value.ofOwned(Arrays.copyOf(value.bytes(), shown)),
+                item.expiresAt());
+    }
+}

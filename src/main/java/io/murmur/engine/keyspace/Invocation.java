@@ -1,0 +1,163 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Request;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// One command with its arguments, and the keys it works on.
+///
+/// @param valueBytesMax maximum length of a string
+public record Invocation(Request request, Workspace keys, Client client, int valueBytesMax) {
+    private static final int QUOTED_BYTES_MAX = 128;
+
+    /// The most that servers can be set to take. Scripts make keys that no server has seen.
+    public static final int KEY_BYTES_MAX = 64 << 10;
+
+    private static final int SHOWN_BYTES = 64;
+
+    /// In which its keys are.
+    public int database() {
+        return client.database();
+    }
+
+    /// The key at argument `index`.
+    public Key key(int index) {
+        return key(database(), request.at(index));
+    }
+
+    /// A key by its name, which has to be one of this partition.
+    public Key key(int database, byte[] name) {
+        if (name.length > KEY_BYTES_MAX) {
+            throw new MalformedBytes("a key of " + name.length + " bytes is too large");
+        }
+        if (database == 0 && Key.isReserved(name)) {
+            throw new MalformedBytes("the key begins with bytes that are reserved");
+        }
+        Key key = Key.in(database, name);
+        if (!keys.surroundings().holds(key)) {
+            if (keys.surroundings().isReserved(key)) {
+                throw new Aborted(
+                        "TRYAGAIN",
+                        "the namespace of a key is being added or changed; nothing was done, try again in a moment");
+            }
+            throw new CommandError(
+                    "CROSSSLOT",
+                    "the key '" + Request.ofBytes(name).text(0, SHOWN_BYTES)
+                            + "' is in another namespace or slot than the command runs in; its namespace is "
+                            + keys.surroundings().namespaceOf(key));
+        }
+        return key;
+    }
+
+    /// The keys from argument `from` on, up to before `to`.
+    public List<Key> keysAt(int from, int to) {
+        return IntStream.range(from, to).mapToObj(this::key).toList();
+    }
+
+    /// The item of one of many keys that a command keeps in memory together; null if it does not exist.
+    public @Nullable Item gather(Key key) {
+        Item item = keys.find(key);
+        keys.gather(item == null ? 0 : item.content().value().length());
+        return item;
+    }
+
+    /// The string that a key holds; null if it does not exist.
+    public @Nullable Value text(Key key) {
+        Item item = keys.find(key);
+        return item == null
+                ? null
+                : switch (item.content()) {
+                    case Content.Text(var value) -> value;
+                    case Content.Head _ -> throw CommandError.wrongType();
+                };
+    }
+
+    /// Replaces a string, and keeps when the key expires.
+    public void change(Key key, byte[] text, String event) {
+        Item before = keys.find(key);
+        keys.put(key, Item.text(text).until(before == null ? Item.NEVER : before.expiresAt()));
+        keys.tell(Notice.TEXT, event, key);
+    }
+
+    /// Replaces whatever a key holds by a string.
+    public void set(Key key, byte[] text, long end) {
+        keys.put(key, Item.text(text).until(end));
+        keys.tell(Notice.TEXT, "set", key);
+        if (end != Item.NEVER) {
+            keys.tell(Notice.GENERIC, "expire", key);
+        }
+    }
+
+    /// Deletes a key, with its event.
+    ///
+    /// @return whether it existed
+    public boolean delete(Key key) {
+        boolean existed = keys.delete(key);
+        if (existed) {
+            keys.tell(Notice.GENERIC, "del", key);
+        }
+        return existed;
+    }
+
+    /// Gives a key that exists another end, with its event. One that is past deletes it.
+    public void setEnd(Key key, long end) {
+        if (end <= keys.wallMillis()) {
+            delete(key);
+        } else {
+            keys.setEnd(key, end);
+            keys.tell(Notice.GENERIC, end == Item.NEVER ? "persist" : "expire", key);
+        }
+    }
+
+    /// Checks the length of a string that is about to be made.
+    public void requireRoom(long length) {
+        if (length > valueBytesMax) {
+            throw new MalformedBytes("string exceeds maximum allowed size (proto-max-bulk-len)");
+        }
+    }
+
+    /// The number at argument `index`, which is `min` or more.
+    public long atLeast(long min, int index, String otherwise) {
+        long number = request.number(index, otherwise);
+        if (number < min) {
+            throw new MalformedBytes(otherwise);
+        }
+        return number;
+    }
+
+    /// How many elements to take, at argument `index`.
+    public long count(int index) {
+        return atLeast(0, index, "value is out of range, must be positive");
+    }
+
+    /// Whether argument `index` is the word `option`, with at least so many arguments behind it.
+    public boolean hasOption(int index, String option, int arguments) {
+        return index + arguments < request.size() && request.is(index, option);
+    }
+
+    /// The name of the command as errors and events have it.
+    public String name() {
+        return request.text(0).toLowerCase(Locale.ROOT);
+    }
+
+    /// The error for too many or too few arguments.
+    public MalformedBytes arityError() {
+        return new MalformedBytes("wrong number of arguments for '" + name() + "' command");
+    }
+
+    /// The error for arguments in no valid order.
+    public static MalformedBytes syntaxError() {
+        return new MalformedBytes("syntax error");
+    }
+
+    /// The error for a subcommand that does not exist, or not with these arguments.
+    public MalformedBytes subcommandError() {
+        return new MalformedBytes("unknown subcommand or wrong number of arguments for '"
+                + request.text(1, QUOTED_BYTES_MAX) + "'. Try " + name().toUpperCase(Locale.ROOT) + " HELP.");
+    }
+}

@@ -1,0 +1,59 @@
+package io.murmur.server.redis.session;
+
+import java.util.ArrayDeque;
+
+/// Keeps the order in which the commands of a connection take effect, though their groups have several leaders.
+/// For the event loop of the connection.
+///
+/// A group keeps the order of what it is sent. So a command for another one waits until those before it are
+/// answered, unless all of them only read.
+public final class GroupOrder {
+
+    private static final int SEVERAL = -2;
+
+    private record Waiting(int partition, boolean isRead, Runnable start) {}
+
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    /// How many commands are sent and not answered.
+    private int open;
+    /// Where they are, or [#SEVERAL].
+    private int partition;
+    private boolean areReads;
+    private boolean hasWritten;
+
+    /// Runs `start` when it is the turn of the command, perhaps at once. [#ended] says that the command is
+    /// answered.
+    public void submit(int wanted, boolean isRead, Runnable start) {
+        hasWritten |= !isRead;
+        Waiting one = new Waiting(wanted, isRead, start);
+        if (waiting.isEmpty() && mayStart(one)) {
+            start(one);
+        } else {
+            waiting.add(one);
+        }
+    }
+
+    private boolean mayStart(Waiting one) {
+        return open == 0 || one.partition() == partition || (areReads && one.isRead());
+    }
+
+    private void start(Waiting one) {
+        partition = open == 0 || one.partition() == partition ? one.partition() : SEVERAL;
+        areReads = one.isRead() && (open == 0 || areReads);
+        open++;
+        one.start().run();
+    }
+
+    public void ended() {
+        open--;
+        for (Waiting next = waiting.peek(); next != null && mayStart(next); next = waiting.peek()) {
+            waiting.remove();
+            start(next);
+        }
+    }
+
+    /// Whether a leader was ever sent more than reads.
+    public boolean hasWritten() {
+        return hasWritten;
+    }
+}

@@ -1,0 +1,67 @@
+package io.murmur.consensus.group;
+
+import io.murmur.machine.Key;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Rows in a sorted map.
+///
+/// @param isOnDisk which rows a command cannot have at once
+public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) implements Rows {
+
+    public MemoryRows(NavigableMap<Key, Row> rows) {
+        this(rows, _ -> false);
+    }
+
+    @Override
+    public @Nullable Row findInMemory(Key key) {
+        if (isOnDisk.test(key)) {
+            throw new RowOnDisk(WantedRows.of(key));
+        }
+        return find(key);
+    }
+
+    @Override
+    public @Nullable Row find(Key key) {
+        return rows.get(key);
+    }
+
+    @Override
+    public void put(Key key, Row row) {
+        rows.put(key, row);
+    }
+
+    @Override
+    public void remove(Key key) {
+        rows.remove(key);
+    }
+
+    @Override
+    public List<Key> endedBy(long wallMillis, int limit) {
+        return rows.entrySet().stream()
+                .filter(one -> one.getValue().item().expiresAt() <= wallMillis)
+                .limit(limit)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    @Override
+    public List<KeyedRow> after(@Nullable Key key, int limit) {
+        return (key == null ? rows : rows.tailMap(key, false))
+                .entrySet().stream()
+                        .limit(limit)
+                        .map(one -> new KeyedRow(one.getKey(), one.getValue()))
+                        .toList();
+    }
+
+    @Override
+    public List<KeyedRow> afterInMemory(@Nullable Key key, int limit) {
+        if (key != null && isOnDisk.test(key)) {
+            throw new RowOnDisk(new WantedRows(key, limit));
+        }
+        return after(key, limit);
+    }
+}

@@ -1,0 +1,136 @@
+package io.murmur.consensus.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.consensus.group.GroupMessage.AskRows;
+import io.murmur.consensus.group.GroupMessage.Page;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// [SnapshotReceiver] and [SnapshotSender] with each other.
+class SnapshotTransferTest {
+
+    private static final long FETCH = 7;
+    private static final int KEYS = 5_000;
+
+    private final List<TestGroup> three = TestGroup.three(Safeguards.ALL);
+    private final TestGroup step = three.getFirst();
+    private final NodeId away = three.getLast().node;
+    private final MemoryRows leaders = new MemoryRows(new TreeMap<>());
+    private final MemoryRows held = new MemoryRows(new TreeMap<>());
+    private final SnapshotSender supply = new SnapshotSender(step.raft, leaders, Safeguards.ALL);
+    private SnapshotReceiver fetch = new SnapshotReceiver(1, FETCH, held, Safeguards.ALL, step);
+    private long index;
+    /// The last page that was taken.
+    private long taken;
+    private int rowsSent;
+    /// What the leader had when it made the last page.
+    private Map<Key, Row> atEnd = Map.of();
+    private long numberOfEnd;
+
+    @BeforeEach
+    void lead() {
+        step.lead(three.get(1));
+    }
+
+    private void write(int key) {
+        Key name = Key.of("k" + key);
+        leaders.put(name, new Row(Item.text(new byte[] {(byte) index}), ++index));
+        supply.note(name);
+    }
+
+    private void delete(int key) {
+        Key name = Key.of("k" + key);
+        leaders.remove(name);
+        supply.note(name);
+    }
+
+    /// Asks for a page, which may not arrive.
+    private void ask(long since, boolean arrives) {
+        supply.ask(away, new AskRows(1, true, FETCH, since, taken), step);
+        supply.sendPages(step.raft.commitIndex(), 0, new ResultMemory(), step);
+        Page page = step.takePage();
+        if (page != null && page.end() != null && page.number() != numberOfEnd) {
+            numberOfEnd = page.number();
+            atEnd = new TreeMap<>(leaders.rows());
+        }
+        if (page != null && arrives) {
+            rowsSent += page.changes().size()
+                    + (page.range() == null ? 0 : page.range().rows().size());
+            fetch.take(page, step);
+            taken = page.number();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void followsChangesWhilePagesAreSent(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        for (int i = 0; i < KEYS; i++) {
+            write(i);
+        }
+        held.rows().putAll(leaders.rows());
+        long since = index;
+        for (int i = 0; i < 100; i++) {
+            write(random.nextInt(KEYS));
+            delete(random.nextInt(KEYS));
+        }
+        for (int pages = 0; fetch.end() == null; pages++) {
+            assertTrue(pages < 100, "it ends");
+            ask(since, random.nextInt(4) != 0);
+            for (int i = 0; fetch.end() == null && i < 20; i++) {
+                write(random.nextInt(2 * KEYS));
+                delete(random.nextInt(KEYS));
+            }
+        }
+        assertTrue(atEnd.equals(held.rows()), "all rows as of the end");
+        assertTrue(rowsSent < KEYS / 2, () -> "only what has changed: " + rowsSent);
+    }
+
+    /// The leader may have forgotten the log behind the rows before they were stored.
+    @Test
+    void goesOnWithWhatChangedSinceTheEnd() {
+        write(1);
+        write(2);
+        while (fetch.end() == null) {
+            ask(0, true);
+        }
+        fetch.stored();
+        write(1);
+        delete(2);
+        rowsSent = 0;
+        while (fetch.end() == null) {
+            ask(0, true);
+        }
+        assertEquals(leaders.rows(), held.rows());
+        assertEquals(2, rowsSent);
+    }
+
+    /// The page may be dropped, and be sent again when the log has gone beyond it.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void cannotGoOnBehindTheLogOnceItHasAskedAgain(boolean hasRule) {
+        Safeguards safeguards = hasRule ? Safeguards.ALL : Safeguards.without(Safeguard.REFUSE_PAGE_BEHIND_LOG);
+        fetch = new SnapshotReceiver(1, FETCH, held, safeguards, step);
+        write(1);
+        while (fetch.end() == null) {
+            ask(0, true);
+        }
+        fetch.stored();
+        assertTrue(fetch.isWhole());
+        fetch.tick(step.node, true, 1, step);
+        assertEquals(!hasRule, fetch.isWhole());
+    }
+}

@@ -1,0 +1,356 @@
+package io.murmur.consensus.group;
+
+import io.murmur.consensus.group.GroupMessage.Answered;
+import io.murmur.consensus.group.GroupMessage.AskRows;
+import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.Page;
+import io.murmur.consensus.group.GroupMessage.Submit;
+import io.murmur.consensus.group.GroupMessage.Watched;
+import io.murmur.consensus.raft.RaftMessage;
+import io.murmur.consensus.raft.RaftRecord;
+import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.consensus.raft.RaftSettings;
+import io.murmur.consensus.raft.Replicas;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.machine.Key;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/// A replica of a group whose messages and syncs a test lets through one by one, and a client of its node.
+final class TestGroup implements GroupStep {
+
+    private record Sent(NodeId to, Message message) {}
+
+    final NodeId node;
+    final TreeSet<NodeId> unreachable = new TreeSet<>();
+    long wallMillis = 1_000_000;
+    private final GroupReplica replica;
+    final RaftReplica raft;
+    /// Keys whose rows a command cannot have at once.
+    final TreeSet<Key> onDisk = new TreeSet<>();
+    private final MemoryRows rows = new MemoryRows(new TreeMap<>(), onDisk::contains);
+    private final List<Sent> sent = new ArrayList<>();
+    private final List<Key> loading = new ArrayList<>();
+    private final List<Answered> answers = new ArrayList<>();
+    final List<GroupMessage.Announced> announced = new ArrayList<>();
+    long roomBytes = Long.MAX_VALUE;
+    boolean mayCopy = true;
+    long nanos;
+    /// How much time passes between two looks of a running command.
+    long nanosPerLook;
+    boolean mayTurnTimeBack;
+    final TreeSet<NodeId> busy = new TreeSet<>();
+    private int unsynced;
+
+    private final class Around implements Surroundings {
+
+        /// As if the namespace had been reserved just after each write.
+        @Override
+        public boolean isReserved(Key key) {
+            return key.equals(Key.of("reserved"));
+        }
+
+        @Override
+        public boolean mayTurnTimeBack() {
+            return mayTurnTimeBack;
+        }
+    }
+
+    private TestGroup(NodeId node, Replicas replicas, boolean isMember, Safeguards safeguards) {
+        this.node = node;
+        Checkpoint state = Checkpoint.nothing(isMember);
+        var settings = new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, safeguards);
+        this.raft = new RaftReplica(node, replicas, state.log(safeguards), settings, new SplittableRandom(node.bits()));
+        this.replica = new GroupReplica(
+                raft,
+                new Engine(1 << 20),
+                rows,
+                state,
+                new GroupSettings(1 << 24, new Around(), safeguards),
+                new SplittableRandom(1));
+    }
+
+    static List<TestGroup> three(Safeguards safeguards) {
+        List<NodeId> members =
+                LongStream.rangeClosed(1, 3).mapToObj(NodeId::new).toList();
+        return members.stream()
+                .map(member -> new TestGroup(member, Replicas.first(members), true, safeguards))
+                .toList();
+    }
+
+    /// Makes this replica lead, with the votes of the others.
+    void lead(TestGroup... voters) {
+        for (TestGroup voter : voters) {
+            voter.unreachable.addAll(List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
+        }
+        unreachable.addAll(List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
+        // Whoever sends a command to a replica without a leader makes it campaign.
+        submit(99, 1, "PING");
+        unreachable.clear();
+        TestGroup[] all = new TestGroup[voters.length + 1];
+        all[0] = this;
+        System.arraycopy(voters, 0, all, 1, voters.length);
+        for (TestGroup voter : voters) {
+            deliver(voter);
+            voter.unreachable.clear();
+        }
+        settle(all);
+    }
+
+    /// A command of a client of node `caller`, whose numbers count from 1.
+    void submit(long caller, long number, String... command) {
+        submit(caller, number, 1, command);
+    }
+
+    void submit(long caller, long number, int attempt, String... command) {
+        send(caller, number, attempt, false, List.of(), List.of(Request.of(command)));
+    }
+
+    /// A command whose caller has the answers to all with lower numbers.
+    void submitLast(long caller, long number, int attempt, String... command) {
+        send(
+                new Name(new Caller(new NodeId(caller), 1), number, attempt),
+                number,
+                false,
+                List.of(),
+                List.of(Request.of(command)));
+    }
+
+    void transact(long caller, long number, Request... commands) {
+        send(caller, number, 1, true, List.of(), List.of(commands));
+    }
+
+    /// A transaction that depends on the version of a key.
+    void transact(long caller, long number, Watched watched, Request command) {
+        send(caller, number, 1, true, List.of(watched), List.of(command));
+    }
+
+    private void send(
+            long caller,
+            long number,
+            int attempt,
+            boolean isTransaction,
+            List<Watched> watched,
+            List<Request> commands) {
+        send(new Name(new Caller(new NodeId(caller), 1), number, attempt), 1, isTransaction, watched, commands);
+    }
+
+    private void send(Name name, long floor, boolean isTransaction, List<Watched> watched, List<Request> commands) {
+        boolean mayHaveRun = name.attempt() > 1;
+        replica.submit(
+                new Submit(name, floor, 0, mayHaveRun, Client.in(0), isTransaction, null, watched, commands), this);
+        replica.endBatch(this);
+    }
+
+    void submit(Submit submit) {
+        replica.submit(submit, this);
+        replica.endBatch(this);
+    }
+
+    /// Takes what was sent to the caller at a node.
+    List<GroupMessage.ToCaller> takeReplies(NodeId to) {
+        List<GroupMessage.ToCaller> replies = new ArrayList<>();
+        answers.removeIf(one -> one.name().caller().node().equals(to) && replies.add(one));
+        sent.removeIf(one ->
+                one.to().equals(to) && one.message() instanceof GroupMessage.ToCaller reply && replies.add(reply));
+        return replies;
+    }
+
+    /// The answer to a command; null if there is none yet.
+    @Nullable
+    Reply answer(long caller, long number) {
+        return answers.stream()
+                .filter(one -> one.name().caller().node().bits() == caller
+                        && one.name().number() == number)
+                .map(Answered::reply)
+                .findFirst()
+                .orElse(null);
+    }
+
+    long entries() {
+        return raft.lastIndex();
+    }
+
+    boolean isLeader() {
+        return replica.isLeader();
+    }
+
+    void sync() {
+        unsynced = 0;
+        replica.synced(replica.written(), this);
+    }
+
+    /// Lets what was sent to `to` arrive.
+    void deliver(TestGroup to) {
+        for (Sent one : List.copyOf(sent)) {
+            if (one.to().equals(to.node) && one.message() instanceof RaftMessage message) {
+                sent.remove(one);
+                to.replica.receive(node, message, to);
+            }
+        }
+    }
+
+    static void settle(TestGroup... some) {
+        boolean isBusy = true;
+        while (isBusy) {
+            isBusy = false;
+            for (TestGroup from : some) {
+                if (from.unsynced > 0) {
+                    from.sync();
+                    isBusy = true;
+                }
+                for (TestGroup to : some) {
+                    int before = from.sent.size();
+                    from.deliver(to);
+                    isBusy |= from.sent.size() != before;
+                }
+            }
+        }
+    }
+
+    @Override
+    public Now now() {
+        return new Now(nanos, wallMillis);
+    }
+
+    @Override
+    public boolean isReachable(NodeId other) {
+        return !unreachable.contains(other);
+    }
+
+    @Override
+    public boolean isBusy(NodeId other) {
+        return busy.contains(other);
+    }
+
+    @Override
+    public long runningNanos() {
+        nanos += nanosPerLook;
+        return nanos;
+    }
+
+    void seek() {
+        replica.seek(node, this);
+    }
+
+    @Override
+    public void write(RaftRecord record) {
+        unsynced++;
+    }
+
+    @Override
+    public void send(NodeId to, Message message) {
+        if (message instanceof Answered answered) {
+            answers.add(answered);
+        } else {
+            sent.add(new Sent(to, message));
+        }
+    }
+
+    /// It is being copied to this node, which has nothing yet.
+    static TestGroup joining(NodeId node, List<TestGroup> whole) {
+        var next = new Replicas(2, whole.stream().map(one -> one.node).toList(), node, null, false);
+        TestGroup joining = new TestGroup(node, next, false, Safeguards.ALL);
+        whole.forEach(one -> one.replica.follow(next, one));
+        return joining;
+    }
+
+    void tick() {
+        replica.tick(this);
+    }
+
+    /// A command arrives, and then an epoch with the same replicas, before the batch has ended.
+    void submitBeforeEpoch(long epoch, List<TestGroup> all, String... command) {
+        Name name = new Name(new Caller(node, 1), 1, 1);
+        replica.submit(
+                new Submit(name, 1, 0, false, Client.in(0), false, null, List.of(), List.of(Request.of(command))),
+                this);
+        var next = new Replicas(epoch, all.stream().map(one -> one.node).toList(), null, null, false);
+        all.forEach(one -> one.replica.follow(next, one));
+        replica.endBatch(this);
+    }
+
+    boolean hasAskedForRows() {
+        return sent.stream().anyMatch(one -> one.message() instanceof AskRows);
+    }
+
+    @Override
+    public boolean mayCopy() {
+        return mayCopy;
+    }
+
+    void expire() {
+        replica.expire(this);
+    }
+
+    boolean has(String key) {
+        return rows.find(Key.of(key)) != null;
+    }
+
+    /// A replica of another node whose disk is blank asks for rows.
+    void askForRows(TestGroup blank) {
+        askForRows(blank, false);
+    }
+
+    void askForRows(TestGroup blank, boolean isRecovering) {
+        replica.supply(blank.node, new AskRows(raft.term(), isRecovering, 1, 0, 0), this);
+        replica.endBatch(this);
+    }
+
+    /// The last page that was sent; null if none was since the last call.
+    @Nullable
+    Page takePage() {
+        Page last = null;
+        for (Sent one : sent) {
+            last = one.message() instanceof Page page ? page : last;
+        }
+        sent.clear();
+        return last;
+    }
+
+    boolean hasSentRowsTo(TestGroup blank) {
+        return sent.stream().anyMatch(one -> one.to().equals(blank.node) && one.message() instanceof Page);
+    }
+
+    @Override
+    public void load(WantedRows wanted) {
+        loading.add(Objects.requireNonNull(wanted.key()));
+    }
+
+    /// The rows are there that commands have waited for.
+    void loaded() {
+        loading.forEach(onDisk::remove);
+        loading.clear();
+        replica.loaded(this);
+        replica.endBatch(this);
+    }
+
+    @Override
+    public void announce(GroupMessage.Announced entry) {
+        announced.add(entry);
+    }
+
+    @Override
+    public void grew(long bytes) {
+        roomBytes -= bytes;
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return roomBytes > 0;
+    }
+}
