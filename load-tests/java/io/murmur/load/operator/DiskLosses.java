@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// The actions in which disks lose data, and the repairs that `src/docs/backup.md` describes. Each one needs a whole
+/// The actions in which disks lose data, and the repairs that `src/docs/recovery.md` describes. Each one needs a whole
 /// cluster at its start, and tells the ledgers what may be gone.
 final class DiskLosses {
 

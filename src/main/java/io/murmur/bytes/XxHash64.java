@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 
 /// XXH64, a fast non-cryptographic 64-bit hash.
 ///
-/// Source: xxHash specification (XXH64), version 0.1.1. Implemented here because the core depends on the JDK only.
+/// Source: xxHash specification (XXH64), version 0.1.1. Implemented here because the pure layers use only the JDK.
 public final class XxHash64 {
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

@@ -2,7 +2,7 @@
 ///
 /// Entry: [io.murmur.node.MurmurNode]. A start opens the data directory, forms or joins the cluster, recovers the
 /// lanes and opens the servers. A stop does the reverse. Only the command line depends on this package. Protocols are
-/// in `core`, actors in `actor` and servers in `server`.
+/// in `cluster`, `leaderless` and `consensus`, actors in `actor` and servers in `server`.
 @NullMarked
 package io.murmur.node;
 

@@ -1,4 +1,4 @@
-/// Frames: batches of core messages from one node to another, as bytes (`src/docs/formats.md`, "Frames").
+/// Frames: batches of protocol messages from one node to another, as bytes (`src/docs/formats.md`, "Frames").
 ///
 /// A frame names its cluster, its sender and the one node it is for, each in its incarnation and boot; so it needs no
 /// reference to an actor and is judged by itself, wherever and however late it arrives.

@@ -5,7 +5,7 @@
 /// (`io.murmur.actor.coordinator`). Outcomes become replies, in the order of the commands. All replies that are ready
 /// are written together.
 ///
-/// Entry: [io.murmur.server.redis.RedisServer]. Replication happens in `io.murmur.core`.
+/// Entry: [io.murmur.server.redis.RedisServer]. Replication happens in `leaderless` and `consensus`.
 @NullMarked
 package io.murmur.server.redis;
 
