@@ -16,6 +16,9 @@ final class CommandDocument {
         Any Redis or Redis Cluster client can send these commands to any node. See also [errors](clients.md#errors),
         [collections](collections.md) for `raft` namespaces, and [data types](data-types.md) for leaderless ones.
 
+        The first tables list the commands of all protocols. Lists, streams, geospatial indexes, scripts and further
+        commands on strings and collections [need a `raft` namespace](#commands-of-raft-namespaces-only).
+
         This page is generated from `src/main/resources/io/murmur/resp/commands.txt`. Change that file, then run
         `mvn test -Dtest=CommandTableTest -Dmurmur.docs.write=true`.
 
@@ -33,9 +36,11 @@ final class CommandDocument {
         page.append("""
             ## Commands of `raft` namespaces only
 
-            In other namespaces, these commands fail with `NOTSUPPORTED` and change nothing.
+            In `raft` namespaces, these commands work as in Redis, with a few differences in
+            [collections](collections.md#differences-from-redis) and [scripts](scripts.md#differences-from-redis).
+            In other namespaces, they fail with `NOTSUPPORTED` and change nothing.
 
-            | commands | why, and what to do there |
+            | commands | why, and what to do in other namespaces |
             |---|---|
             """);
         appendReasons(page, table, facts -> facts.state() == CommandState.RAFT);
@@ -63,19 +68,19 @@ final class CommandDocument {
                 (why, names) -> page.append("| %s | %s. |\n".formatted(String.join(" ", names), capitalised(why))));
     }
 
+    /// Commands that only `raft` namespaces serve behave as in Redis, so they are listed once, by [#appendReasons].
     private static void appendServed(StringBuilder page, String group, List<CommandFacts> commands) {
-        List<CommandFacts> served =
-                commands.stream().filter(CommandFacts::isServed).toList();
+        List<CommandFacts> served = commands.stream()
+                .filter(facts -> facts.state() == CommandState.SERVED)
+                .toList();
         if (!served.isEmpty()) {
             page.append("## %s commands\n\n| command | |\n|---|---|\n".formatted(capitalised(group.replace('-', ' '))));
-            served.forEach(facts -> page.append(
-                    "| `%s` | %s |\n".formatted(facts.name(), (facts.summary() + " " + beside(facts)).strip())));
+            for (CommandFacts facts : served) {
+                String description = (facts.summary() + " " + facts.meaning()).strip();
+                page.append("| `%s` | %s |\n".formatted(facts.name(), description));
+            }
             page.append('\n');
         }
-    }
-
-    private static String beside(CommandFacts facts) {
-        return facts.state() == CommandState.RAFT ? "Only in `raft` namespaces." : facts.meaning();
     }
 
     private static String capitalised(String text) {
