@@ -150,8 +150,16 @@ final class SimPeers {
     /// Whether this is news of the node.
     private boolean note(Peer peer, boolean isReachable) {
         long start = isReachable ? 1 : ClusterState.SILENT;
-        ClusterState.Member member = new ClusterState.Member(peer.incarnation(), start, isReachable);
-        return !member.equals(members.put(peer.node(), member));
+        ClusterState.Member old = members.get(peer.node());
+        // This runs for each node in each step, where creating and comparing a record took a fifth of a run's time.
+        if (old != null
+                && old.incarnation() == peer.incarnation()
+                && old.start() == start
+                && old.isReachable() == isReachable) {
+            return false;
+        }
+        members.put(peer.node(), new ClusterState.Member(peer.incarnation(), start, isReachable));
+        return true;
     }
 
     private boolean canCountOn(Known known) {
