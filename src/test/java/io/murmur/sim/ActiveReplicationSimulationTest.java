@@ -3,7 +3,6 @@ package io.murmur.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
@@ -23,9 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Order(2)
 class ActiveReplicationSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 1000);
-    private static final long FIRST_SEED = Long.getLong("murmur.from", 0);
-
     /// Seeds that show that a safeguard is off, where few do. They are tried before all others, which saves time
     /// as long as they do.
     private static final Map<Safeguard, Long> LIKELY = Map.of(
@@ -40,13 +36,7 @@ class ActiveReplicationSimulationTest {
 
     @Test
     void keepsItsPromisesUnderFaults() {
-        Long one = Long.getLong("murmur.seed");
-        LongStream seeds =
-                one == null ? LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS).parallel() : LongStream.of(one);
-        var broken = seeds.mapToObj(seed -> Simulation.run(seed, Safeguards.ALL))
-                .filter(result -> !result.violations().isEmpty())
-                .findFirst();
-        broken.ifPresent(result -> fail(result.report()));
+        LeaderlessSeeds.WITHOUT_MOVES.check();
     }
 
     @Test

@@ -29,6 +29,16 @@ public sealed interface Fact {
     /// @param isCrowded whether its coordinator may have had no free place for it
     record Try(History.Operation operation, Outcome outcome, boolean isOwed, boolean isCrowded) implements Fact {}
 
+    /// A request of the [AvailabilityProbe] for which a quorum was reachable.
+    ///
+    /// @param outcome null if no reply came
+    /// @param isNodeDown whether one node was stopped at the time
+    record Probe(
+            NodeId through,
+            ClientOperation request,
+            @Nullable Outcome outcome,
+            boolean isNodeDown) implements Fact {}
+
     /// What an operation showed its session of a key: what it read, or all that is known of what it wrote.
     ///
     /// @param session number of the session

@@ -153,8 +153,12 @@ public final class History {
     private final List<ReplicaNotice.EventsLost> lost = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
     private final TreeMap<Integer, TreeMap<Dot, Creating>> creations = new TreeMap<>();
+    /// Caches [#creationsOf], which checkers call in their inner loops.
+    private final TreeMap<Key, List<Creating>> creationsByKey = new TreeMap<>();
+
     private final Partitions partitions;
     private final List<String> violations = new ArrayList<>();
+    private final Verdicts verdicts = new Verdicts();
     private boolean unsyncedWritesLost;
 
     public History(Partitions partitions) {
@@ -222,6 +226,7 @@ public final class History {
 
     /// Notes a dot. A dot that names two writes of one partition is a violation by itself.
     public void created(Creating creating) {
+        creationsByKey.remove(creating.key());
         int partition = partitions.of(creating.key());
         Creating before =
                 creations.computeIfAbsent(partition, _ -> new TreeMap<>()).putIfAbsent(creating.dot(), creating);
@@ -319,9 +324,11 @@ public final class History {
 
     /// All events that were created for `key`.
     public List<Creating> creationsOf(Key key) {
-        return creations.computeIfAbsent(partitions.of(key), _ -> new TreeMap<>()).values().stream()
-                .filter(creating -> creating.key().equals(key))
-                .toList();
+        return creationsByKey.computeIfAbsent(
+                key,
+                _ -> creationsIn(partitions.of(key)).stream()
+                        .filter(creating -> creating.key().equals(key))
+                        .toList());
     }
 
     public int partitionOf(Key key) {
@@ -344,6 +351,17 @@ public final class History {
             }
         });
         return living;
+    }
+
+    /// Counts one case that a checker has judged, whether it passed or not.
+    ///
+    /// @param rule the checker's name, followed by a dot and the rule if it checks several
+    public void judged(String rule) {
+        verdicts.add(rule, 1);
+    }
+
+    public Verdicts verdicts() {
+        return verdicts;
     }
 
     public void violate(String sentence) {

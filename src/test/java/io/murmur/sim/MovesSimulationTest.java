@@ -9,6 +9,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.sim.raft.RaftSimulation;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,8 +43,13 @@ class MovesSimulationTest {
         }
     }
 
+    @Test
+    void keepsItsPromisesWithoutALeaderWhileReplicasMove() {
+        LeaderlessSeeds.WITH_MOVES.check();
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "RAFT")
     void keepsItsPromisesWhileReplicasMove(Kind kind) {
         Long one = Long.getLong("murmur.seed");
         LongStream seeds = one == null ? LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS) : LongStream.of(one);

@@ -24,6 +24,7 @@ import io.murmur.sim.check.LastWriterIsShown;
 import io.murmur.sim.check.OperationsTakeEffectOnce;
 import io.murmur.sim.check.PlainWritesSupersede;
 import io.murmur.sim.check.QuorumsAreServed;
+import io.murmur.sim.check.QuorumsAreServedAfterFaults;
 import io.murmur.sim.check.ReadsNeverGoBack;
 import io.murmur.sim.check.RefusedMeansNotExecuted;
 import io.murmur.sim.check.SessionsGoForward;
@@ -62,6 +63,7 @@ public final class Simulation {
     /// @param traceHash covers every byte that was sent
     /// @param resultHash covers all answers to clients and what the replicas hold in the end
     /// @param moves how many came to their joint stage
+    /// @param verdicts how many cases each checker judged
     /// @param violations the broken guarantees; empty if there are none
     public record Result(
             long seed,
@@ -71,6 +73,7 @@ public final class Simulation {
             long steps,
             int answered,
             int moves,
+            Verdicts verdicts,
             List<String> violations) {
         public Result {
             violations = List.copyOf(violations);
@@ -168,6 +171,11 @@ public final class Simulation {
         listAndCountAll();
         world.runUntil(FAULTS_NANOS + QUIET_NANOS + 8_000 * World.MILLI);
         judge();
+        if (epochs != null) {
+            // This comes last, so that it changes neither the random draws nor the history that was just judged.
+            new AvailabilityProbe(cluster, members()).run();
+            new QuorumsAreServedAfterFaults().check(cluster.history());
+        }
         int answered = (int) cluster.history().operations().stream()
                 .filter(History.Operation::hasEnded)
                 .count();
@@ -179,6 +187,7 @@ public final class Simulation {
                 world.steps(),
                 answered,
                 epochs == null ? 0 : epochs.moves(),
+                cluster.history().verdicts(),
                 cluster.history().violations());
     }
 

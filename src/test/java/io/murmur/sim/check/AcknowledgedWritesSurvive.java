@@ -64,6 +64,9 @@ public final class AcknowledgedWritesSurvive implements Checker {
         for (History.Creating creating : creations) {
             boolean wasPurged =
                     history.purgedBefore(write.key(), read.endNanos()).covers(creating.dot());
+            if (!wasPurged) {
+                history.judged("AcknowledgedWritesSurvive");
+            }
             if (!wasPurged && !survives(history, creating, seen)) {
                 history.violate("lost: " + write + " (dot " + creating.dot() + ") is not in " + read + "; minted: "
                         + history.creationsOf(write.key()));

@@ -96,6 +96,26 @@ class CheckersTest {
         assertEquals(2, history.violations().size());
     }
 
+    @Test
+    void countsOnlyRequestsThatHadToBeServed() {
+        tried(new Outcome.Failed(Failure.UNKNOWN), false);
+        tried(new Outcome.Failed(Failure.OVERLOADED), true, true);
+        tried(new Outcome.Read(StoredObject.ABSENT), true);
+        tried(new Outcome.Failed(Failure.UNKNOWN), true);
+        new QuorumsAreServed().check(history);
+        assertEquals(2, history.verdicts().get("QuorumsAreServed"));
+    }
+
+    @Test
+    void rejectsFailureAndSilenceAfterFaults() {
+        var get = new ClientOperation.Get(KEY, 0);
+        history.note(new Fact.Probe(REPLICA, get, new Outcome.Read(StoredObject.ABSENT), true));
+        assertEquals(0, breaches(new QuorumsAreServedAfterFaults()));
+        history.note(new Fact.Probe(REPLICA, get, new Outcome.Failed(Failure.TOO_FEW_OWNERS), true));
+        history.note(new Fact.Probe(REPLICA, get, null, false));
+        assertEquals(2, breaches(new QuorumsAreServedAfterFaults()));
+    }
+
     /// Acknowledges write `number`, which created `dot` with the object `created`.
     private void write(long number, boolean plain, StoredObject created, Dot dot) {
         operation(number, KEY, true, plain, new Outcome.Written(CausalPast.of(created.context()), true));

@@ -21,6 +21,9 @@ public final class DeletedStaysDeleted implements Checker {
 
     private static void checkSeen(History history, History.Operation read, StoredObject seen) {
         VersionVector purged = history.purgedBefore(read.key(), read.startNanos());
+        if (purged.size() > 0) {
+            history.judged("DeletedStaysDeleted");
+        }
         for (Sibling sibling : seen.siblings()) {
             if (isShown(read, seen, sibling) && purged.covers(sibling.dot())) {
                 history.violate("came back: " + sibling.dot() + " was deleted and purged, and is shown by " + read);

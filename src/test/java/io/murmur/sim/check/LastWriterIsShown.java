@@ -29,6 +29,9 @@ public final class LastWriterIsShown implements Checker {
     public void check(History history) {
         for (History.Operation read : history.operations()) {
             StoredObject seen = read.seen();
+            if (seen != null && !seen.siblings().isEmpty()) {
+                history.judged("LastWriterIsShown");
+            }
             if (seen != null && !dotsOf(shown.apply(seen)).equals(dotsOf(lastOf(history, read, seen)))) {
                 history.violate("not the last writer: " + shown.apply(seen) + " is shown by " + read);
             }

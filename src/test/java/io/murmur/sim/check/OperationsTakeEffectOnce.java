@@ -29,6 +29,9 @@ public final class OperationsTakeEffectOnce implements Checker {
                 List<Sibling> siblings = shown.apply(seen);
                 long different =
                         siblings.stream().map(Sibling::operation).distinct().count();
+                if (seen.siblings().size() > 1) {
+                    history.judged("OperationsTakeEffectOnce");
+                }
                 if (different != siblings.size()) {
                     history.violate("one operation twice: " + read);
                 }

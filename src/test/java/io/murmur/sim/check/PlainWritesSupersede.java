@@ -39,6 +39,7 @@ public final class PlainWritesSupersede implements Checker {
                                 || (sibling.isValue() && seen.endOf(sibling) > World.wallMillis(read.startNanos())))
                         .anyMatch(sibling ->
                                 sibling.operation().equals(earlier.write()) && acknowledged.covers(sibling.dot()));
+                history.judged("PlainWritesSupersede");
                 if (shows) {
                     history.violate("not superseded: " + earlier + " is still shown by " + read + " after " + later);
                 }

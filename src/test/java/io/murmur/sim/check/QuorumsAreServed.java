@@ -12,13 +12,19 @@ public final class QuorumsAreServed implements Checker {
     @Override
     public void check(History history) {
         for (Fact.Try tried : history.all(Fact.Try.class)) {
-            if (tried.isOwed()
-                    && tried.outcome() instanceof Outcome.Failed(var failure)
-                    && isUnavailability(failure)
-                    && !(failure == Failure.OVERLOADED && tried.isCrowded())) {
-                history.violate("not served though a quorum was there: " + tried);
+            if (tried.isOwed() && !isShedLoad(tried)) {
+                history.judged("QuorumsAreServed");
+                if (tried.outcome() instanceof Outcome.Failed(var failure) && isUnavailability(failure)) {
+                    history.violate("not served though a quorum was there: " + tried);
+                }
             }
         }
+    }
+
+    private static boolean isShedLoad(Fact.Try tried) {
+        return tried.isCrowded()
+                && tried.outcome() instanceof Outcome.Failed(var failure)
+                && failure == Failure.OVERLOADED;
     }
 
     /// Whether replicas, disks or load caused the failure, and not the request itself.

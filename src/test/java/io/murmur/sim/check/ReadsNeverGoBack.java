@@ -12,13 +12,18 @@ public final class ReadsNeverGoBack implements Checker {
     public void check(History history) {
         for (History.Operation first : history.operations()) {
             StoredObject before = first.seen();
-            for (History.Operation second : history.operations()) {
-                StoredObject after = second.seen();
-                if (before != null
-                        && after != null
-                        && first.key().equals(second.key())
-                        && first.endedBefore(second)
-                        && !knownTo(history, second, after).dominates(before.context())) {
+            if (before != null && before.context().size() > 0) {
+                checkReadsAfter(history, first, before);
+            }
+        }
+    }
+
+    private static void checkReadsAfter(History history, History.Operation first, StoredObject before) {
+        for (History.Operation second : history.operations()) {
+            StoredObject after = second.seen();
+            if (after != null && first.key().equals(second.key()) && first.endedBefore(second)) {
+                history.judged("ReadsNeverGoBack");
+                if (!knownTo(history, second, after).dominates(before.context())) {
                     history.violate("went back: " + second + " knows less than " + first);
                 }
             }

@@ -28,6 +28,7 @@ public final class RefusedMeansNotExecuted implements Checker {
                 if (events.stream().anyMatch(event -> event.attempt() == Attempt.TAKE_BACK)) {
                     checkTakenBack(history, operation);
                 } else {
+                    history.judged("RefusedMeansNotExecuted.refused");
                     events.forEach(event ->
                             history.violate("carried out as " + event.dot() + " though it was refused: " + operation));
                 }
@@ -39,6 +40,7 @@ public final class RefusedMeansNotExecuted implements Checker {
         for (History.Operation read : history.operations()) {
             var seen = readsMeetWrites || read.asksAll() ? read.seen() : null;
             if (seen != null && read.key().equals(refused.key()) && refused.endedBefore(read)) {
+                history.judged("RefusedMeansNotExecuted.takenBack");
                 seen.siblings().stream()
                         .filter(sibling ->
                                 sibling.isValue() && sibling.operation().equals(refused.write()))

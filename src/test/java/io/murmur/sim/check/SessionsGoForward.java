@@ -26,6 +26,9 @@ public final class SessionsGoForward implements Checker {
             Seen of = new Seen(shown.session(), shown.key());
             VersionVector before = seen.getOrDefault(of, VersionVector.EMPTY);
             VersionVector purged = history.purgedBefore(shown.key(), shown.nanos());
+            if (before.size() > 0) {
+                history.judged("SessionsGoForward");
+            }
             if (!shown.context().merge(purged).dominates(before)) {
                 history.violate("session " + shown.session() + " was shown " + shown.context() + " of " + shown.key()
                         + ", after it had seen " + before);

@@ -22,6 +22,25 @@ public final class SupersededStaysSuperseded implements Checker {
                 seen.siblings().forEach(shown -> checkShown(history, shown, third));
             }
         }
+        history.operations().stream()
+                .filter(write -> couldTakeEffectAgain(history, write))
+                .forEach(_ -> history.judged("SupersededStaysSuperseded"));
+    }
+
+    /// Whether reads showed the write and then showed it superseded, and it was retried or never acknowledged. Other
+    /// writes have no late try that could break the guarantee.
+    private static boolean couldTakeEffectAgain(History history, History.Operation write) {
+        OperationId id = write.write();
+        if (id == null || (write.acknowledged() != null && !write.isRepeated())) {
+            return false;
+        }
+        return history.operations().stream().anyMatch(read -> {
+            StoredObject seen = read.seen();
+            return seen != null
+                    && read.key().equals(write.key())
+                    && !shows(seen, id)
+                    && wasShownBefore(history, id, read);
+        });
     }
 
     private static void checkShown(History history, Sibling shown, History.Operation third) {
@@ -38,20 +57,20 @@ public final class SupersededStaysSuperseded implements Checker {
                     && second.key().equals(third.key())
                     && second.endNanos() < creating.tryNanos()
                     && !shows(seen, creating.operation())
-                    && wasShownBefore(history, creating, second)) {
+                    && wasShownBefore(history, creating.operation(), second)) {
                 history.violate("took effect again: " + creating.operation() + " was superseded for " + second
                         + " and is shown by " + third);
             }
         }
     }
 
-    private static boolean wasShownBefore(History history, History.Creating creating, History.Operation second) {
+    private static boolean wasShownBefore(History history, OperationId operation, History.Operation second) {
         for (History.Operation first : history.operations()) {
             StoredObject seen = first.seen();
             if (seen != null
                     && first.key().equals(second.key())
                     && first.endedBefore(second)
-                    && shows(seen, creating.operation())) {
+                    && shows(seen, operation)) {
                 return true;
             }
         }

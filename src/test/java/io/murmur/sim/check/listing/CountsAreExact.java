@@ -11,6 +11,7 @@ public final class CountsAreExact implements Checker {
     public void check(History history) {
         for (Fact.Count count : history.all(Fact.Count.class)) {
             int living = history.livingKeys(count.partition()).size();
+            history.judged("CountsAreExact");
             if (count.livingKeys() != living) {
                 history.violate(count.replica() + " counts " + count.livingKeys() + " keys in partition "
                         + count.partition() + ", but " + living + " show a value");

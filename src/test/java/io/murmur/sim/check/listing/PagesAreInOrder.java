@@ -14,6 +14,9 @@ public final class PagesAreInOrder implements Checker {
     @Override
     public void check(History history) {
         for (Fact.Page page : history.all(Fact.Page.class)) {
+            if (!page.listed().keys().isEmpty() || !page.listed().last()) {
+                history.judged("PagesAreInOrder");
+            }
             checkKeys(history, page);
             checkNext(history, page);
         }

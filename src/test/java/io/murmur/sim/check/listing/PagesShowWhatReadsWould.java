@@ -37,11 +37,19 @@ public final class PagesShowWhatReadsWould implements Checker {
 
     private static void check(History history, Fact.Page page, Key key) {
         boolean isListed = page.listed().keys().contains(key);
-        if (!isListed && mustShow(history, page, key)) {
+        boolean mustShow = mustShow(history, page, key);
+        boolean mustNotShow = mustNotShow(history, page, key);
+        if (mustShow) {
+            history.judged("PagesShowWhatReadsWould.living");
+        }
+        if (mustNotShow) {
+            history.judged("PagesShowWhatReadsWould.deleted");
+        }
+        if (!isListed && mustShow) {
             history.violate(
                     "missing: " + key + " lives, and is not in " + page + "; minted: " + history.creationsOf(key));
         }
-        if (isListed && mustNotShow(history, page, key)) {
+        if (isListed && mustNotShow) {
             history.violate(
                     "listed: " + key + " was deleted, and is in " + page + "; minted: " + history.creationsOf(key));
         }

@@ -14,6 +14,7 @@ public final class ScansShowLivingKeys implements Checker {
     public void check(History history) {
         for (Fact.Scan scan : history.all(Fact.Scan.class)) {
             List<Key> living = history.livingKeys(scan.partition());
+            history.judged("ScansShowLivingKeys");
             if (!living.equals(scan.keys())) {
                 history.violate("a scan of partition " + scan.partition() + " lists " + scan.keys() + ", but " + living
                         + " show a value");

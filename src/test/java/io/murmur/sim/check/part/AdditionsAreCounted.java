@@ -119,15 +119,23 @@ public final class AdditionsAreCounted implements Checker {
         private void read(List<Integer> counted) {
             for (int name = 0; name < NAMES; name++) {
                 boolean isCounted = counted.contains(name);
-                if (!isCounted && mustBeCounted(name, false)) {
-                    violate("not counted: " + name);
-                } else if (isCounted && mustBeGone(name)) {
-                    violate("counted though it is gone: " + name);
+                if (mustBeCounted(name, false)) {
+                    history.judged("AdditionsAreCounted.present");
+                    if (!isCounted) {
+                        violate("not counted: " + name);
+                    }
+                }
+                if (mustBeGone(name)) {
+                    history.judged("AdditionsAreCounted.gone");
+                    if (isCounted) {
+                        violate("counted though it is gone: " + name);
+                    }
                 }
             }
         }
 
         private void refusal() {
+            history.judged("AdditionsAreCounted.refusals");
             for (int name = 0; name < NAMES; name++) {
                 if (mustBeCounted(name, false)) {
                     violate("refused though it is there, with " + name);
@@ -140,9 +148,14 @@ public final class AdditionsAreCounted implements Checker {
             if (number == null || write.names().isEmpty() || othersAreUnderWay()) {
                 return;
             }
-            if (number != 0 && write.names().stream().allMatch(name -> mustBeCounted(name, true))) {
+            boolean isOld = write.names().stream().allMatch(name -> mustBeCounted(name, true));
+            boolean isNew = write.names().stream().anyMatch(this::mustBeGone);
+            if (isOld || isNew) {
+                history.judged("AdditionsAreCounted.answers");
+            }
+            if (number != 0 && isOld) {
                 violate("answered that it is new");
-            } else if (number == 0 && write.names().stream().anyMatch(this::mustBeGone)) {
+            } else if (number == 0 && isNew) {
                 violate("answered that it is not new");
             }
         }

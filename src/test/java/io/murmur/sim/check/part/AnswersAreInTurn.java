@@ -55,10 +55,12 @@ public final class AnswersAreInTurn implements Checker {
                 && elementOf(mutation).equals(elementOf(other.put().mutation()))) {
             checkIncrements(history, sent, one, other);
         } else if (isSame(mutation, other.put().mutation())
-                && reportsChange(one)
-                && reportsChange(other)
+                && (reportsChange(one) || reportsChange(other))
                 && sent.stream().noneMatch(write -> isBetween(write, one, other) && undoes(write, mutation))) {
-            history.violate("told to two: " + one + " and " + other);
+            history.judged("AnswersAreInTurn.changes");
+            if (reportsChange(one) && reportsChange(other)) {
+                history.violate("told to two: " + one + " and " + other);
+            }
         }
     }
 
@@ -68,6 +70,9 @@ public final class AnswersAreInTurn implements Checker {
         boolean isAlone = sent.stream()
                 .noneMatch(write ->
                         isBetween(write, one, other) && !write.put().mutation().isIncrement());
+        if (isAlone || counts || isCounted) {
+            history.judged("AnswersAreInTurn.increments");
+        }
         if ((counts && isCounted) || (!counts && !isCounted && isAlone)) {
             history.violate("increments told the same: " + one + " and " + other);
         }

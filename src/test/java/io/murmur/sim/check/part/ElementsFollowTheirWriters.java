@@ -83,13 +83,25 @@ public final class ElementsFollowTheirWriters implements Checker {
             KeyType type = ((ElementChange) change.mutation()).type();
             Sibling sibling = CollectionView.find(seen, new Element(type, name), World.wallMillis(by.endNanos()));
             boolean isShown = sibling != null && isOfType(seen, change.mutation());
-            if (!isShown && mustBeThere(change, name)) {
+            boolean mustBeThere = mustBeThere(change, name);
+            boolean mustBeGone = mustBeGone(name);
+            boolean wasReplaced = sibling != null && wasReplaced(change, name);
+            if (mustBeThere) {
+                history.judged("ElementsFollowTheirWriters.present");
+            }
+            if (mustBeGone) {
+                history.judged("ElementsFollowTheirWriters.gone");
+            }
+            if (wasReplaced) {
+                history.judged("ElementsFollowTheirWriters.replaced");
+            }
+            if (!isShown && mustBeThere) {
                 violate(history, "an element is not there: " + name, change);
-            } else if (sibling != null && mustBeGone(name)) {
+            } else if (sibling != null && mustBeGone) {
                 violate(history, "an element is still there: " + name, change);
             } else if (sibling != null
                     && sibling.operation().equals(change.operation().write())
-                    && wasReplaced(change, name)) {
+                    && wasReplaced) {
                 violate(history, "a field shows what was replaced: " + name, change);
             }
         }
@@ -100,10 +112,18 @@ public final class ElementsFollowTheirWriters implements Checker {
                     && elements.names().size() == 1) {
                 Value name = elements.names().getFirst();
                 boolean wasThere = (number == 0) == (mutation instanceof PutElements);
-                changes.stream()
-                        .filter(change -> !wasThere && mustBeThere(change, name) && isOlder(change))
-                        .filter(change -> !mayBeRenewed(change, name))
-                        .forEach(change -> violate(history, "answered as if there was no " + name, change));
+                checkPresence(history, name, wasThere);
+            }
+        }
+
+        private void checkPresence(History history, Value name, boolean wasThere) {
+            for (History.Change change : changes) {
+                if (isOlder(change) && mustBeThere(change, name) && !mayBeRenewed(change, name)) {
+                    history.judged("ElementsFollowTheirWriters.answers");
+                    if (!wasThere) {
+                        violate(history, "answered as if there was no " + name, change);
+                    }
+                }
             }
         }
 
@@ -127,6 +147,7 @@ public final class ElementsFollowTheirWriters implements Checker {
 
         /// A refusal because of the type is wrong if an acknowledged element must still exist.
         void refusal(History history) {
+            history.judged("ElementsFollowTheirWriters.refusals");
             for (History.Change change : changes) {
                 if (change.mutation() instanceof PutElements put
                         && put.names().stream().anyMatch(name -> mustBeThere(change, name))) {

@@ -10,10 +10,10 @@ import io.murmur.machine.Key;
 import io.murmur.sim.History;
 import io.murmur.sim.World;
 import io.murmur.sim.check.Checker;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.TreeMap;
 
 /// Quorum reads, conflicts and at most once, for counters. A read, and the answer to an increment, includes
 /// every increment that was acknowledged before it began and that no write has superseded. A read includes no
@@ -29,19 +29,28 @@ public final class IncrementsAddUp implements Checker {
 
     @Override
     public void check(History history) {
+        Map<Key, List<Judgement>> byKey = new TreeMap<>();
         for (History.Operation operation : history.operations()) {
-            Set<ElementAsKey> counters = new LinkedHashSet<>();
-            for (History.Increment increment : history.incrementsOf(operation.key())) {
-                counters.add(new ElementAsKey(increment.element()));
-            }
-            for (ElementAsKey counter : counters) {
-                new Judgement(history, counter).judge(operation);
-            }
+            byKey.computeIfAbsent(operation.key(), key -> judgementsOf(history, key))
+                    .forEach(judgement -> judgement.judge(operation));
         }
     }
 
+    private static List<Judgement> judgementsOf(History history, Key key) {
+        return history.incrementsOf(key).stream()
+                .map(increment -> new ElementAsKey(increment.element()))
+                .distinct()
+                .map(counter -> new Judgement(
+                        history,
+                        counter,
+                        history.creationsOf(key).stream().map(counter::in).toList()))
+                .toList();
+    }
+
     /// Checks operations on one counter against the history.
-    private record Judgement(History history, ElementAsKey counter) {
+    ///
+    /// @param creations the events of its key, reduced to this counter
+    private record Judgement(History history, ElementAsKey counter, List<History.Creating> creations) {
 
         void judge(History.Operation operation) {
             StoredObject seen = operation.seen();
@@ -60,10 +69,6 @@ public final class IncrementsAddUp implements Checker {
                     .toList();
         }
 
-        private List<History.Creating> creationsOf(Key key) {
-            return history.creationsOf(key).stream().map(counter::in).toList();
-        }
-
         private boolean isIncrement(History.Operation operation) {
             return incrementsOf(operation.key()).stream().anyMatch(increment -> increment.operation() == operation);
         }
@@ -76,9 +81,17 @@ public final class IncrementsAddUp implements Checker {
                 known |= increment.amount();
                 boolean counts = (sum & increment.amount()) != 0;
                 boolean isAlive = (alive & increment.amount()) != 0;
-                if (counts && mustNotCount(increment, seen)) {
+                boolean mustNotCount = mustNotCount(increment, seen);
+                boolean mustCount = mustCount(increment, read);
+                if (mustCount) {
+                    history.judged("IncrementsAddUp.counted");
+                }
+                if (mustNotCount && increment.operation().endedBefore(read)) {
+                    history.judged("IncrementsAddUp.superseded");
+                }
+                if (counts && mustNotCount) {
                     violate("counted though superseded: ", increment, read);
-                } else if (!counts && mustCount(increment, read)) {
+                } else if (!counts && mustCount) {
                     violate("not counted: ", increment, read);
                 } else if (!isAlive && mustLive(increment, read, seen)) {
                     violate("ended by an end that was over: ", increment, read);
@@ -90,12 +103,15 @@ public final class IncrementsAddUp implements Checker {
         }
 
         private void checkAnswer(History.Operation answered, long number) {
-            List<Sibling> said = createdOf(answered.key());
+            List<Sibling> said = created();
             for (History.Increment increment : incrementsOf(answered.key())) {
                 boolean isOwn = increment.operation() == answered;
                 boolean must = (isOwn || increment.operation().endedBefore(answered))
                         && isUnsuperseded(increment, answered, false)
                         && !mayHaveEnded(increment, said);
+                if (must) {
+                    history.judged("IncrementsAddUp.answers");
+                }
                 if (must && (number & increment.amount()) == 0) {
                     violate("not in the answer: ", increment, answered);
                 }
@@ -104,7 +120,7 @@ public final class IncrementsAddUp implements Checker {
 
         private void violate(String what, History.Increment increment, History.Operation operation) {
             history.violate(what + increment.operation() + " of " + increment.amount() + " in " + operation
-                    + "; minted: " + creationsOf(operation.key()));
+                    + "; minted: " + creations);
         }
 
         private boolean mustCount(History.Increment increment, History.Operation read) {
@@ -115,11 +131,10 @@ public final class IncrementsAddUp implements Checker {
 
         /// Nodes delete and purge expired values by themselves, so only events of clients are considered here.
         private boolean mustLive(History.Increment increment, History.Operation read, StoredObject seen) {
-            List<History.Creating> all = creationsOf(read.key());
-            boolean isThere = eventsOf(all, increment).stream().anyMatch(event -> counts(seen, event.dot()));
+            boolean isThere = eventsOf(increment).stream().anyMatch(event -> counts(seen, event.dot()));
             return increment.operation().endedBefore(read)
                     && isUnsuperseded(increment, read, true)
-                    && !mayHaveEnded(increment, isThere ? seen.siblings() : createdOf(read.key()));
+                    && !mayHaveEnded(increment, isThere ? seen.siblings() : created());
         }
 
         /// Whether it was acknowledged, and no event of a try that began before the end of `by` superseded one
@@ -128,14 +143,13 @@ public final class IncrementsAddUp implements Checker {
             if (increment.operation().acknowledged() == null) {
                 return false;
             }
-            List<History.Creating> all = creationsOf(by.key());
-            List<History.Creating> others = all.stream()
+            List<History.Creating> others = creations.stream()
                     .filter(later -> later.tryNanos() < by.endNanos())
                     .filter(later ->
                             !later.operation().equals(increment.operation().write()))
                     .filter(later -> !clientsOnly || history.operationOf(later.operation()) != null)
                     .toList();
-            return eventsOf(all, increment).stream()
+            return eventsOf(increment).stream()
                     .noneMatch(event -> others.stream().anyMatch(later -> supersedes(later, event.dot())));
         }
 
@@ -156,8 +170,8 @@ public final class IncrementsAddUp implements Checker {
             });
         }
 
-        private List<Sibling> createdOf(Key key) {
-            return creationsOf(key).stream()
+        private List<Sibling> created() {
+            return creations.stream()
                     .flatMap(creating -> creating.object().siblings().stream()
                             .filter(sibling -> sibling.dot().equals(creating.dot())))
                     .toList();
@@ -165,15 +179,14 @@ public final class IncrementsAddUp implements Checker {
 
         private boolean mustNotCount(History.Increment increment, StoredObject seen) {
             Key key = increment.operation().key();
-            List<History.Creating> all = creationsOf(key);
-            return eventsOf(all, increment).stream()
-                    .allMatch(event -> all.stream()
+            return eventsOf(increment).stream()
+                    .allMatch(event -> creations.stream()
                             .filter(later -> seen.context().covers(later.dot()) && !history.isLost(key, later.dot()))
                             .anyMatch(later -> supersedes(later, event.dot())));
         }
 
-        private static List<History.Creating> eventsOf(List<History.Creating> all, History.Increment increment) {
-            return all.stream()
+        private List<History.Creating> eventsOf(History.Increment increment) {
+            return creations.stream()
                     .filter(creating ->
                             creating.operation().equals(increment.operation().write()))
                     .toList();

@@ -5,6 +5,7 @@ import io.murmur.machine.Key;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;
+import java.util.List;
 
 /// At every moment, a replica that counts an event as applied holds the event or one that superseded it, unless
 /// the event is lost on all nodes. Purges and sessions depend on that.
@@ -12,23 +13,30 @@ public final class ClocksTellTheTruth implements Checker {
 
     @Override
     public void check(History history) {
+        List<Fact.DeclaredLost> losses = history.all(Fact.DeclaredLost.class);
         for (Fact.Knew knew : history.all(Fact.Knew.class)) {
             for (History.Creating creating : history.creationsIn(knew.partition())) {
-                Key key = creating.key();
-                VersionVector context = knew.contexts().getOrDefault(key, VersionVector.EMPTY);
                 if (knew.clock().covers(creating.dot())
-                        && !context.covers(creating.dot())
                         && !knew.nowhere().contains(creating.dot())
-                        && !isAfterLoss(history, creating)) {
-                    history.violate(knew.replica() + " counted " + creating.dot() + " of " + key
-                            + " as applied and knew " + context);
+                        && !isAfterLoss(losses, creating)) {
+                    checkHeld(history, knew, creating);
                 }
             }
         }
     }
 
-    private static boolean isAfterLoss(History history, History.Creating creating) {
-        return history.all(Fact.DeclaredLost.class).stream()
+    private static void checkHeld(History history, Fact.Knew knew, History.Creating creating) {
+        Key key = creating.key();
+        VersionVector context = knew.contexts().getOrDefault(key, VersionVector.EMPTY);
+        history.judged("ClocksTellTheTruth");
+        if (!context.covers(creating.dot())) {
+            history.violate(
+                    knew.replica() + " counted " + creating.dot() + " of " + key + " as applied and knew " + context);
+        }
+    }
+
+    private static boolean isAfterLoss(List<Fact.DeclaredLost> losses, History.Creating creating) {
+        return losses.stream()
                 .anyMatch(lost ->
                         lost.node().equals(creating.dot().actor().node()) && creating.tryNanos() >= lost.nanos());
     }

@@ -10,6 +10,9 @@ public final class CountersAreAccountedFor implements Checker {
     @Override
     public void check(History history) {
         for (Fact.OwnCounters own : history.all(Fact.OwnCounters.class)) {
+            if (own.last() > 0) {
+                history.judged("CountersAreAccountedFor");
+            }
             if (!own.known().isContiguous() || own.known().max() < own.last()) {
                 history.violate("counters of " + own.self() + " in partition " + own.partition()
                         + " are neither applied nor void: " + own.known() + " of " + own.last());

@@ -11,6 +11,9 @@ public final class CountsFitRows implements Checker {
     @Override
     public void check(History history) {
         for (Fact.OwnCount own : history.all(Fact.OwnCount.class)) {
+            if (own.counted() > 0 || own.rows() > 0) {
+                history.judged("CountsFitRows");
+            }
             if (own.counted() != own.rows()) {
                 history.violate(own.node() + " counts " + own.counted() + " living keys in partition " + own.partition()
                         + " but has " + own.rows() + " rows of such");

@@ -12,6 +12,11 @@ public final class DeletesAreForgotten implements Checker {
     @Override
     public void check(History history) {
         for (Fact.Held held : history.all(Fact.Held.class)) {
+            boolean wasPurged =
+                    held.bytes() == null && !history.creationsOf(held.key()).isEmpty();
+            if (wasPurged || held.isDead()) {
+                history.judged("DeletesAreForgotten");
+            }
             if (held.isDead()) {
                 history.violate(
                         held.replica() + " still keeps the deleted " + held.key() + ", which knows " + held.known());

@@ -16,6 +16,9 @@ public final class ReplicasAreEqual implements Checker {
         Map<Key, Fact.Row> first = new TreeMap<>();
         for (Fact.Row row : history.all(Fact.Row.class)) {
             Fact.Row other = first.putIfAbsent(row.key(), row);
+            if (other != null) {
+                history.judged("ReplicasAreEqual");
+            }
             if (other != null && !Objects.equals(other.bytes(), row.bytes())) {
                 history.violate("replicas of " + row.key() + " differ after a read of all: " + other.replica() + " and "
                         + row.replica());

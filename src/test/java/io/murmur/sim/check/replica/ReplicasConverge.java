@@ -18,6 +18,9 @@ public final class ReplicasConverge implements Checker {
         Map<Key, Fact.Held> first = new TreeMap<>();
         for (Fact.Held held : history.all(Fact.Held.class)) {
             Fact.Held other = first.putIfAbsent(held.key(), held);
+            if (other != null) {
+                history.judged("ReplicasConverge.rows");
+            }
             if (other != null && !Objects.equals(other.bytes(), held.bytes())) {
                 history.violate("replicas of " + held.key() + " did not converge: " + other.replica() + " knows "
                         + other.known() + ", " + held.replica() + " knows " + held.known());
@@ -26,6 +29,9 @@ public final class ReplicasConverge implements Checker {
         Map<Integer, Fact.Applied> clocks = new TreeMap<>();
         for (Fact.Applied applied : history.all(Fact.Applied.class)) {
             Fact.Applied other = clocks.putIfAbsent(applied.partition(), applied);
+            if (other != null) {
+                history.judged("ReplicasConverge.clocks");
+            }
             if (other != null && !other.clock().equals(applied.clock())) {
                 PartitionClock missing = other.clock().minus(applied.clock());
                 missing.addAll(applied.clock().minus(other.clock()));

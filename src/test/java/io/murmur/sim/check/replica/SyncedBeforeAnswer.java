@@ -30,6 +30,9 @@ public final class SyncedBeforeAnswer implements Checker {
         long holders = disks.known().stream()
                 .filter(known -> !events.isEmpty() && events.stream().allMatch(event -> known.covers(event.dot())))
                 .count();
+        if (disks.lost() < disks.writeQuorum()) {
+            history.judged("SyncedBeforeAnswer");
+        }
         // The former content of a lost data directory cannot be checked any more.
         if (holders + disks.lost() < disks.writeQuorum()) {
             history.violate("answered too early: " + disks.write() + " is on " + holders + " disks");

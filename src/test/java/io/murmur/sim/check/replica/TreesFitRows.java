@@ -11,6 +11,7 @@ public final class TreesFitRows implements Checker {
     @Override
     public void check(History history) {
         for (Fact.Applied applied : history.all(Fact.Applied.class)) {
+            history.judged("TreesFitRows");
             if (!applied.treeFits()) {
                 history.violate("the tree of partition " + applied.partition() + " on " + applied.replica()
                         + " is not that of its rows");

@@ -1,0 +1,21 @@
+package io.murmur.sim.check;
+
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.sim.Fact;
+import io.murmur.sim.History;
+
+/// Availability after all faults and moves have ended: every read and plain write succeeds if its node reaches a
+/// quorum, also while another node is down.
+public final class QuorumsAreServedAfterFaults implements Checker {
+
+    @Override
+    public void check(History history) {
+        for (Fact.Probe probe : history.all(Fact.Probe.class)) {
+            history.judged(
+                    probe.isNodeDown() ? "QuorumsAreServedAfterFaults.oneDown" : "QuorumsAreServedAfterFaults.allUp");
+            if (!(probe.outcome() instanceof Outcome.Read || probe.outcome() instanceof Outcome.Written)) {
+                history.violate("not served after the faults, though a quorum was reachable: " + probe);
+            }
+        }
+    }
+}
