@@ -423,8 +423,8 @@ public final class RaftReplica {
     /// All rows as of a committed entry were fetched from the leader, and are on disk.
     public void installSnapshot(long index, long indexTerm, RaftStep step) {
         boolean hasMore = state.isMember() && entries.has(index) && entries.termAt(index) == indexTerm;
-
-        if (!hasMore && (index > entries.baseIndex() || !state.isMember())) {
+        boolean replacesLog = !hasMore && (index > entries.baseIndex() || !state.isMember());
+        if (replacesLog) {
             write(
                     new RaftRecord.SnapshotInstalled(
                             index, indexTerm, membership().suspensions()),
@@ -434,7 +434,8 @@ public final class RaftReplica {
         commitIndex = Math.max(commitIndex, index);
         if (role instanceof Role.Follower following) {
             following.isLeftBehind = false;
-            following.matched = Math.max(following.matched, index);
+            // During a recovery a snapshot may end before the checkpoint that this replica had.
+            following.matched = replacesLog ? index : Math.max(following.matched, index);
             following.owesAnswer = true;
         }
     }

@@ -11,6 +11,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /// Elections after an operator has declared disks lost.
@@ -60,6 +61,27 @@ final class RaftRecoveryTest {
         left.restart();
         left.raft.recovered(Set.of(left.node));
         assertTrue(isElected(all, 0));
+    }
+
+    /// The backup of the follower has a later checkpoint than that of the leader, whose snapshot replaces it.
+    @Test
+    void aSnapshotThatEndsBeforeTheOldCheckpointCommitsNothingBeyondIt() {
+        TestReplica step = TestReplica.ofOneLog(2, Safeguards.ALL).getLast();
+        NodeId leader = new NodeId(1);
+        RaftReplica restored = new RaftReplica(
+                step.node,
+                Replicas.first(List.of(leader, step.node)),
+                LogState.behindCheckpoint(
+                        new RaftRecord.Ballot(1, null), 5, 1, new Membership(false, 1, 0), Safeguards.ALL),
+                new RaftSettings(50, 100, 1 << 20, 100, 1 << 10, Safeguards.ALL),
+                new SplittableRandom(1));
+        restored.receive(leader, new RaftMessage.Append(2, 5, 1, List.of(), 4, 0, 0), step);
+        restored.installSnapshot(4, 1, step);
+
+        restored.receive(leader, new RaftMessage.Append(2, 4, 1, List.of(), 6, 0, 0), step);
+
+        assertEquals(4, restored.lastIndex());
+        assertEquals(4, restored.commitIndex());
     }
 
     @Test
