@@ -57,9 +57,14 @@
     <argLine/>
     <!-- What every JVM that runs Murmur's code is given: RocksDB loads a native library, Pekko uses Unsafe. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
-    <!-- Fewer page faults where Linux grants large pages, and less work for the second compiler. -->
-    <jvm.quick>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:InlineSmallCode=1000
-      -XX:MaxInlineLevel=9</jvm.quick>
+    <!-- For the unit tests: fewer page faults where Linux grants large pages, and less work for the optimising compiler
+         (C2). The simulations need C2, but with its defaults it spends more time than it saves on most methods. So it
+         waits for twenty times as many calls, inlines less, and does not unroll loops. -->
+    <jvm.quick>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+      -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000
+      -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000
+      -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100
+      -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5</jvm.quick>
     <!-- What the formatter and the checks on syntax trees need to see of javac. -->
     <javac.exports>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
