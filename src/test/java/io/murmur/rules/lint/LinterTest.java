@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,7 @@ final class LinterTest {
             List.of("api", "code", "comp", "file", "main", "model", "parser", "processing", "tree", "util");
 
     private static final Path PROGRAM = Path.of("src", "main", "java");
+    private static final Path CHECKS_OFF = Path.of("src", "test", "resources", "linter-checks-off.txt");
 
     @TempDir
     private Path folder;
@@ -129,7 +131,7 @@ final class LinterTest {
     }
 
     /// The compiler with its checks, stopping before it writes classes.
-    private List<String> linter(String option) {
+    private List<String> linter(String option) throws IOException {
         String classPath = System.getProperty("java.class.path");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
@@ -151,7 +153,7 @@ final class LinterTest {
                 "-Xmaxwarns",
                 "1000",
                 "-Xplugin:SealedSwitch",
-                "-Xplugin:ErrorProne " + option + " -XepOpt:NullAway:OnlyNullMarked=true"));
+                "-Xplugin:ErrorProne " + option + checksOff() + " -XepOpt:NullAway:OnlyNullMarked=true"));
         for (String name : EXPORTED) {
             String module = "jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED";
             command.add("-J--add-opens=" + module);
@@ -159,5 +161,14 @@ final class LinterTest {
             command.add("--add-exports=" + module);
         }
         return command;
+    }
+
+    /// The options that switch off the checks for libraries that Murmur does not use.
+    private static String checksOff() throws IOException {
+        return Files.readAllLines(CHECKS_OFF).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .flatMap(Pattern.compile(" +")::splitAsStream)
+                .map(check -> " -Xep:" + check + ":OFF")
+                .collect(Collectors.joining());
     }
 }
