@@ -92,8 +92,10 @@ public final class Log implements AutoCloseable {
         return open(new LogFolder(folder), settings, log, known, reader, listener);
     }
 
+    /// The same on any disk.
+    ///
     /// @param log the number of the log if it is new, by which it knows its own files
-    static Log open(LogDisk disk, LogSettings settings, long log, long known, Reader reader, Listener listener)
+    public static Log open(LogDisk disk, LogSettings settings, long log, long known, Reader reader, Listener listener)
             throws IOException {
         LogFailure failure = new LogFailure(listener, settings.safeguards());
         LogOpener opener = new LogOpener(disk, settings, failure, log, known);
@@ -112,7 +114,7 @@ public final class Log implements AutoCloseable {
 
     /// How long a record may be: it must fit into a segment.
     public int recordBytesMax() {
-        return (int) Math.min(Integer.MAX_VALUE - 8L, ((long) settings.sectors() - Sector.PAGE) * Sector.ROOM);
+        return settings.recordBytesMax();
     }
 
     /// Whether the next record surely has a place, however long it is. While this is false, refuse what can be

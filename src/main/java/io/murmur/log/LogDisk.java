@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /// The folder of a log. Tests replace it by one whose power can be cut.
-interface LogDisk {
+public interface LogDisk {
 
     List<String> names() throws IOException;
 

@@ -33,6 +33,11 @@ public record LogSettings(
         Invariant.check(segmentsAhead >= 1, "at least one segment is kept ready");
     }
 
+    /// How long a record may be: it must fit into a segment.
+    public int recordBytesMax() {
+        return (int) Math.min(Integer.MAX_VALUE - 8L, ((long) sectors() - Sector.PAGE) * Sector.ROOM);
+    }
+
     int sectors() {
         return (int) (segmentBytes / Sector.BYTES);
     }

@@ -2,7 +2,7 @@ package io.murmur.metrics;
 
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.trace.Span;
-import io.murmur.server.redis.raft.CommandMeter;
+import io.murmur.server.redis.group.CommandMeter;
 import java.util.List;
 
 /// Measures commands on keys of `raft` namespaces like operations on others: those that only read as `get`, all

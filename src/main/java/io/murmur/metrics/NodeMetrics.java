@@ -14,7 +14,7 @@ import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
-import io.murmur.shard.RaftStatistics;
+import io.murmur.shard.raft.RaftStatistics;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rows.RowScrub;
 import io.murmur.wire.DropReason;

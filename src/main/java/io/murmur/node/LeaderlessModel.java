@@ -109,7 +109,7 @@ final class LeaderlessModel implements ReplicationModel {
 
     @Override
     public boolean stores(Namespace namespace) {
-        return !namespace.isLed();
+        return namespace.isLeaderless();
     }
 
     @Override
@@ -238,7 +238,7 @@ final class LeaderlessModel implements ReplicationModel {
 
     static Set<Integer> partitionsShort(ClusterState state, Namespaces namespaces) {
         int needed = namespaces.all().stream()
-                .filter(namespace -> !namespace.isLed())
+                .filter(namespace -> namespace.isLeaderless())
                 .mapToInt(Namespace::writeQuorum)
                 .max()
                 .orElse(0);

@@ -1,6 +1,7 @@
 package io.murmur.node;
 
 import io.murmur.bytes.SlotHash;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
@@ -40,11 +41,11 @@ public record RaftContext(
     }
 
     @Override
-    public Surroundings surroundingsOf(int partition) {
+    public Surroundings surroundingsOf(GroupId group) {
         return new Surroundings() {
             @Override
             public boolean holds(Key key) {
-                return plan.get().partitionOf(key) == partition && !plan.get().isReserved(key);
+                return group.equals(plan.get().groupOf(key)) && !plan.get().isReserved(key);
             }
 
             @Override
@@ -59,7 +60,7 @@ public record RaftContext(
 
             @Override
             public boolean holdsAllWith(Key prefix) {
-                return holds(prefix) && (plan.get().isTogether(partition) || SlotHash.hasTag(prefix.bytes()));
+                return holds(prefix) && (plan.get().isTogether(group) || SlotHash.hasTag(prefix.bytes()));
             }
 
             @Override

@@ -2,9 +2,11 @@ package io.murmur.node;
 
 import io.murmur.access.Users;
 import io.murmur.actor.Outbox;
+import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
 import io.murmur.consensus.group.CallerSettings;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.leaderless.audit.AuditRefused;
@@ -25,16 +27,22 @@ import io.murmur.server.redis.statistics.LookupCommands;
 import io.murmur.shard.Audits;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
+import io.murmur.shard.GroupProtocol;
 import io.murmur.shard.NodeDisk;
-import io.murmur.shard.RaftNames;
-import io.murmur.shard.RaftStatistics;
 import io.murmur.shard.Shard;
+import io.murmur.shard.ShardDirectory;
 import io.murmur.shard.ShardLinks;
+import io.murmur.shard.ShardLoop;
 import io.murmur.shard.ShardSettings;
 import io.murmur.shard.ShardStatistics;
 import io.murmur.shard.ShardSupplies;
+import io.murmur.shard.ShardView;
+import io.murmur.shard.raft.RaftNames;
+import io.murmur.shard.raft.RaftProtocol;
+import io.murmur.shard.raft.RaftStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.DurableFile;
+import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
 import java.io.IOException;
@@ -96,7 +104,7 @@ final class RaftGroups implements AutoCloseable {
     private final LinkThread thread;
     private final ScheduledExecutorService loop;
     private final ExecutorService background = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("murmur-settler").daemon(true).factory());
+            Thread.ofPlatform().name("murmur-checkpointer").daemon(true).factory());
     private final ExecutorService files = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("murmur-log-files").daemon(true).factory());
     private final ExecutorService readers = Executors.newFixedThreadPool(
@@ -162,12 +170,12 @@ final class RaftGroups implements AutoCloseable {
     Set<Integer> caughtUp(Map<Integer, Long> homes) {
         Shard opened = shard;
         Set<Integer> done = new TreeSet<>(homes.keySet());
-        List<Integer> open = new ArrayList<>();
+        List<GroupId> open = new ArrayList<>();
         homes.forEach((home, epoch) -> {
-            for (int partition : plan.at(home)) {
-                if (opened == null || !opened.hasCaughtUp(partition, epoch)) {
+            for (GroupId group : plan.at(home)) {
+                if (opened == null || !opened.hasCaughtUp(group, epoch)) {
                     done.remove(home);
-                    open.add(partition);
+                    open.add(group);
                 }
             }
         });
@@ -185,9 +193,13 @@ final class RaftGroups implements AutoCloseable {
         NodeDisk disk =
                 new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
         CommandTable table = Users.readCommands();
+        ShardDirectory directory = new ShardDirectory(folder);
+        figures.logIsIn(directory.log());
+        StorageCounters commits = data.counters();
         ShardSupplies supplies = new ShardSupplies(
                 data.identity().node(),
                 plan.replicas(),
+                this::protocolsOf,
                 disk,
                 linksOf(around),
                 commands,
@@ -200,15 +212,19 @@ final class RaftGroups implements AutoCloseable {
                         around.mayTurnTimeBack(),
                         new LookupCommands(table),
                         around.keys()),
-                loop,
+                ShardLoop.of(loop),
                 background,
                 readers,
                 around.wallMillis(),
+                (groups, bytes, nanos) -> {
+                    figures.synced(nanos);
+                    commits.committed(groups, bytes, true, nanos);
+                },
                 around.fatal(),
                 around.rolledBack());
         Shard opened;
         try {
-            opened = new Shard(folder, settingsOf(settings, data), supplies);
+            opened = new Shard(directory, settingsOf(settings, data), supplies);
         } catch (IOException damaged) {
             throw new IOException(
                     damaged.getMessage() + ". If a majority of the other nodes is whole, move " + folder
@@ -218,9 +234,6 @@ final class RaftGroups implements AutoCloseable {
         if (isFirstStart) {
             mark.write(new byte[] {FORMAT});
         }
-        RaftNames names = new RaftNames(
-                group -> plan.namespaceOf(group).name(), node -> nodeNames.getOrDefault(node, node.toString()));
-        loop.execute(() -> opened.reportTo(figures, data.counters(), names));
         RowScrub reading = new RowScrub(settings.scrub());
         loop.execute(() -> opened.watchDisk(
                 reading,
@@ -236,6 +249,17 @@ final class RaftGroups implements AutoCloseable {
         loop.execute(() -> commands.open(opened::call));
     }
 
+    /// The protocols that the shard runs. Each says which groups are its own.
+    private List<GroupProtocol> protocolsOf(ShardView view) {
+        RaftNames names = new RaftNames(
+                group -> plan.namespaceOf(group).name(), node -> nodeNames.getOrDefault(node, node.toString()));
+        Predicate<GroupId> isRaft = group -> switch (plan.namespaceOf(group).kind()) {
+            case NamespaceKind.Raft _ -> true;
+            case NamespaceKind.Leaderless _ -> false;
+        };
+        return List.of(new RaftProtocol(view, isRaft, figures, names));
+    }
+
     private static boolean isWrite(@Nullable CommandFacts facts) {
         return facts != null && (facts.flags().contains("write") || MAY_WRITE.contains(facts.name()));
     }
@@ -249,7 +273,7 @@ final class RaftGroups implements AutoCloseable {
                         UNANSWERED_MAX,
                         Runtime.getRuntime().maxMemory()
                                 / LAG_PART
-                                / Math.max(1, plan.members().size()),
+                                / Math.max(1, plan.replicas().size()),
                         Safeguards.ALL),
                 new CallerSettings(
                         PAUSE_MILLIS, PATIENCE_MILLIS, settings.commands().millis(), Safeguards.ALL),
@@ -345,13 +369,13 @@ final class RaftGroups implements AutoCloseable {
     }
 
     /// See [Audits#compare].
-    CompletionStage<List<ComparedReplicas>> compare(List<Integer> partitions, boolean reads, long ticket) {
+    CompletionStage<List<ComparedReplicas>> compare(List<GroupId> partitions, boolean reads, long ticket) {
         return look((audits, done) -> audits.compare(partitions, reads, ticket, done));
     }
 
     /// See [Audits#explain].
-    CompletionStage<ShownKey> explain(int partition, Key key) {
-        return this.<ShownKey>look((audits, done) -> audits.explain(partition, key, done))
+    CompletionStage<ShownKey> explain(GroupId group, Key key) {
+        return this.<ShownKey>look((audits, done) -> audits.explain(group, key, done))
                 .thenApply(List::getFirst);
     }
 

@@ -3,8 +3,10 @@ package io.murmur.node;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.ring.ClusterState;
-import io.murmur.consensus.raft.Replicas;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Key;
@@ -17,7 +19,7 @@ import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.NodeStatus;
-import io.murmur.server.redis.raft.RaftOperations;
+import io.murmur.server.redis.group.GroupListing;
 import io.murmur.shard.CatchUp;
 import io.murmur.shard.GroupPlan;
 import io.murmur.shard.ShardStatistics;
@@ -62,12 +64,15 @@ final class RaftModel implements ReplicationModel {
 
     @Override
     public boolean stores(Namespace namespace) {
-        return namespace.isLed();
+        return switch (namespace.kind()) {
+            case NamespaceKind.Raft _ -> true;
+            case NamespaceKind.Leaderless _ -> false;
+        };
     }
 
     @Override
     public ClientOperations operations(@Nullable ClientOperations others) {
-        return new RaftOperations(Objects.requireNonNull(others), groups::plan, groups.commands());
+        return new GroupListing(Objects.requireNonNull(others), groups::plan, groups.commands());
     }
 
     @Override
@@ -162,12 +167,12 @@ final class RaftModel implements ReplicationModel {
             return CompletableFuture.completedFuture(new NodeView.Audited(AuditReport.EMPTY, List.of(), 0, 0));
         }
         long begunNanos = System.nanoTime();
-        List<Integer> numbers =
+        List<GroupId> numbers =
                 partitions.stream().flatMap(home -> plan.at(home).stream()).toList();
         return groups.compare(numbers, reads, ticket).thenApply(found -> {
             List<NodeView.LedPartition> led = found.stream()
                     .map(one -> new NodeView.LedPartition(
-                            plan.namespaceOf(one.partition()).name(), plan.homeOf(one.partition()), one))
+                            plan.namespaceOf(one.group()).name(), plan.homeOf(one.group()), one))
                     .toList();
             return new NodeView.Audited(AuditReport.EMPTY, led, (System.nanoTime() - begunNanos) / 1e9, 0);
         });
@@ -176,7 +181,7 @@ final class RaftModel implements ReplicationModel {
     @Override
     public CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away) {
         GroupPlan plan = groups.plan();
-        int group = plan.partitionOf(key);
+        GroupId group = Objects.requireNonNull(plan.groupOf(key));
         return groups.explain(group, key).thenApply(shown -> new NodeView.LedKey(plan.homeOf(group), shown));
     }
 
@@ -195,7 +200,7 @@ final class RaftModel implements ReplicationModel {
     private NodeStatus.Keys keysOf(ShardStatistics statistics) {
         long owned = 0;
         long first = 0;
-        for (Map.Entry<Integer, Long> keys : statistics.keys().entrySet()) {
+        for (Map.Entry<GroupId, Long> keys : statistics.keys().entrySet()) {
             owned += keys.getValue();
             first += groups.plan().isPreferredLeader(data.identity().node(), keys.getKey()) ? keys.getValue() : 0;
         }

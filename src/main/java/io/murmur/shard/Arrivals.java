@@ -1,5 +1,6 @@
 package io.murmur.shard;
 
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -18,14 +19,14 @@ final class Arrivals {
     /// A message for a group.
     ///
     /// @param bytes about how much it may add to the log
-    record Addressed(NodeId from, int partition, Message message, long bytes) {
+    record Addressed(NodeId from, GroupId group, Message message, long bytes) {
 
         boolean isCommand() {
             return message instanceof GroupMessage.Submit;
         }
     }
 
-    private record Source(NodeId from, int partition) {}
+    private record Source(NodeId from, GroupId group) {}
 
     private final ArrayDeque<Addressed> arrived = new ArrayDeque<>();
     private final LinkedHashMap<Source, ArrayDeque<Addressed>> setAside = new LinkedHashMap<>();
@@ -45,7 +46,7 @@ final class Arrivals {
             if (!one.isCommand() || (takesCommands && setAside.isEmpty())) {
                 return one;
             }
-            setAside.computeIfAbsent(new Source(one.from(), one.partition()), _ -> new ArrayDeque<>())
+            setAside.computeIfAbsent(new Source(one.from(), one.group()), _ -> new ArrayDeque<>())
                     .add(one);
         }
         if (!takesCommands || setAside.isEmpty()) {

@@ -11,6 +11,7 @@ import io.murmur.machine.NodeId;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Tells what a replica holds to those who compare it with others. Disks are read on another thread.
@@ -18,25 +19,27 @@ final class AuditedReplica {
 
     private static final int PAGE_ROWS = 1_000;
 
-    private final Shard shard;
+    private final ShardFiles files;
+    private final GroupHost host;
     private final RecentRows rows;
-    private final HostedRaftGroup step;
+    private final BooleanSupplier isDamaged;
 
-    AuditedReplica(Shard shard, RecentRows rows, HostedRaftGroup step) {
-        this.shard = shard;
-        this.rows = rows;
-        this.step = step;
+    AuditedReplica(ShardFiles files, GroupHost host, BooleanSupplier isDamaged) {
+        this.files = files;
+        this.host = host;
+        this.rows = host.recentRows();
+        this.isDamaged = isDamaged;
     }
 
     void answer(NodeId from, AskDigests ask) {
         Standing before = standing();
         if (before.condition() != Condition.WHOLE) {
-            step.send(from, new Digests(ask.question(), before, List.of(), null));
+            host.send(from, new Digests(ask.question(), before, List.of(), null));
             return;
         }
         DetachedPage page = rows.detach(ask.after(), PAGE_ROWS);
         AtomicReference<@Nullable Digests> read = new AtomicReference<>();
-        shard.read(
+        files.read(
                 () -> {
                     try {
                         DetachedPage.Content content = page.read();
@@ -51,13 +54,13 @@ final class AuditedReplica {
                 () -> {
                     Digests digests = read.get();
                     if (digests != null) {
-                        step.send(from, digests);
+                        host.send(from, digests);
                     }
                 });
     }
 
     void answer(NodeId from, AskHeld ask) {
-        shard.read(() -> ask.keys().forEach(rows::load), () -> {
+        files.read(() -> ask.keys().forEach(rows::load), () -> {
             Standing standing = standing();
             Held held;
             try {
@@ -67,13 +70,15 @@ final class AuditedReplica {
             } catch (UncheckedIOException damaged) {
                 held = new Held(ask.question(), unreadable(standing), List.of());
             }
-            step.send(from, held);
+            host.send(from, held);
         });
     }
 
     /// [DamageRepair] at other nodes must not count on a replica that may be set aside.
     private Standing standing() {
-        return shard.isDamaged() ? unreadable(step.standing()) : step.standing();
+        return isDamaged.getAsBoolean()
+                ? unreadable(host.group().standing())
+                : host.group().standing();
     }
 
     private static Standing unreadable(Standing standing) {

@@ -5,6 +5,8 @@ import io.murmur.consensus.audit.Inquiry;
 import io.murmur.consensus.audit.KeyInquiry;
 import io.murmur.consensus.audit.ReplicaComparison;
 import io.murmur.consensus.audit.ShownKey;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupMessage.ToAuditor;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -16,7 +18,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,19 +38,20 @@ public final class Audits implements Ticking {
     /// How long a comparison goes on after an unfinished report, if nobody comes back with its ticket.
     private static final int UNCLAIMED_MILLIS = 15_000;
 
-    private final Shard shard;
-    private final SortedMap<Integer, List<NodeId>> members;
-    private final DialogueTable dialogues = new DialogueTable(DialogueTable.askerOf(System.nanoTime(), 0));
+    private final Peers peers;
+    private final Batch batch;
+    private final DialogueTable dialogues;
     private final List<Order<?>> orders = new ArrayList<>();
     /// The comparisons among `orders` that have a ticket.
     private final Map<Ticket, Order<ComparedReplicas>> tickets = new LinkedHashMap<>();
 
-    private record Ticket(long number, List<Integer> partitions, boolean reads) {}
+    private record Ticket(long number, List<GroupId> groups, boolean reads) {}
 
-    /// @param members the replicas of each group
-    Audits(Shard shard, SortedMap<Integer, List<NodeId>> members) {
-        this.shard = shard;
-        this.members = members;
+    /// @param nanos tells the requests of this process from those of earlier ones
+    Audits(Peers peers, Batch batch, long nanos) {
+        this.peers = peers;
+        this.batch = batch;
+        this.dialogues = new DialogueTable(DialogueTable.askerOf(nanos, 0));
     }
 
     /// Makes an inquiry.
@@ -58,58 +60,58 @@ public final class Audits implements Ticking {
     @FunctionalInterface
     private interface Inquiries<R> {
         /// @param earlier the reports of those that have ended
-        Inquiry<R> at(int partition, List<R> earlier);
+        Inquiry<R> at(GroupId group, List<R> earlier);
     }
 
     /// Inquiries at several groups.
     private final class Order<R> {
 
-        private final ArrayDeque<Integer> waiting;
+        private final ArrayDeque<GroupId> waiting;
         private final Inquiries<R> inquiries;
-        private final SortedMap<Integer, Inquiry<R>> running = new TreeMap<>();
+        private final SortedMap<GroupId, Inquiry<R>> running = new TreeMap<>();
         private final List<R> reports = new ArrayList<>();
         private long untilNanos;
         /// Null after a report, until somebody asks for the next one.
         private @Nullable CompletableFuture<List<R>> done;
         private boolean hasTicket;
 
-        private Order(Collection<Integer> partitions, Inquiries<R> inquiries) {
-            this.waiting = new ArrayDeque<>(partitions);
+        private Order(Collection<GroupId> groups, Inquiries<R> inquiries) {
+            this.waiting = new ArrayDeque<>(groups);
             this.inquiries = inquiries;
         }
 
         private void reportTo(CompletableFuture<List<R>> next, int millis) {
             report();
             done = next;
-            untilNanos = shard.now().nanosAfterMillis(millis);
+            untilNanos = peers.now().nanosAfterMillis(millis);
         }
 
-        private static Outputs<Void> to(int partition, Shard shard) {
-            return (node, message, _) -> shard.send(partition, node, message);
+        private Outputs<Void> to(GroupId group) {
+            return (node, message, _) -> batch.send(group, node, (GroupMessage) message);
         }
 
-        private void receive(int partition, NodeId from, ToAuditor answer) {
-            Inquiry<R> asked = running.get(partition);
+        private void receive(GroupId group, NodeId from, ToAuditor answer) {
+            Inquiry<R> asked = running.get(group);
             if (asked != null) {
-                asked.answered(from, answer, shard.now(), to(partition, shard));
+                asked.answered(from, answer, peers.now(), to(group));
             }
         }
 
         private void tick() {
-            running.forEach((partition, inquiry) -> inquiry.tick(shard.now(), to(partition, shard)));
+            running.forEach((group, inquiry) -> inquiry.tick(peers.now(), to(group)));
         }
 
         /// @return whether there is nothing more to do
         private boolean goOn() {
             collect();
             while (running.size() < AT_ONCE && !waiting.isEmpty()) {
-                int partition = waiting.remove();
-                Inquiry<R> next = inquiries.at(partition, reports);
-                running.put(partition, next);
-                next.begin(shard.now(), to(partition, shard));
+                GroupId group = waiting.remove();
+                Inquiry<R> next = inquiries.at(group, reports);
+                running.put(group, next);
+                next.begin(peers.now(), to(group));
                 collect();
             }
-            boolean isLate = shard.now().hasReached(untilNanos);
+            boolean isLate = peers.now().hasReached(untilNanos);
             if (done == null) {
                 return isLate;
             }
@@ -117,7 +119,7 @@ public final class Audits implements Ticking {
                 return false;
             }
             report();
-            untilNanos = shard.now().nanosAfterMillis(UNCLAIMED_MILLIS);
+            untilNanos = peers.now().nanosAfterMillis(UNCLAIMED_MILLIS);
             return running.isEmpty() || !hasTicket;
         }
 
@@ -126,8 +128,7 @@ public final class Audits implements Ticking {
             if (done != null) {
                 List<R> found = new ArrayList<>(reports);
                 running.values().forEach(inquiry -> found.add(inquiry.report()));
-                waiting.forEach(
-                        partition -> found.add(inquiries.at(partition, reports).report()));
+                waiting.forEach(group -> found.add(inquiries.at(group, reports).report()));
                 // Who waits makes a long document of it.
                 done.completeAsync(() -> found);
                 done = null;
@@ -146,22 +147,22 @@ public final class Audits implements Ticking {
     /// @param ticket 0, or a random number: then a comparison that runs out of time goes on, and the same call
     ///     again reports all that it has found since its beginning
     public void compare(
-            List<Integer> partitions, boolean reads, long ticket, CompletableFuture<List<ComparedReplicas>> done) {
-        compare(partitions, reads, ticket, MILLIS_MAX, done);
+            List<GroupId> groups, boolean reads, long ticket, CompletableFuture<List<ComparedReplicas>> done) {
+        compare(groups, reads, ticket, MILLIS_MAX, done);
     }
 
     /// @param millis after which it reports, finished or not
     void compare(
-            List<Integer> partitions,
+            List<GroupId> groups,
             boolean reads,
             long ticket,
             int millis,
             CompletableFuture<List<ComparedReplicas>> done) {
         tickets.values().retainAll(orders);
-        Ticket name = new Ticket(ticket, List.copyOf(partitions), reads);
+        Ticket name = new Ticket(ticket, List.copyOf(groups), reads);
         Order<ComparedReplicas> order = tickets.get(name);
         if (order == null) {
-            order = new Order<>(partitions, (partition, earlier) -> comparison(partition, reads, earlier));
+            order = new Order<>(groups, (group, earlier) -> comparison(group, reads, earlier));
         }
         if (ticket != 0) {
             order.hasTicket = true;
@@ -171,33 +172,34 @@ public final class Audits implements Ticking {
         begin(order, millis, done);
     }
 
-    private ReplicaComparison comparison(int partition, boolean reads, List<ComparedReplicas> earlier) {
-        List<NodeId> replicas = replicasOf(partition);
+    private ReplicaComparison comparison(GroupId group, boolean reads, List<ComparedReplicas> earlier) {
+        List<NodeId> replicas = replicasOf(group);
         Set<NodeId> away = awayOf(replicas);
         // Nobody waits for them again and again.
         earlier.forEach(report -> away.addAll(report.silent()));
-        return new ReplicaComparison(partition, replicas, reads, away, dialogues.open());
+        return new ReplicaComparison(group, replicas, reads, away, dialogues.open());
     }
 
     /// Asks what a key holds at each replica of its group.
-    public void explain(int partition, Key key, CompletableFuture<List<ShownKey>> done) {
-        List<NodeId> replicas = replicasOf(partition);
+    public void explain(GroupId group, Key key, CompletableFuture<List<ShownKey>> done) {
+        List<NodeId> replicas = replicasOf(group);
         begin(
                 new Order<>(
-                        List.of(partition),
-                        (_, _) -> new KeyInquiry(partition, key, replicas, awayOf(replicas), dialogues.open())),
+                        List.of(group),
+                        (_, _) -> new KeyInquiry(group, key, replicas, awayOf(replicas), dialogues.open())),
                 MILLIS_MAX,
                 done);
     }
 
     /// A group may be dropped while it waits for its turn. Then no node answers for it.
-    private List<NodeId> replicasOf(int partition) {
-        return Objects.requireNonNullElseGet(members.get(partition), () -> List.copyOf(shard.nodes()));
+    private List<NodeId> replicasOf(GroupId group) {
+        List<NodeId> voters = peers.votersOf(group);
+        return voters.isEmpty() ? List.copyOf(peers.nodes()) : voters;
     }
 
     private Set<NodeId> awayOf(List<NodeId> replicas) {
         Set<NodeId> away = new TreeSet<>(replicas);
-        away.removeIf(shard::isReachable);
+        away.removeIf(peers::isReachable);
         return away;
     }
 
@@ -211,8 +213,8 @@ public final class Audits implements Ticking {
         }
     }
 
-    void receive(int partition, NodeId from, ToAuditor answer) {
-        orders.forEach(order -> order.receive(partition, from, answer));
+    void receive(GroupId group, NodeId from, ToAuditor answer) {
+        orders.forEach(order -> order.receive(group, from, answer));
         orders.removeIf(Order::goOn);
     }
 

@@ -2,7 +2,9 @@ package io.murmur.shard;
 
 import io.murmur.consensus.group.CallerStep;
 import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Served;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Message;
@@ -14,26 +16,38 @@ import java.util.List;
 /// A group as the clients of this node use it, wherever its replicas are.
 final class CalledGroup implements CallerStep, Ticking {
 
-    /// The nodes of its replicas.
-    List<NodeId> members;
-
-    private final int number;
-    private final Shard shard;
+    private final GroupId group;
     private final GroupCaller caller;
+    private final ShardView view;
+    private final Batch batch;
+    private final ShardSupplies supplies;
+    private List<NodeId> voters;
 
-    CalledGroup(int number, List<NodeId> members, Shard shard, GroupCaller caller) {
-        this.members = members;
-        this.number = number;
-        this.shard = shard;
+    CalledGroup(
+            GroupId group,
+            List<NodeId> voters,
+            GroupCaller caller,
+            ShardView view,
+            Batch batch,
+            ShardSupplies supplies) {
+        this.group = group;
+        this.voters = voters;
         this.caller = caller;
+        this.view = view;
+        this.batch = batch;
+        this.supplies = supplies;
     }
 
-    void call(GroupCaller.Call call, int timeoutMillis) {
+    List<NodeId> voters() {
+        return voters;
+    }
+
+    void call(GroupRequest call, int timeoutMillis) {
         caller.submit(call, timeoutMillis, this);
     }
 
     void follow(List<NodeId> next) {
-        members = next;
+        voters = next;
         caller.follow(next, this);
     }
 
@@ -53,41 +67,41 @@ final class CalledGroup implements CallerStep, Ticking {
 
     @Override
     public Now now() {
-        return shard.now();
+        return view.now();
     }
 
     @Override
     public boolean isReachable(NodeId node) {
-        return shard.isReachable(node);
+        return view.isReachable(node);
     }
 
     @Override
     public boolean isDelayed(NodeId node) {
-        return shard.busy.delays(node);
+        return view.isBusy(node);
     }
 
     @Override
     public void send(NodeId to, Message message) {
-        shard.send(number, to, message);
+        batch.send(group, to, (GroupMessage) message);
     }
 
     @Override
     public void answer(long id, Reply reply, Served served) {
-        shard.clients().answered(id, reply, served);
+        supplies.clients().answered(id, reply, served);
     }
 
     @Override
     public void giveUp(long id, boolean mayHaveRun) {
-        shard.clients().gaveUp(id, mayHaveRun);
+        supplies.clients().gaveUp(id, mayHaveRun);
     }
 
     @Override
     public boolean isAwaited(long id) {
-        return shard.clients().isAwaited(id);
+        return supplies.clients().isAwaited(id);
     }
 
     @Override
     public void deliver(Notice notice) {
-        shard.context().deliver(notice);
+        supplies.context().deliver(notice);
     }
 }

@@ -1,150 +1,159 @@
 package io.murmur.shard;
 
 import io.murmur.log.Log;
+import io.murmur.machine.Safeguard;
 import io.murmur.storage.Room;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
-/// Writes what has changed to RocksDB, in the background. When that has brought it to the disk, the log forgets it.
-/// For the thread of the shard.
+/// Writes changed rows to RocksDB in the background, each group's together with the state of its protocol. When a flush
+/// has brought them to the disk, it releases the log records before them. For the thread of the shard.
 final class Checkpointer {
 
-    /// After which changed rows are brought to the disk, however few they are: a start replays the log behind them.
+    /// Rows are flushed after this time, however few they are, since a start replays the log behind them.
     private static final int FLUSH_MILLIS = 60_000;
 
-    private final Shard shard;
+    /// A checkpoint begins after this much of the log. Rows that stay in memory for longer outlive collections of
+    /// young objects, and fill the heap.
+    private static final long LOGGED_BYTES_MAX = 1 << 20;
+
+    private final ShardThread thread;
+    private final ShardFiles files;
+    private final Batch batch;
+    private final ShardFiles.Owner owner;
+    private final Executor background;
     private final StoredRows stored;
     private final Log log;
-    private final Collection<HostedRaftGroup> partitions;
-    private final long bytesMax;
-    private final Executor background;
-    private boolean isCheckpointing;
+    private final long dirtyBytesMax;
+    private boolean isRunning;
     private boolean isUnflushed;
-    /// About how much has changed that is in no rows on disk, and so in memory.
-    private long bytes;
+
+    /// About how much has changed in memory only.
+    private long dirtyBytes;
+
+    private long loggedBytes;
     private long flushNanos;
+
     /// The last record of the log at the previous flush.
     private long flushedRecord;
 
-    /// @param bytesMax with so much the changes are written at once; with twice as much nothing more is taken
-    Checkpointer(
-            Shard shard,
-            StoredRows stored,
-            Log log,
-            Collection<HostedRaftGroup> partitions,
-            long bytesMax,
-            Executor background) {
-        this.shard = shard;
-        this.stored = stored;
-        this.log = log;
-        this.partitions = partitions;
-        this.bytesMax = bytesMax;
+    Checkpointer(ShardThread thread, ShardFiles files, Batch batch, ShardFiles.Owner owner, Executor background) {
+        this.thread = thread;
+        this.files = files;
+        this.batch = batch;
+        this.owner = owner;
         this.background = background;
-        this.flushNanos = shard.now().nanosAfterMillis(FLUSH_MILLIS);
+        this.stored = files.stored();
+        this.log = files.log();
+        this.dirtyBytesMax = files.settings().dirtyBytesMax();
+        this.flushNanos = thread.now().nanosAfterMillis(FLUSH_MILLIS);
     }
 
-    /// Rows of about this length are about to change.
-    void add(long changed) {
-        bytes += changed;
+    /// Rows of about this size are about to change.
+    void noteChanged(long bytes) {
+        dirtyBytes += bytes;
     }
 
-    /// Whether changes arrive faster than the disk takes them, and the memory has an end.
+    /// The same for a record of the log.
+    void noteLogged(long bytes) {
+        noteChanged(bytes);
+        loggedBytes += bytes;
+    }
+
+    /// Whether changes arrive faster than the disk takes them, so that the shard must wait.
     boolean isFull() {
-        return isCheckpointing && bytes > 2 * bytesMax;
+        return isRunning && dirtyBytes > 2 * dirtyBytesMax;
     }
 
-    void settleIfMuch() {
-        if (bytes > bytesMax) {
-            settle();
+    void beginIfMuch() {
+        if (loggedBytes > LOGGED_BYTES_MAX) {
+            loggedBytes = 0;
+            begin();
+        } else if (dirtyBytes > dirtyBytesMax) {
+            begin();
         }
     }
 
-    void settle() {
-        List<HostedRaftGroup> some =
-                partitions.stream().filter(HostedRaftGroup::needsCheckpoint).toList();
-        // What is not in the log yet has its time with the next call, unless the log waits for this one to have room.
-        boolean isEarly = !shard.isRecordEmpty() && log.hasRoom();
-        if (isCheckpointing || isEarly || !shard.uses(stored) || (some.isEmpty() && !isUnflushed)) {
+    /// Begins a checkpoint, if one is needed and possible.
+    void begin() {
+        // Changes that are not in the log yet wait for the next call, unless the log needs this one to get room.
+        boolean isEarly = batch.hasRecord() && log.hasRoom();
+        if (isRunning || isEarly || !files.uses(stored)) {
             return;
         }
-        Room room = shard.room();
-        // Where room is short, the log must use its files again instead of growing.
-        boolean isFlushDue = some.stream().anyMatch(HostedRaftGroup::hasSnapshot)
-                || shard.now().hasReached(flushNanos)
+        List<GroupHost> some =
+                owner.hosted().stream().filter(GroupHost::needsCheckpoint).toList();
+        if (some.isEmpty() && !isUnflushed) {
+            return;
+        }
+        Room room = files.room();
+        // When room is short, the log must reuse its files instead of growing.
+        boolean isFlushDue = some.stream().anyMatch(one -> one.group().needsFlush())
+                || thread.now().hasReached(flushNanos)
                 || room != Room.ENOUGH
                 || log.shortage() != null;
-        // A flush that runs out of room would end the node.
-        if (room == Room.NONE || (some.isEmpty() && !isFlushDue)) {
-            return;
+        // A flush that runs out of room would stop the node.
+        if (room != Room.NONE && (!some.isEmpty() || isFlushDue)) {
+            write(some, isFlushDue);
         }
-        isCheckpointing = true;
-        long writtenBytes = bytes;
-        long last = log.last();
+    }
 
+    private void write(List<GroupHost> some, boolean isFlushDue) {
+        isRunning = true;
+        long bytes = dirtyBytes;
+        long last = log.last();
         List<StoredRows.Changes> changes = new ArrayList<>();
         some.forEach(one -> changes.add(one.beginCheckpoint()));
         background.execute(() -> {
-            boolean isFlushed;
-            IOException failure = null;
             try {
                 stored.write(changes, last);
-                isFlushed = isFlushDue || stored.isFull();
+                boolean isFlushed = isFlushDue || stored.isFull();
                 if (isFlushed) {
                     stored.flush();
                 }
+                end(() -> written(some, bytes, last, isFlushed));
             } catch (IOException failed) {
-                isFlushed = false;
-                failure = failed;
+                end(() -> thread.interrupted(String.valueOf(failed.getMessage()), failed));
             }
-            Settled done = new Settled(some, last, writtenBytes, isFlushed, failure);
-            shard.runLater(() -> settled(done));
         });
     }
 
-    /// @param last the last record of the log before
-    /// @param bytes how much of the log they have replaced in memory
-    private record Settled(
-            List<HostedRaftGroup> partitions,
-            long last,
-            long bytes,
-            boolean isFlushed,
-            @Nullable IOException failure) {}
+    private void end(Runnable then) {
+        thread.runLater(() -> {
+            isRunning = false;
+            if (files.uses(stored)) {
+                then.run();
+            }
+        });
+    }
 
-    private void settled(Settled done) {
-        isCheckpointing = false;
-        if (!shard.uses(stored)) {
-            return;
-        }
-        if (done.failure() != null) {
-            shard.interrupted(String.valueOf(done.failure().getMessage()), done.failure());
-            return;
-        }
-        isUnflushed = !done.isFlushed();
-        bytes -= done.bytes();
-        done.partitions().forEach(one -> shard.touch(one).endCheckpoint());
-        if (done.isFlushed()) {
-            flushNanos = shard.now().nanosAfterMillis(FLUSH_MILLIS);
-            release(done.last());
+    /// @param last the last record of the log when the checkpoint began
+    private void written(List<GroupHost> some, long bytes, long last, boolean isFlushed) {
+        isUnflushed = !isFlushed;
+        dirtyBytes -= bytes;
+        some.forEach(GroupHost::endCheckpoint);
+        if (isFlushed) {
+            flushNanos = thread.now().nanosAfterMillis(FLUSH_MILLIS);
+            release(last);
         }
     }
 
-    /// Releases the records up to `last`, except those with entries that are in no checkpoint.
+    /// Releases the records up to `last`, except those that a group still needs.
     ///
-    /// A group that has no leader or no majority cannot settle its last entries. It would keep the log of all other
-    /// groups for as long, so its entries are moved to the end of the log.
+    /// A group without a leader or a majority cannot commit its last entries. It would keep the log of all other
+    /// groups for as long, so its entries are written again at the end of the log.
     private void release(long last) {
         long needed = last + 1;
         long stale = Math.min(flushedRecord + 1, log.firstOfSegment());
-        for (HostedRaftGroup one : partitions) {
-            long first = one.neededFrom(last);
+        boolean rewrites = files.settings().safeguards().has(Safeguard.RELEASE_IDLE_LOG);
+        for (GroupHost one : owner.hosted()) {
+            long first = one.group().neededFrom(last);
             needed = Math.min(needed, first);
-            if (first < stale && shard.mayRepeatEntries()) {
-                shard.touch(one).repeatEntries(log.last() + 1, log.recordBytesMax() / 2);
+            if (first < stale && rewrites && files.mayWrite()) {
+                one.touch().rewrite(log.recordBytesMax() / 2);
             }
         }
         flushedRecord = last;

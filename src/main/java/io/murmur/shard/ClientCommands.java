@@ -1,6 +1,7 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Served;
 import io.murmur.machine.LookupTable;
 import io.murmur.resp.Reply;
@@ -42,7 +43,7 @@ public final class ClientCommands implements ShardClients {
     /// Sends a command to the leader of its group.
     @FunctionalInterface
     public interface Sender {
-        void call(int partition, GroupCaller.Call call, int timeoutMillis);
+        void call(GroupId group, GroupRequest call, int timeoutMillis);
     }
 
     /// How much may be under way.
@@ -58,7 +59,7 @@ public final class ClientCommands implements ShardClients {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private record Arrived(
-            int partition, GroupCaller.Call call, long weight, int timeoutMillis, long untilNanos, Receiver receiver) {}
+            GroupId group, GroupRequest call, long weight, int timeoutMillis, long untilNanos, Receiver receiver) {}
 
     private record Waiting(Receiver receiver, long weight) {}
 
@@ -91,7 +92,7 @@ public final class ClientCommands implements ShardClients {
     ///
     /// @param call its id does not matter
     /// @param timeoutMillis how long it may wait in line, and then for an answer
-    public void submit(int partition, GroupCaller.Call call, int timeoutMillis, Receiver receiver) {
+    public void submit(GroupId group, GroupRequest call, int timeoutMillis, Receiver receiver) {
         if (inFlight.incrementAndGet() > limits.commands()) {
             inFlight.decrementAndGet();
             receiver.overloaded();
@@ -103,7 +104,7 @@ public final class ClientCommands implements ShardClients {
             weight += call.mayBlock() ? 0 : command.weight();
         }
         arrived.add(new Arrived(
-                partition, call, weight, timeoutMillis, System.nanoTime() + timeoutMillis * NANOS_PER_MILLI, receiver));
+                group, call, weight, timeoutMillis, System.nanoTime() + timeoutMillis * NANOS_PER_MILLI, receiver));
         wake();
     }
 
@@ -161,7 +162,7 @@ public final class ClientCommands implements ShardClients {
         } else {
             bytes += one.weight();
             waiting.put(++lastId, new Waiting(one.receiver(), one.weight()));
-            opened.call(one.partition(), one.call().numbered(lastId), one.timeoutMillis());
+            opened.call(one.group(), one.call().numbered(lastId), one.timeoutMillis());
         }
     }
 

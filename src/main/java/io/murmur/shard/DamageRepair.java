@@ -1,17 +1,16 @@
 package io.murmur.shard;
 
 import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.dialogue.Quorums;
 import io.murmur.storage.rows.RowFiles;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,29 +28,35 @@ final class DamageRepair {
     private static final int PAUSE_MILLIS = 500;
     private static final int PAUSE_MILLIS_MAX = 600_000;
 
-    private final Shard shard;
-    private final NodeId self;
-
-    private final Path folder;
-    private final BooleanSupplier hasRoom;
+    private final ShardThread thread;
+    private final Peers peers;
+    private final ShardFiles files;
+    private final Consumer<Consumer<Audits>> auditor;
+    private final Runnable replaceFiles;
     private boolean isBusy;
     private int pauseMillis = PAUSE_MILLIS;
     private long againNanos;
     private String told = "";
 
-    /// @param hasRoom whether the disk has room for a second copy of the rows
-    DamageRepair(Shard shard, ShardSupplies supplies, Path folder, BooleanSupplier hasRoom) {
-        this.shard = shard;
-        this.self = supplies.self();
-
-        this.folder = folder;
-        this.hasRoom = hasRoom;
-        this.againNanos = shard.now().nanos();
+    /// @param auditor runs an audit
+    DamageRepair(
+            ShardThread thread,
+            Peers peers,
+            ShardFiles files,
+            Consumer<Consumer<Audits>> auditor,
+            Runnable replaceFiles) {
+        this.thread = thread;
+        this.peers = peers;
+        this.files = files;
+        this.auditor = auditor;
+        this.replaceFiles = replaceFiles;
+        this.againNanos = thread.now().nanos();
     }
 
-    private SortedMap<Integer, List<NodeId>> hosted() {
-        SortedMap<Integer, List<NodeId>> hosted = new TreeMap<>(shard.members);
-        hosted.values().removeIf(members -> !members.contains(self));
+    private SortedMap<GroupId, List<NodeId>> hosted() {
+        SortedMap<GroupId, List<NodeId>> hosted = new TreeMap<>();
+        peers.groups().forEach(group -> hosted.put(group, peers.votersOf(group)));
+        hosted.values().removeIf(members -> !members.contains(peers.self()));
         return hosted;
     }
 
@@ -62,19 +67,19 @@ final class DamageRepair {
 
     private boolean hasMajority(Collection<NodeId> members, Predicate<NodeId> counts) {
         return members.stream()
-                        .filter(node -> !node.equals(self) && counts.test(node))
+                        .filter(node -> !node.equals(peers.self()) && counts.test(node))
                         .count()
                 >= Quorums.majorityOf(members.size());
     }
 
     /// Tries again, if that is due.
     void tick() {
-        if (!isBusy && shard.now().hasReached(againNanos)) {
+        if (!isBusy && thread.now().hasReached(againNanos)) {
             String obstacle = obstacle();
             if (obstacle == null) {
                 isBusy = true;
                 // Reading all rows takes long, so the replicas are asked once more whether they are still there.
-                compare(true, () -> compare(false, shard::replaceFiles));
+                compare(true, () -> compare(false, replaceFiles));
             } else {
                 postpone(obstacle, PAUSE_MILLIS);
             }
@@ -85,21 +90,21 @@ final class DamageRepair {
         if (!isPossible()) {
             return "that needs three replicas. Restore a backup";
         }
-        if (Files.exists(RowFiles.asideOf(folder))) {
-            return RowFiles.asideOf(folder)
+        if (files.disk().hasSetAside()) {
+            return RowFiles.asideOf(files.disk().path())
                     + " is left from earlier damage. Replace the disk, or move that folder away";
         }
-        if (!hasRoom.getAsBoolean()) {
+        if (!files.hasRoomForCopy()) {
             return "the disk has no room for a second copy. Make room";
         }
-        boolean areThere = hosted().values().stream().allMatch(members -> hasMajority(members, shard::isReachable));
+        boolean areThere = hosted().values().stream().allMatch(members -> hasMajority(members, peers::isReachable));
         return areThere ? null : "too few other replicas take part. Bring them back";
     }
 
     private void compare(boolean reads, Runnable then) {
         CompletableFuture<List<ComparedReplicas>> done = new CompletableFuture<>();
-        shard.audit(audits -> audits.compare(List.copyOf(hosted().keySet()), reads, 0, Integer.MAX_VALUE, done));
-        var _ = done.whenComplete((found, refused) -> shard.runLater(() -> {
+        auditor.accept(audits -> audits.compare(List.copyOf(hosted().keySet()), reads, 0, Integer.MAX_VALUE, done));
+        var _ = done.whenComplete((found, refused) -> thread.runLater(() -> {
             if (refused == null && found.stream().allMatch(this::isWholeElsewhere)) {
                 then.run();
             } else {
@@ -118,7 +123,7 @@ final class DamageRepair {
 
     private void postpone(String obstacle, int millis) {
         isBusy = false;
-        againNanos = shard.now().nanosAfterMillis(millis);
+        againNanos = thread.now().nanosAfterMillis(millis);
         if (!obstacle.equals(told)) {
             told = obstacle;
             LOG.error("The corrupt rows of raft namespaces are not fetched anew: {}", obstacle);

@@ -1,5 +1,6 @@
 package io.murmur.shard;
 
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.KeyedRow;
 import io.murmur.consensus.group.Row;
 import io.murmur.machine.Key;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// meanwhile is in it as it was or as it is.
 final class DetachedPage {
 
-    private final int partition;
+    private final GroupId group;
     private final StoredRows stored;
     private final @Nullable Key after;
     private final int limit;
@@ -23,8 +24,8 @@ final class DetachedPage {
     private @Nullable Key horizon;
 
     /// @param after the key behind which it begins; null for the first one
-    DetachedPage(int partition, StoredRows stored, @Nullable Key after, int limit) {
-        this.partition = partition;
+    DetachedPage(GroupId group, StoredRows stored, @Nullable Key after, int limit) {
+        this.group = group;
         this.stored = stored;
         this.after = after;
         this.limit = limit;
@@ -56,7 +57,7 @@ final class DetachedPage {
     /// Reads it, on any thread. Null if the rows are closed.
     @Nullable
     Content read() {
-        List<KeyedRow> page = stored.whileOpen(() -> stored.after(partition, after, limit));
+        List<KeyedRow> page = stored.whileOpen(() -> stored.after(group, after, limit));
         if (page == null) {
             return null;
         }

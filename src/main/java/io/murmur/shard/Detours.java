@@ -42,18 +42,21 @@ final class Detours implements ShardLinks {
     }
 
     private final NodeId self;
-    private final long start;
+    private long start;
     private final ShardLinks direct;
     private final Map<NodeId, Way> ways = new TreeMap<>();
     private int ticks;
 
-    /// @param start of this process, see [io.murmur.consensus.group.Caller]
     /// @param nodes all nodes of the cluster
-    Detours(NodeId self, long start, Set<NodeId> nodes, ShardLinks direct) {
+    Detours(NodeId self, Set<NodeId> nodes, ShardLinks direct) {
         this.self = self;
-        this.start = start;
         this.direct = direct;
         follow(nodes);
+    }
+
+    /// Sets the start number of this process, before any frame is sent. See [io.murmur.consensus.group.Caller].
+    void begin(long number) {
+        start = number;
     }
 
     /// The cluster has these nodes now.

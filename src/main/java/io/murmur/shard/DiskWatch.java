@@ -5,12 +5,12 @@ import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
 import io.murmur.storage.Room;
 import io.murmur.storage.failure.LastingTrouble;
+import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,45 +29,41 @@ final class DiskWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
-    final DiskStates states;
-    private final Shard shard;
-    private final ShardSupplies supplies;
+    private final ShardLoop loop;
+    private final Peers peers;
+    private final DiskStates states;
+    private final ShardFiles files;
     private final Supplier<DamageRepair> repairs;
     private final LastingTrouble shortage = new LastingTrouble();
-    private Supplier<Room> room = () -> Room.ENOUGH;
     private Predicate<Request> isWrite = _ -> true;
     private @Nullable RowScrub scrub;
     /// Set while the rows are known to be damaged.
     private @Nullable DamageRepair repair;
 
-    DiskWatch(Shard shard, ShardSupplies supplies, Supplier<DamageRepair> repairs) {
-        this.shard = shard;
-        this.supplies = supplies;
+    DiskWatch(ShardLoop loop, Peers peers, ShardFiles files, Supplier<DamageRepair> repairs) {
+        this.loop = loop;
+        this.peers = peers;
+        this.states = peers.disks;
+        this.files = files;
         this.repairs = repairs;
-        this.states = new DiskStates(supplies.self(), shard::nodes, shard.links);
     }
 
-    void begin(RowScrub reading, Supplier<Room> left, Predicate<Request> writes, StoredRows stored) {
+    void begin(RowScrub reading, Predicate<Request> writes) {
         isWrite = writes;
         scrub = reading;
-        room = left;
-        scrubPage(stored);
+        scrubPage(files.stored());
     }
 
     private void scrubPage(StoredRows stored) {
         RowScrub reading = scrub;
-        if (reading != null && repair == null && shard.uses(stored)) {
-            shard.readAside(() -> {
+        if (reading != null && repair == null && files.uses(stored)) {
+            files.readAside(() -> {
                 Long pause = stored.whileOpen(() -> reading.readPage(stored));
                 if (pause != null) {
-                    var _ = supplies.loop().schedule(() -> scrubPage(stored), pause, TimeUnit.MILLISECONDS);
+                    loop.schedule(() -> scrubPage(stored), pause);
                 }
             });
         }
-    }
-
-    Room room() {
-        return room.get();
     }
 
     /// Whether commands would write, though too few of the replicas have room. Removals may use the reserve.
@@ -78,27 +74,21 @@ final class DiskWatch {
                         .anyMatch(write -> !Removals.include(write) || states.lacksRoom(members, true));
     }
 
-    /// Whether the replicas of this node take messages.
-    boolean takesPart() {
-        return states.of(supplies.self()).takesPart();
-    }
-
-    /// @param log null while the replicas are stopped
-    void tick(@Nullable Log log) {
-        states.announce(log == null ? DiskStates.State.DAMAGED : stateWith(log), shard.now());
+    void tick() {
+        states.announce(files.isInUse() ? stateWith(files.log()) : DiskStates.State.DAMAGED, peers.now());
         if (repair != null) {
             repair.tick();
         }
     }
 
     private DiskStates.State stateWith(Log log) {
-        Room left = room();
+        Room left = files.room();
         IOException ofLog = log.shortage();
         if (ofLog != null) {
             log.makeRoom();
         }
         boolean isFull = left == Room.NONE || ofLog != null;
-        switch (shortage.note(isFull, shard.now().nanos())) {
+        switch (shortage.note(isFull, peers.now().nanos())) {
             case NONE -> {}
             case BEGAN, LASTS ->
                 LOG.warn(
@@ -129,12 +119,17 @@ final class DiskWatch {
         return repair;
     }
 
-    /// The damaged files lie in `aside`, and the shard has empty ones.
-    void replaced(Path aside, StoredRows stored) {
+    boolean isDamaged() {
+        return repair != null;
+    }
+
+    /// The corrupt files were set aside, and the shard has empty ones.
+    void replaced() {
+        Path aside = RowFiles.asideOf(files.disk().path());
         LOG.warn("The corrupt files were moved to {}; this node fetches their rows from the other replicas", aside);
         repair = null;
         endScrub();
-        scrubPage(stored);
+        scrubPage(files.stored());
     }
 
     /// Call it when the rows are closed.

@@ -1,14 +1,15 @@
 package io.murmur.shard;
 
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ContactOrder;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
-import io.murmur.consensus.raft.Replicas;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -16,26 +17,22 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/// Which groups the `raft` namespaces of a cluster have, and where their replicas are. Immutable.
+/// Which consensus groups the namespaces of a cluster have, and where their replicas are. Immutable.
 ///
-/// A namespace that keeps its keys together has one group, any other one for each partition of the map. Each
-/// has the replicas of one partition of the map, its *home*: with several namespaces, their leaders are on several
-/// nodes.
+/// A namespace that keeps its keys together has one group, a spread one has a group for each partition. Each group
+/// uses the nodes of one partition, its *home*. So the leaders of several namespaces are on different nodes.
 public final class GroupPlan {
 
-    /// For keys of namespaces in which nobody leads.
-    public static final int NONE = -1;
-
     /// Stands for the namespace of a group that was dropped when the protocol changed.
-    private static final Namespace DROPPED = Namespace.led("(dropped)", 1, true);
+    private static final Namespace DROPPED = Namespace.raft("(dropped)", 1, true);
 
     private final Namespaces namespaces;
     private final SortedMap<Integer, Namespace> byGroupRange = new TreeMap<>();
     private final Partitions homes;
     private final List<NodeId> nodes;
-    private final SortedMap<Integer, List<NodeId>> members = new TreeMap<>();
-    private final SortedMap<Integer, Replicas> replicas = new TreeMap<>();
+    private final SortedMap<GroupId, Replicas> replicas = new TreeMap<>();
 
     /// For a cluster in which every node has replicas.
     public GroupPlan(Namespaces namespaces, PartitionMap map) {
@@ -49,70 +46,69 @@ public final class GroupPlan {
         this.nodes = List.copyOf(nodes);
         // Clients of Redis Cluster are sent to the first replica in this order, so that one should lead.
         List<List<NodeId>> contacts =
-                namespaces.all().stream().anyMatch(Namespace::isLed) ? ContactOrder.of(map) : List.of();
+                namespaces.all().stream().allMatch(Namespace::isLeaderless) ? List.of() : ContactOrder.of(map);
         for (int place = 0; place < namespaces.all().size(); place++) {
-            if (namespaces.all().get(place).isLed()) {
+            for (int home : homesOf(place)) {
                 byGroupRange.put(
                         namespaces.groupRangeAt(place), namespaces.all().get(place));
-                for (int home : homesOf(place)) {
-                    members.put(numberOf(place, home), contacts.get(home));
-                    replicas.put(
-                            numberOf(place, home), Replicas.of(map.replicaSets().get(home), contacts.get(home)));
-                }
+                replicas.put(idOf(place, home), Replicas.of(map.replicaSets().get(home), contacts.get(home)));
             }
         }
     }
 
+    /// The homes of the groups of a namespace.
     private List<Integer> homesOf(int place) {
-        return namespaces.all().get(place).together()
-                ? List.of(homeOfAll(place, homes))
-                : IntStream.range(0, homes.count()).boxed().toList();
+        return switch (namespaces.all().get(place).kind()) {
+            case NamespaceKind.Leaderless _ -> List.of();
+            case NamespaceKind.Raft(var together) ->
+                together
+                        ? List.of(homeOfAll(place, homes))
+                        : IntStream.range(0, homes.count()).boxed().toList();
+        };
     }
 
-    /// The home of a namespace that keeps its keys together. Neighbouring groups often have the same leader, so
+    /// The home of a namespace that keeps its keys together. Neighbouring partitions often have the same leader, so
     /// homes are spread by the golden ratio, which leaves no large gap for any number of them.
     private static int homeOfAll(int place, Partitions homes) {
         return (int) ((((place * 0x9E37_79B9L) & 0xFFFF_FFFFL) * homes.count()) >>> 32);
     }
 
-    /// The home can be told from the number.
-    private int numberOf(int place, int home) {
-        return namespaces.groupRangeAt(place) * homes.count() + home;
+    private GroupId idOf(int place, int home) {
+        return GroupId.of(namespaces.groupRangeAt(place), home, homes);
     }
 
-    /// Whether there is no `raft` namespace.
+    /// Whether there are no groups.
     public boolean isEmpty() {
-        return members.isEmpty();
+        return replicas.isEmpty();
     }
 
-    /// The group of a key, or [#NONE].
-    public int partitionOf(Key key) {
+    /// The group of a key; null if its namespace is leaderless.
+    public @Nullable GroupId groupOf(Key key) {
         int place = namespaces.placeOf(key);
-        Namespace namespace = namespaces.all().get(place);
-        return namespace.isLed() ? numberOf(place, homeOf(key, namespaces, homes)) : NONE;
+        return namespaces.all().get(place).isLeaderless() ? null : idOf(place, homeOf(key, namespaces, homes));
     }
 
-    /// The partition of the map whose replicas have a key, whatever its namespace.
+    /// The partition whose nodes have a key, whatever its namespace.
     public static int homeOf(Key key, Namespaces namespaces, Partitions homes) {
         int place = namespaces.placeOf(key);
         return namespaces.all().get(place).together() ? homeOfAll(place, homes) : homes.of(key);
     }
 
-    /// Homes of the groups that have all keys of their namespaces, and so keys of any slot.
+    /// The homes of the groups that have all keys of their namespaces, and so keys of any slot.
     public SortedSet<Integer> homesOfTogether() {
         SortedSet<Integer> found = new TreeSet<>();
-        members.keySet().stream().filter(this::isTogether).forEach(partition -> found.add(homeOf(partition)));
+        replicas.keySet().stream().filter(this::isTogether).forEach(group -> found.add(homeOf(group)));
         return found;
     }
 
     /// Whether a group has all keys of its namespace.
-    public boolean isTogether(int partition) {
-        return namespaceOf(partition).together();
+    public boolean isTogether(GroupId group) {
+        return namespaceOf(group).together();
     }
 
     /// The namespace whose keys a group has.
-    public Namespace namespaceOf(int partition) {
-        return byGroupRange.getOrDefault(partition / homes.count(), DROPPED);
+    public Namespace namespaceOf(GroupId group) {
+        return byGroupRange.getOrDefault(group.range(homes), DROPPED);
     }
 
     /// The namespace of a key.
@@ -120,46 +116,38 @@ public final class GroupPlan {
         return namespaces.of(key);
     }
 
-    /// Where scripts and transactions without keys run: in the first `raft` namespace, which is `default` if that is
-    /// one. [#NONE] if there is none.
-    public int groupWithoutKeys() {
+    /// Where scripts and transactions without keys run: in the first namespace that has groups, which is `default` if
+    /// that has any. Null if there is none.
+    public @Nullable GroupId groupWithoutKeys() {
         for (int place = 0; place < namespaces.all().size(); place++) {
-            if (namespaces.all().get(place).isLed()) {
-                return numberOf(place, homesOf(place).getFirst());
+            if (!namespaces.all().get(place).isLeaderless()) {
+                return idOf(place, homesOf(place).getFirst());
             }
         }
-        return NONE;
+        return null;
     }
 
-    /// The partition of the map whose replicas a group has.
-    public int homeOf(int partition) {
-        return partition % homes.count();
+    /// The partition whose nodes have the replicas of a group.
+    public int homeOf(GroupId group) {
+        return group.home(homes);
     }
 
     /// The groups whose home is `home`.
-    public List<Integer> at(int home) {
-        List<Integer> found = new ArrayList<>();
-        for (int place = 0; place < namespaces.all().size(); place++) {
-            int number = numberOf(place, home);
-            if (members.containsKey(number)) {
-                found.add(number);
-            }
-        }
-        return found;
+    public List<GroupId> at(int home) {
+        return IntStream.range(0, namespaces.all().size())
+                .mapToObj(place -> idOf(place, home))
+                .filter(replicas::containsKey)
+                .toList();
     }
 
     /// Whether a node leads a group whenever it can.
-    public boolean isPreferredLeader(NodeId node, int partition) {
-        return members.getOrDefault(partition, List.of()).indexOf(node) == 0;
+    public boolean isPreferredLeader(NodeId node, GroupId group) {
+        Replicas found = replicas.get(group);
+        return found != null && found.voters().indexOf(node) == 0;
     }
 
-    /// The replicas of each group. The one that leads whenever it can is the first.
-    public SortedMap<Integer, List<NodeId>> members() {
-        return Collections.unmodifiableSortedMap(members);
-    }
-
-    /// The same with their epochs, and with the nodes that join.
-    public SortedMap<Integer, Replicas> replicas() {
+    /// The replicas of each group.
+    public SortedMap<GroupId, Replicas> replicas() {
         return Collections.unmodifiableSortedMap(replicas);
     }
 
@@ -190,6 +178,6 @@ public final class GroupPlan {
 
     /// Whether some namespace has no leader.
     public boolean hasOthers() {
-        return !namespaces.all().stream().allMatch(Namespace::isLed);
+        return namespaces.all().stream().anyMatch(Namespace::isLeaderless);
     }
 }

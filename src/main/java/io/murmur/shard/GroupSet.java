@@ -9,31 +9,31 @@ import java.util.function.Consumer;
 /// has a bit for each group instead of a hash table.
 final class GroupSet {
     private final BitSet numbers = new BitSet();
-    private List<HostedRaftGroup> partitions = new ArrayList<>();
+    private List<GroupHost> groups = new ArrayList<>();
 
-    void add(HostedRaftGroup one) {
-        if (!numbers.get(one.number)) {
-            numbers.set(one.number);
-            partitions.add(one);
+    void add(GroupHost one) {
+        if (!numbers.get(one.id().number())) {
+            numbers.set(one.id().number());
+            groups.add(one);
         }
     }
 
     boolean isEmpty() {
-        return partitions.isEmpty();
+        return groups.isEmpty();
     }
 
     int size() {
-        return partitions.size();
+        return groups.size();
     }
 
-    void forEach(Consumer<HostedRaftGroup> action) {
-        partitions.forEach(action);
+    void forEach(Consumer<GroupHost> action) {
+        groups.forEach(action);
     }
 
     /// Empties the set, and returns what was in it.
-    List<HostedRaftGroup> clear() {
-        List<HostedRaftGroup> taken = partitions;
-        partitions = new ArrayList<>(2 * taken.size());
+    List<GroupHost> clear() {
+        List<GroupHost> taken = groups;
+        groups = new ArrayList<>(2 * taken.size());
         numbers.clear();
         return taken;
     }

@@ -1,6 +1,6 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.storage.Room;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
@@ -13,64 +13,68 @@ import org.jspecify.annotations.Nullable;
 /// Creates the replicas that the partition map gives to a shard, and deletes the rows of those that it takes away. For
 /// the thread of the shard.
 ///
-/// Both are written to the disk in the background, behind what the settler is writing. A replica takes part when its
+/// Both are written to the disk in the background, behind any checkpoint. A replica takes part when its
 /// blank state is there.
 final class Hosting {
 
-    private final Shard shard;
+    private final ShardThread thread;
+    private final ShardFiles files;
+    private final ShardFiles.Owner owner;
     private final Executor background;
 
     /// What is to be written for each group: its blank state, or null.
-    private SortedMap<Integer, @Nullable Checkpoint> due = new TreeMap<>();
+    private SortedMap<GroupId, StoredRows.@Nullable State> due = new TreeMap<>();
 
-    private SortedMap<Integer, @Nullable Checkpoint> writing = new TreeMap<>();
+    private SortedMap<GroupId, StoredRows.@Nullable State> writing = new TreeMap<>();
 
-    Hosting(Shard shard, Executor background) {
-        this.shard = shard;
+    Hosting(ShardThread thread, ShardFiles files, ShardFiles.Owner owner, Executor background) {
+        this.thread = thread;
+        this.files = files;
+        this.owner = owner;
         this.background = background;
     }
 
     /// The shard is to have a replica that it lacks.
-    void add(int partition, Checkpoint blank) {
-        boolean isOnItsWay = due.containsKey(partition) ? due.get(partition) != null : writing.get(partition) != null;
+    void add(GroupId group, StoredRows.State blank) {
+        boolean isOnItsWay = due.containsKey(group) ? due.get(group) != null : writing.get(group) != null;
         if (!isOnItsWay) {
-            due.put(partition, blank);
+            due.put(group, blank);
         }
     }
 
     /// The shard is to have no replica.
     ///
     /// @param hasRows whether it has had one until now
-    void drop(int partition, boolean hasRows) {
-        if (hasRows || due.get(partition) != null || writing.get(partition) != null) {
-            due.put(partition, null);
+    void drop(GroupId group, boolean hasRows) {
+        if (hasRows || due.get(group) != null || writing.get(group) != null) {
+            due.put(group, null);
         }
     }
 
     /// Begins to write, if there is something to. Call it when the log has all records that were made.
     void write(StoredRows stored, long nextRecord) {
-        if (due.isEmpty() || !writing.isEmpty() || shard.room() == Room.NONE || !shard.uses(stored)) {
+        if (due.isEmpty() || !writing.isEmpty() || files.room() == Room.NONE || !files.uses(stored)) {
             return;
         }
-        SortedMap<Integer, @Nullable Checkpoint> states = due;
+        SortedMap<GroupId, StoredRows.@Nullable State> states = due;
         writing = states;
         due = new TreeMap<>();
         background.execute(() -> {
             try {
                 stored.reset(states, nextRecord);
-                shard.runLater(() -> written(stored, states));
+                thread.runLater(() -> written(stored, states));
             } catch (IOException | UncheckedIOException failed) {
-                shard.runLater(() -> shard.interrupted(String.valueOf(failed.getMessage()), failed));
+                thread.runLater(() -> thread.interrupted(String.valueOf(failed.getMessage()), failed));
             }
         });
     }
 
-    private void written(StoredRows stored, SortedMap<Integer, @Nullable Checkpoint> states) {
-        if (shard.uses(stored)) {
+    private void written(StoredRows stored, SortedMap<GroupId, StoredRows.@Nullable State> states) {
+        if (files.uses(stored)) {
             writing = new TreeMap<>();
-            states.forEach((partition, blank) -> {
-                if (blank != null && !due.containsKey(partition)) {
-                    shard.host(partition, blank);
+            states.forEach((group, blank) -> {
+                if (blank != null && !due.containsKey(group)) {
+                    owner.created(group, blank);
                 }
             });
         }

@@ -1,5 +1,6 @@
 package io.murmur.shard;
 
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.KeyedRow;
 import io.murmur.consensus.group.Row;
 import io.murmur.consensus.group.RowOnDisk;
@@ -26,7 +27,7 @@ final class RecentRows implements Rows {
     /// With so many ended rows the next ones are looked for soon.
     private static final int MANY_ENDED = 50;
 
-    private final int partition;
+    private final GroupId group;
     private final StoredRows stored;
     private final RowCache cache;
     /// Changed rows, null for deleted ones.
@@ -43,9 +44,9 @@ final class RecentRows implements Rows {
 
     private boolean hasManyEnded;
 
-    RecentRows(int partition, StoredRows stored, RowCache cache) {
+    RecentRows(GroupId group, StoredRows stored, RowCache cache) {
         this.cache = cache;
-        this.partition = partition;
+        this.group = group;
         this.stored = stored;
     }
 
@@ -70,7 +71,7 @@ final class RecentRows implements Rows {
 
     @Override
     public @Nullable Row find(Key key) {
-        return isRecent(key) ? recent(key) : stored.find(partition, key);
+        return isRecent(key) ? recent(key) : stored.find(group, key);
     }
 
     private boolean isRecent(Key key) {
@@ -86,14 +87,14 @@ final class RecentRows implements Rows {
         if (isRecent(key)) {
             return recent(key);
         }
-        Row row = cache.find(partition, key);
+        Row row = cache.find(group, key);
         if (row != null) {
             return row;
         }
         // A row that was loaded a moment ago may have left RocksDB's cache. Then it is read here, not over and over.
-        row = loaded.containsKey(WantedRows.of(key)) ? stored.find(partition, key) : stored.findCached(partition, key);
+        row = loaded.containsKey(WantedRows.of(key)) ? stored.find(group, key) : stored.findCached(group, key);
         if (row != null) {
-            cache.add(partition, key, row);
+            cache.add(group, key, row);
         }
         return row;
     }
@@ -112,13 +113,13 @@ final class RecentRows implements Rows {
 
         @Override
         public void run() {
-            found = stored.load(partition, wanted);
+            found = stored.load(group, wanted);
         }
     }
 
     /// Brings the row of a key into the cache. On a thread that may wait for the disk.
     void load(Key key) {
-        stored.load(partition, WantedRows.of(key));
+        stored.load(group, WantedRows.of(key));
     }
 
     Reading read(WantedRows wanted) {
@@ -132,7 +133,7 @@ final class RecentRows implements Rows {
         if (reading.checkpointsBefore == checkpoints) {
             List<KeyedRow> page = reading.found;
             if (page == null) {
-                page = wanted.isPage() ? stored.after(partition, wanted.key(), wanted.limit()) : List.of();
+                page = wanted.isPage() ? stored.after(group, wanted.key(), wanted.limit()) : List.of();
             }
             loaded.put(wanted, page);
         }
@@ -145,14 +146,14 @@ final class RecentRows implements Rows {
 
     @Override
     public void put(Key key, Row row) {
-        cache.replace(partition, key, row);
+        cache.replace(group, key, row);
         changed.put(key, row);
         quietUntil = Math.min(quietUntil, row.item().expiresAt());
     }
 
     @Override
     public void remove(Key key) {
-        cache.replace(partition, key, null);
+        cache.replace(group, key, null);
         changed.put(key, null);
     }
 
@@ -174,7 +175,7 @@ final class RecentRows implements Rows {
                 }
             }
         }
-        StoredRows.Ended found = stored.endedBy(partition, quietUntil, wallMillis, limit - ended.size(), this::judge);
+        StoredRows.Ended found = stored.endedBy(group, quietUntil, wallMillis, limit - ended.size(), this::judge);
         ended.addAll(found.keys());
         hasManyEnded = ended.size() >= MANY_ENDED || found.hasMore();
         quietUntil = Math.min(next, found.next());
@@ -196,7 +197,7 @@ final class RecentRows implements Rows {
 
     @Override
     public List<KeyedRow> after(@Nullable Key key, int limit) {
-        return after(key, limit, from -> stored.after(partition, from, limit));
+        return after(key, limit, from -> stored.after(group, from, limit));
     }
 
     @Override
@@ -230,7 +231,7 @@ final class RecentRows implements Rows {
 
     /// A page of rows for another thread, see [DetachedPage].
     DetachedPage detach(@Nullable Key key, int limit) {
-        return new DetachedPage(partition, stored, key, limit).with(writing).with(changed);
+        return new DetachedPage(group, stored, key, limit).with(writing).with(changed);
     }
 
     private static List<KeyedRow> first(Map<Key, Row> found, int limit) {

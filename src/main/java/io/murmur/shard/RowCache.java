@@ -2,6 +2,7 @@ package io.murmur.shard;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
@@ -36,8 +37,8 @@ final class RowCache {
     }
 
     /// The first of the two places of a key.
-    private int placeOf(int partition, Key key) {
-        return 2 * Math.floorMod((int) key.hash() + partition, places.length / 2);
+    private int placeOf(GroupId group, Key key) {
+        return 2 * Math.floorMod((int) key.hash() + group.number(), places.length / 2);
     }
 
     private boolean mayHold(int place, Key key) {
@@ -49,15 +50,15 @@ final class RowCache {
     }
 
     @Nullable
-    Row find(int partition, Key key) {
-        int first = placeOf(partition, key);
+    Row find(GroupId group, Key key) {
+        int first = placeOf(group, key);
         for (int place = first; place < first + 2; place++) {
             if (mayHold(place, key)) {
                 int at = (int) (positionAt(place) % capacity);
                 byte[] bytes = new byte[ring.getShort(at)];
                 ring.get(at + Short.BYTES, bytes);
                 BytesReader in = new BytesReader(bytes);
-                if (in.varint() == partition && Arrays.equals(in.bytes(), key.bytes())) {
+                if (in.varint() == group.number() && Arrays.equals(in.bytes(), key.bytes())) {
                     long index = in.varint();
                     return new Row(Item.readFrom(in), index);
                 }
@@ -72,7 +73,7 @@ final class RowCache {
     }
 
     /// Keeps a row that [#find] has missed, unless it is large.
-    void add(int partition, Key key, Row row) {
+    void add(GroupId group, Key key, Row row) {
         // The weight of an item has room for what stands beside it here.
         if (key.length() + row.item().weight() > ENTRY_BYTES_MAX) {
             return;
@@ -81,13 +82,14 @@ final class RowCache {
             ring = ByteBuffer.allocateDirect(capacity);
             places = new long[capacity / BYTES_PER_PLACE];
         }
-        row.item().writeTo(entry.reset().varint(partition).bytes(key.bytes()).varint(row.index()));
+        row.item()
+                .writeTo(entry.reset().varint(group.number()).bytes(key.bytes()).varint(row.index()));
         int length = Short.BYTES + entry.size();
         long left = capacity - written % capacity;
         written += left < length ? left : 0;
         int at = (int) (written % capacity);
         ring.putShort(at, (short) entry.size()).put(at + Short.BYTES, entry.buffer(), 0, entry.size());
-        int first = placeOf(partition, key);
+        int first = placeOf(group, key);
         int older = positionAt(first) <= positionAt(first + 1) ? first : first + 1;
         places[older] = (key.hash() & ~POSITION_MASK) | written;
         written += length;
@@ -96,9 +98,9 @@ final class RowCache {
     /// A row has changed. If it was read lately it will be read again, so its new state is kept.
     ///
     /// @param row null if it was deleted
-    void replace(int partition, Key key, @Nullable Row row) {
+    void replace(GroupId group, Key key, @Nullable Row row) {
         boolean wasHeld = false;
-        int first = placeOf(partition, key);
+        int first = placeOf(group, key);
         for (int place = first; place < first + 2; place++) {
             if (mayHold(place, key)) {
                 places[place] = 0;
@@ -106,7 +108,7 @@ final class RowCache {
             }
         }
         if (wasHeld && row != null) {
-            add(partition, key, row);
+            add(group, key, row);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.shard;
 
+import io.murmur.consensus.group.GroupId;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
@@ -11,7 +12,7 @@ public interface ShardContext {
     /// Adds scripts to the engine.
     Engine.Extension extension();
 
-    Surroundings surroundingsOf(int partition);
+    Surroundings surroundingsOf(GroupId group);
 
     /// All nodes, since each may have subscribers.
     List<NodeId> nodes();

@@ -3,6 +3,7 @@ package io.murmur.shard;
 import io.murmur.consensus.group.CallerSettings;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.log.LogSettings;
+import io.murmur.machine.Safeguards;
 
 /// Settings of a shard.
 ///
@@ -27,4 +28,9 @@ public record ShardSettings(
         long dirtyBytesMax,
         long cacheBytes,
         long bufferBytes,
-        long copyBytesPerSecond) {}
+        long copyBytesPerSecond) {
+
+    Safeguards safeguards() {
+        return raft.safeguards();
+    }
+}

@@ -1,5 +1,6 @@
 package io.murmur.shard;
 
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.Condition;
 import io.murmur.storage.rows.StoredRows;
 import java.util.Collection;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /// What operators are shown of the groups of a node. Read on any thread, refreshed on that of the shard.
 ///
@@ -29,9 +31,10 @@ public final class ShardStatistics {
 
     private final StoredRows stored;
     private final Executor readers;
-    private volatile SortedMap<Integer, Long> keys = Collections.emptySortedMap();
+    private final LongSupplier nanos;
+    private volatile SortedMap<GroupId, Long> keys = Collections.emptySortedMap();
     private volatile int fetching;
-    private volatile List<Integer> led = List.of();
+    private volatile List<GroupId> led = List.of();
     private volatile long newestMillis;
 
     // For the thread of the shard, unless the rows are being counted.
@@ -39,15 +42,16 @@ public final class ShardStatistics {
     private long countedWrites;
     private long dueNanos;
 
-    ShardStatistics(StoredRows stored, Executor readers) {
+    ShardStatistics(StoredRows stored, Executor readers, LongSupplier nanos) {
+        this.nanos = nanos;
         this.stored = stored;
         this.readers = readers;
         this.countedWrites = -1;
-        this.dueNanos = System.nanoTime();
+        this.dueNanos = nanos.getAsLong();
     }
 
     /// About how many keys each group has that has a replica here.
-    public SortedMap<Integer, Long> keys() {
+    public SortedMap<GroupId, Long> keys() {
         return keys;
     }
 
@@ -62,7 +66,7 @@ public final class ShardStatistics {
     }
 
     /// The groups whose replica here takes itself for the leader.
-    public List<Integer> led() {
+    public List<GroupId> led() {
         return led;
     }
 
@@ -71,39 +75,40 @@ public final class ShardStatistics {
         return newestMillis;
     }
 
-    void refresh(Collection<HostedRaftGroup> partitions) {
+    void refresh(Collection<GroupHost> groups) {
         int lacking = 0;
         long newest = 0;
-        for (HostedRaftGroup one : partitions) {
+        for (GroupHost host : groups) {
+            HostedGroup one = host.group();
             lacking += one.standing().condition() == Condition.FETCHING ? 1 : 0;
             newest = Math.max(newest, one.newestMillis());
         }
         fetching = lacking;
-        led = partitions.stream()
-                .filter(HostedRaftGroup::isLeader)
-                .map(one -> one.number)
+        led = groups.stream()
+                .filter(host -> host.group().isLeader())
+                .map(GroupHost::id)
                 .toList();
         newestMillis = newest;
-        if (!isCounting && stored.writes() != countedWrites && System.nanoTime() - dueNanos >= 0) {
+        if (!isCounting && stored.writes() != countedWrites && nanos.getAsLong() - dueNanos >= 0) {
             isCounting = true;
-            List<Integer> numbers = partitions.stream().map(one -> one.number).toList();
+            List<GroupId> numbers = groups.stream().map(GroupHost::id).toList();
             readers.execute(() -> count(numbers));
         }
     }
 
-    private void count(List<Integer> numbers) {
-        long began = System.nanoTime();
+    private void count(List<GroupId> numbers) {
+        long began = nanos.getAsLong();
         try {
             countedWrites = stored.writes();
-            TreeMap<Integer, Long> counts = new TreeMap<>();
-            for (int number : numbers) {
+            TreeMap<GroupId, Long> counts = new TreeMap<>();
+            for (GroupId number : numbers) {
                 Long count = stored.whileOpen(() -> stored.count(
                         number, Math.max(ROWS_MIN, ROWS_MAX / numbers.size()), BYTES_MAX / numbers.size()));
                 counts.put(number, count == null ? 0 : count);
             }
             keys = counts;
         } finally {
-            long ended = System.nanoTime();
+            long ended = nanos.getAsLong();
             dueNanos = ended + Math.min(PAUSE * (ended - began), PAUSE_NANOS_MAX);
             isCounting = false;
         }

@@ -2,20 +2,15 @@ package io.murmur.shard;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.Checkpoint;
-import io.murmur.consensus.raft.LogState;
-import io.murmur.consensus.raft.RaftFormat;
-import io.murmur.consensus.raft.RaftRecord;
-import io.murmur.consensus.raft.Replicas;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.log.Log;
 import io.murmur.machine.NodeId;
-import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,71 +20,68 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a shard finds on its disk when it starts: the settled rows, and the log that is replayed behind them.
+/// What a shard finds on its disk when it starts: the last checkpoints, and the log that is replayed behind them.
 final class StoredShard {
-
-    /// A replica as it was.
-    record StoredGroup(Checkpoint settled, LogState log, EntryPlaces places) {
-
-        static StoredGroup of(Checkpoint settled, ShardSettings settings) {
-            return new StoredGroup(settled, settled.log(settings.raft().safeguards()), new EntryPlaces());
-        }
-    }
 
     private static final long NOBODY = 0;
 
     final StoredRows rows;
     final Log log;
-    final TreeMap<Integer, StoredGroup> partitions = new TreeMap<>();
+    final SortedMap<GroupId, StoredGroup> groups = new TreeMap<>();
 
-    private final Map<Integer, Long> firstRecords = new TreeMap<>();
+    private final Protocols protocols;
+    private final Map<GroupId, Long> firstRecords = new TreeMap<>();
 
     /// @param all the replicas of all groups
-    /// @param disk whose data it is
+    /// @param whose whose data it is
     StoredShard(
-            Path folder,
+            ShardDisk disk,
             ShardSettings settings,
+            Protocols protocols,
             NodeId self,
-            SortedMap<Integer, Replicas> all,
-            NodeDisk disk,
+            SortedMap<GroupId, Replicas> all,
+            NodeDisk whose,
             Log.Listener listener)
             throws IOException {
-        rows = new StoredRows(folder.resolve(RowFiles.ROWS), settings.cacheBytes() / 2, settings.bufferBytes());
+        this.protocols = protocols;
+        rows = disk.openRows(settings.cacheBytes() / 2, settings.bufferBytes());
         try {
             long owner = rows.incarnation();
             if (owner == NOBODY) {
-                if (Files.exists(folder.resolve("log"))) {
-                    throw new IOException("the rows in " + folder + " are missing, though their log is there");
+                if (disk.hasLog()) {
+                    throw new IOException("the rows in " + disk.path() + " are missing, though their log is there");
                 }
-                begin(self, all, disk);
+                begin(self, all, whose);
             }
-            // The map may have changed while the process ended.
-            SortedMap<Integer, @Nullable Checkpoint> reset = new TreeMap<>();
-            all.forEach((number, replicas) -> {
-                Checkpoint settled = rows.state(number);
-                if (replicas.has(self) == (settled == null)) {
-                    reset.put(number, replicas.has(self) ? blank(self, replicas, !disk.hasLostData()) : null);
-                } else if (settled != null) {
-                    partitions.put(number, StoredGroup.of(settled, settings));
-                    firstRecords.put(number, rows.firstRecord(number));
+            // The map may have changed while the process was down.
+            SortedMap<GroupId, StoredRows.@Nullable State> reset = new TreeMap<>();
+            all.forEach((group, replicas) -> {
+                byte[] checkpoint = rows.state(group);
+                if (replicas.has(self) == (checkpoint == null)) {
+                    reset.put(
+                            group,
+                            replicas.has(self) ? protocols.blank(group, self, replicas, !whose.hasLostData()) : null);
+                } else if (checkpoint != null) {
+                    groups.put(group, protocols.of(group).restore(new BytesReader(checkpoint), settings));
+                    firstRecords.put(group, rows.firstRecord(group));
                 }
             });
-            log = Log.open(folder.resolve("log"), settings.log(), rows.knownRecord(), this::replay, listener);
-            if (partitions.values().stream().anyMatch(one -> one.log().hasGap())) {
+            log = disk.openLog(settings.log(), rows.knownRecord(), this::replay, listener);
+            if (groups.values().stream().anyMatch(StoredGroup::hasGap)) {
                 log.close();
-                throw new IOException("the log in " + folder + " lacks entries that its rows do not include");
+                throw new IOException("the log in " + disk.path() + " lacks entries that its rows do not include");
             }
             if (!reset.isEmpty()) {
                 rows.reset(reset, log.last() + 1);
                 reset.values().removeIf(Objects::isNull);
-                reset.forEach((number, blank) ->
-                        partitions.put(number, StoredGroup.of(Objects.requireNonNull(blank), settings)));
+                reset.forEach((group, blank) ->
+                        groups.put(group, protocols.restore(group, Objects.requireNonNull(blank), settings)));
             }
-            if (owner != NOBODY && owner != disk.incarnation()) {
-                if (!partitions.isEmpty()) {
+            if (owner != NOBODY && owner != whose.incarnation()) {
+                if (!groups.isEmpty()) {
                     suspendAll();
                 }
-                rows.belongTo(disk.incarnation());
+                rows.belongTo(whose.incarnation());
             }
         } catch (UncheckedIOException unreadable) {
             rows.close();
@@ -100,50 +92,41 @@ final class StoredShard {
         }
     }
 
-    /// The state of a replica without rows. It takes part at once only if the group is as new as it is.
-    static Checkpoint blank(NodeId self, Replicas replicas, boolean hasForgottenNothing) {
-        return Checkpoint.nothing(hasForgottenNothing && replicas.voters().contains(self));
-    }
-
-    /// Written before anybody acts on it: whether a replica without rows is new can be told only now.
-    private void begin(NodeId self, SortedMap<Integer, Replicas> all, NodeDisk disk) throws IOException {
+    /// Writes blank checkpoints before any replica acts. Only now is it known whether a replica without rows is new.
+    private void begin(NodeId self, SortedMap<GroupId, Replicas> all, NodeDisk whose) throws IOException {
         List<StoredRows.Changes> states = new ArrayList<>();
-        all.forEach((number, replicas) -> {
+        all.forEach((group, replicas) -> {
             if (replicas.has(self)) {
-                states.add(new StoredRows.Changes(
-                        number, Collections.emptySortedMap(), blank(self, replicas, disk.isWhole())));
+                StoredRows.State blank = protocols.blank(group, self, replicas, whose.isWhole());
+                states.add(new StoredRows.Changes(group, Collections.emptySortedMap(), blank));
             }
         });
         rows.write(states, 0);
         rows.flush();
-        rows.followRecords(disk.earlierRecords());
-        rows.belongTo(disk.incarnation());
+        rows.followRecords(whose.earlierRecords());
+        rows.belongTo(whose.incarnation());
     }
 
     private void replay(long number, ByteBuffer bytes) {
         byte[] copy = new byte[bytes.remaining()];
         bytes.get(copy);
-        BytesReader in = new BytesReader(copy);
-        while (!in.isAtEnd()) {
-            int partition = in.count(Integer.MAX_VALUE);
-            RaftRecord written = RaftFormat.readRecord(in);
-            StoredGroup stored = partitions.get(partition);
-            if (stored != null && number >= firstRecords.getOrDefault(partition, 0L)) {
-                stored.log().apply(written);
-                stored.places().note(written, number);
+        LogRecords.read(copy, (group, kind, record) -> {
+            StoredGroup stored = groups.get(group);
+            if (stored == null || number < firstRecords.getOrDefault(group, 0L)) {
+                return false;
+            } else if (kind != protocols.of(group).kind()) {
+                throw new MalformedBytes("group " + group + " has a log record of kind " + kind);
             }
-        }
+            stored.replay(record, number);
+            return true;
+        });
     }
 
-    /// The disk was put back to an older state, or lost other data of its node.
+    /// The disk was rolled back, or has lost other data of its node.
     private void suspendAll() throws IOException {
         BytesWriter record = new BytesWriter(1 << 10);
-        partitions.forEach((number, stored) -> {
-            RaftRecord suspended =
-                    new RaftRecord.Suspended(stored.log().membership().suspensions() + 1);
-            RaftFormat.write(suspended, record.varint(number));
-            stored.log().apply(suspended);
-        });
+        groups.forEach(
+                (group, stored) -> LogRecords.write(group, protocols.of(group).kind(), stored.suspend(), record));
         log.append(ByteBuffer.wrap(record.toByteArray()));
         log.sync();
     }

@@ -1,10 +1,13 @@
-/// Carries out what the replicas of `raft` groups decide, on one thread for many of them.
+/// Runs the replicas of consensus groups, many of them on one thread, with one log and one table of rows.
 ///
-/// Entry class: [Shard]. All that arrives together is one turn: one message to each peer, one record in the log, one
-/// sync. Rows that have changed stay in memory and go to RocksDB in the background; a start reads what is there and
-/// replays the log behind it.
+/// Entry class: [Shard], which has three parts:
+/// - [BatchLoop] handles all that arrives together as one [Batch]: one frame to each node, one log record, one sync.
+/// - [ShardFiles] has the log and the rows. Changed rows stay in memory until the [Checkpointer] writes them. A start
+///   reads the last checkpoint and replays the log behind it.
+/// - [GroupTable] has the groups. It knows a replica only as a [HostedGroup], and its protocol as a [GroupProtocol].
 ///
-/// Invariants: nothing here decides what is committed or answered; what the log or RocksDB cannot write ends the node.
+/// Invariants: nothing here decides what is committed or answered; a failed write to the disk stops the node. The
+/// package `raft` below implements the two interfaces for Raft.
 @NullMarked
 package io.murmur.shard;
 

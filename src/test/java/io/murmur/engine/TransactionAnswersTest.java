@@ -81,7 +81,7 @@ final class TransactionAnswersTest {
         List<String> failures = new ArrayList<>();
         try (RealRedis redis = new RealRedis(folder);
                 RaftServer murmur = new RaftServer(
-                        folder.resolve("node"), new Namespaces(Namespace.led("default", 1, true), List.of()));
+                        folder.resolve("node"), new Namespaces(Namespace.raft("default", 1, true), List.of()));
                 EventCollector theirEvents = new EventCollector(new RawClient(redis.port()));
                 EventCollector ourEvents = new EventCollector(murmur.connect())) {
             for (int seed = only == null ? 0 : only; seed < to; seed++) {

@@ -28,12 +28,12 @@ final class LeaderlessModelTest {
 
     @Test
     void leavesRaftNamespacesToTheirModel() {
-        assertEquals(Set.of(), shortWith(Namespace.led("default", 3, true)));
+        assertEquals(Set.of(), shortWith(Namespace.raft("default", 3, true)));
     }
 
     @Test
     void countsPartitionsForAnyLeaderlessNamespace() {
-        assertEquals(Set.of(0, 1), shortWith(Namespace.led("default", 3, true), TestNamespace.active("carts", 2, 2)));
+        assertEquals(Set.of(0, 1), shortWith(Namespace.raft("default", 3, true), TestNamespace.active("carts", 2, 2)));
         assertEquals(
                 Set.of(0, 1), shortWith(TestNamespace.active("default", 1, 1), TestNamespace.active("carts", 2, 2)));
     }

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupOperation;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
@@ -26,15 +28,13 @@ final class ArrivalsTest {
                 0,
                 false,
                 Client.in(0),
-                false,
                 null,
-                List.of(),
-                List.of(Request.of("PING")));
-        arrivals.add(new Arrivals.Addressed(from, 0, submit, name));
+                new GroupOperation.Command(Request.of("PING")));
+        arrivals.add(new Arrivals.Addressed(from, new GroupId(0), submit, name));
     }
 
     private void reply(long name) {
-        arrivals.add(new Arrivals.Addressed(new NodeId(1), 0, new GroupMessage.Woken(1), name));
+        arrivals.add(new Arrivals.Addressed(new NodeId(1), new GroupId(0), new GroupMessage.Woken(1), name));
     }
 
     private List<Long> takeAll(boolean takesCommands) {

@@ -64,7 +64,7 @@ final class AuditsTest {
         write(0, KEYS);
         List<ComparedReplicas> found = shards.compare(2, true, 0, PARTITION, 2, 3);
         assertEquals(4, found.size());
-        found.forEach(one -> assertAgreed(one, one.partition() == PARTITION ? KEYS : 0));
+        found.forEach(one -> assertAgreed(one, one.group().number() == PARTITION ? KEYS : 0));
         assertAgreed(shards.compare(2, false, PARTITION).getFirst(), 0);
     }
 

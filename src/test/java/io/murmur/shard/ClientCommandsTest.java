@@ -2,7 +2,9 @@ package io.murmur.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Served;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
@@ -36,8 +38,8 @@ class ClientCommandsTest {
 
     private void submit(long connection, int bytes, int timeoutMillis) {
         Request request = Request.of("SET", "k", "x".repeat(bytes));
-        var call = new GroupCaller.Call(0, connection, 0, false, List.of(), List.of(request));
-        commands.submit(0, call, timeoutMillis, new ClientCommands.Receiver() {
+        var call = new GroupRequest(0, connection, 0, GroupOperation.of(false, List.of(), List.of(request)));
+        commands.submit(new GroupId(0), call, timeoutMillis, new ClientCommands.Receiver() {
             @Override
             public void answered(Reply reply, Served served) {
                 answers.add("answered " + connection);

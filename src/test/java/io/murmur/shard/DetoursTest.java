@@ -22,7 +22,7 @@ class DetoursTest {
     private int unaware = -1;
 
     private Detours started(int place, long start) {
-        return new Detours(IDS.get(place), start, new TreeSet<>(IDS), new ShardLinks() {
+        Detours detours = new Detours(IDS.get(place), new TreeSet<>(IDS), new ShardLinks() {
             @Override
             public void send(NodeId to, byte[] frame) {
                 if (Math.abs(to.bits() - place) < 2 && to.bits() != deaf) {
@@ -40,6 +40,8 @@ class DetoursTest {
                 return Math.abs(node.bits() - place) < 2 || place == unaware;
             }
         });
+        detours.begin(start);
+        return detours;
     }
 
     private void pass(int millis) {

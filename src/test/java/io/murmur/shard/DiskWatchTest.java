@@ -47,7 +47,7 @@ final class DiskWatchTest {
 
     private void awaitState(int of, DiskStates.State state) {
         for (int place = 0; place < 3; place++) {
-            shards.await(place, shard -> shard.disk.states.of(shards.nodeAt(of)) == state);
+            shards.await(place, shard -> shard.peers.disks.of(shards.nodeAt(of)) == state);
         }
     }
 
@@ -142,14 +142,14 @@ final class DiskWatchTest {
     private void awaitObstacle(int place, String words) {
         shards.await(
                 place,
-                shard -> shard.isDamaged()
+                shard -> shard.disk.isDamaged()
                         && Objects.requireNonNull(shard.disk.repair())
                                 .obstacleTold()
                                 .contains(words));
     }
 
     private void awaitReplaced() {
-        shards.await(0, shard -> Files.exists(aside(0)) && !shard.isDamaged());
+        shards.await(0, shard -> Files.exists(aside(0)) && !shard.disk.isDamaged());
     }
 
     @Test

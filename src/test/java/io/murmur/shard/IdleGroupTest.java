@@ -3,7 +3,7 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.consensus.raft.Replicas;
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;

@@ -9,12 +9,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
 /// Collects the lines of [RaftEvents] until it is closed.
-final class LoggedEvents extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+public final class LoggedEvents extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
-    private final Logger logger = (Logger) LoggerFactory.getLogger(RaftEvents.class);
+    private final Logger logger = (Logger) LoggerFactory.getLogger("io.murmur.shard.raft.RaftEvents");
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
-    LoggedEvents() {
+    public LoggedEvents() {
         start();
         logger.setLevel(Level.INFO);
         logger.addAppender(this);
@@ -25,7 +25,7 @@ final class LoggedEvents extends AppenderBase<ILoggingEvent> implements AutoClos
         lines.add(event.getFormattedMessage());
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return lines;
     }
 

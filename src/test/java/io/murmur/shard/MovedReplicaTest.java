@@ -2,7 +2,8 @@ package io.murmur.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.consensus.raft.Replicas;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -52,8 +53,8 @@ final class MovedReplicaTest {
 
     private void awaitCaughtUp(int place) {
         shards.await(place, shard -> {
-            shard.catchUp(List.of(PARTITION));
-            return shard.hasCaughtUp(PARTITION, epoch);
+            shard.catchUp(List.of(new GroupId(PARTITION)));
+            return shard.hasCaughtUp(new GroupId(PARTITION), epoch);
         });
     }
 

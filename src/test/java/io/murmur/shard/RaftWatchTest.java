@@ -3,6 +3,9 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.consensus.group.GroupId;
+import io.murmur.shard.raft.ElectionReason;
+import io.murmur.shard.raft.RaftFigures;
 import io.murmur.storage.Room;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,12 +78,12 @@ final class RaftWatchTest {
         await(1, _ -> won(1, ElectionReason.UNREACHABLE) + won(2, ElectionReason.UNREACHABLE) == 1);
 
         shards.start(0);
-        // Only a group that is in use hands over, and not right after an election.
-        while (won(0, ElectionReason.HANDOVER) == 0) {
+        // Only a group that is in use hands over, and not right after an election. A write that arrives during
+        // the handover can cause another election, and so another handover.
+        while (won(0, ElectionReason.HANDOVER) == 0 || jobs(0).local().leaders() == 0) {
             write(1);
         }
         awaitLine("This node is now the leader of namespace jobs .*: n[23] handed over to the preferred leader");
-        await(0, jobs -> jobs.local().leaders() == 1 && won(0, ElectionReason.HANDOVER) == 1);
     }
 
     @Test
@@ -115,7 +118,9 @@ final class RaftWatchTest {
         shards.kill(1);
         shards.kill(2);
         await(0, jobs -> jobs.withoutMajority() == 1 && jobs.local().leaders() == 0);
-        assertEquals(Set.of(0, 1, 2, 3), shards.figures(0).view().withoutMajority());
+        assertEquals(
+                Set.of(new GroupId(0), new GroupId(1), new GroupId(2), new GroupId(3)),
+                shards.figures(0).view().withoutMajority());
         shards.start(1);
         await(0, jobs -> jobs.withoutMajority() == 0);
     }

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.KeyedRow;
 import io.murmur.consensus.group.Row;
 import io.murmur.consensus.group.WantedRows;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
+import io.murmur.storage.rows.RocksRows;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RecentRowsTest {
 
     private static final Key KEY = Key.of("k");
-    private static final int PARTITION = 3;
+    private static final GroupId GROUP = new GroupId(3);
 
     @AutoClose
     private final StoredRows stored;
@@ -31,8 +33,8 @@ final class RecentRowsTest {
     private final RecentRows rows;
 
     RecentRowsTest(@TempDir Path folder) throws IOException {
-        stored = new StoredRows(folder, 1 << 20, 1 << 20);
-        rows = new RecentRows(PARTITION, stored, new RowCache(1 << 16));
+        stored = new RocksRows(folder, 1 << 20, 1 << 20);
+        rows = new RecentRows(GROUP, stored, new RowCache(1 << 16));
     }
 
     @BeforeEach
@@ -46,7 +48,8 @@ final class RecentRowsTest {
     }
 
     private void settle() throws IOException {
-        stored.write(List.of(new StoredRows.Changes(PARTITION, rows.beginCheckpoint(), Checkpoint.nothing(true))), 1);
+        stored.write(
+                List.of(new StoredRows.Changes(GROUP, rows.beginCheckpoint(), Checkpoint.nothing(true)::writeTo)), 1);
         rows.endCheckpoint();
     }
 
@@ -89,11 +92,11 @@ final class RecentRowsTest {
     void countsRows() throws IOException {
         IntStream.range(0, 20_000).forEach(i -> rows.put(Key.of("key" + i), ending(Item.NEVER, 1)));
         settle();
-        assertEquals(20_001, stored.count(PARTITION, 30_000, Long.MAX_VALUE));
-        assertEquals(20_001.0, (double) stored.count(PARTITION, 5_000, Long.MAX_VALUE), 1_000);
-        assertEquals(0, stored.count(PARTITION + 1, 5_000, Long.MAX_VALUE));
+        assertEquals(20_001, stored.count(GROUP, 30_000, Long.MAX_VALUE));
+        assertEquals(20_001.0, (double) stored.count(GROUP, 5_000, Long.MAX_VALUE), 1_000);
+        assertEquals(0, stored.count(new GroupId(GROUP.number() + 1), 5_000, Long.MAX_VALUE));
         // A row has more than one byte, so this reads about 1,000.
-        assertEquals(20_001.0, (double) stored.count(PARTITION, 30_000, 12_000), 4_000);
+        assertEquals(20_001.0, (double) stored.count(GROUP, 30_000, 12_000), 4_000);
     }
 
     @Test

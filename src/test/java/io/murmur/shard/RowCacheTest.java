@@ -3,6 +3,7 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
@@ -32,15 +33,15 @@ class RowCacheTest {
                             ? null
                             : new Row(Item.text(value).until(step), step);
                     stored.compute(name, (_, _) -> row);
-                    cache.replace(name.partition(), name.key(), row);
+                    cache.replace(new GroupId(name.partition()), name.key(), row);
                 }
                 Row current = stored.get(name);
-                Row found = cache.find(name.partition(), name.key());
+                Row found = cache.find(new GroupId(name.partition()), name.key());
                 if (found != null) {
                     assertEquals(current, found, "seed " + seed);
                     hits++;
                 } else if (current != null) {
-                    cache.add(name.partition(), name.key(), current);
+                    cache.add(new GroupId(name.partition()), name.key(), current);
                 }
             }
             assertTrue(hits > 2_000, "seed " + seed + ": " + hits);

@@ -1,15 +1,18 @@
 package io.murmur.shard;
 
+import io.murmur.bytes.BytesReader;
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
 import io.murmur.consensus.group.CallerSettings;
 import io.murmur.consensus.group.Checkpoint;
-import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.Watched;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Row;
 import io.murmur.consensus.group.Served;
 import io.murmur.consensus.raft.RaftSettings;
-import io.murmur.consensus.raft.Replicas;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
@@ -21,8 +24,12 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.shard.raft.RaftNames;
+import io.murmur.shard.raft.RaftProtocol;
+import io.murmur.shard.raft.RaftStatistics;
 import io.murmur.storage.Room;
 import io.murmur.storage.rocks.StorageCounters;
+import io.murmur.storage.rows.RocksRows;
 import io.murmur.storage.rows.RowScrub;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
@@ -44,6 +51,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -58,7 +66,7 @@ final class ThreeShards implements AutoCloseable {
 
     /// Group 0 is the namespace `jobs`, the others are `spread`. The nodes are `n1` to `n3`.
     private static final RaftNames NAMES =
-            new RaftNames(group -> group == 0 ? "jobs" : "spread", node -> "n" + node.bits());
+            new RaftNames(group -> group.number() == 0 ? "jobs" : "spread", node -> "n" + node.bits());
 
     /// One node.
     private static final class Node implements ShardLinks, ShardClients {
@@ -125,11 +133,14 @@ final class ThreeShards implements AutoCloseable {
     /// For the next starts.
     Safeguards safeguards = Safeguards.ALL;
 
+    /// For the next starts: the protocols of a shard, given Raft.
+    BiFunction<ShardView, GroupProtocol, List<GroupProtocol>> protocols = (_, raft) -> List.of(raft);
+
     final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
     /// Completed with the first of the failures.
     final CompletableFuture<String> failed = new CompletableFuture<>();
-    private final TreeMap<Integer, Replicas> partitions = new TreeMap<>();
+    private final TreeMap<GroupId, Replicas> partitions = new TreeMap<>();
     private volatile List<NodeId> cut = List.of();
 
     ThreeShards(Path folder) {
@@ -146,7 +157,7 @@ final class ThreeShards implements AutoCloseable {
             List<NodeId> rotated =
                     new ArrayList<>(nodes.stream().map(one -> one.id).toList());
             Collections.rotate(rotated, i);
-            partitions.put(i, Replicas.first(rotated.subList(0, replicas)));
+            partitions.put(new GroupId(i), Replicas.first(rotated.subList(0, replicas)));
         }
         for (int i = 0; i < 3; i++) {
             start(i);
@@ -158,24 +169,27 @@ final class ThreeShards implements AutoCloseable {
         var supplies = new ShardSupplies(
                 node.id,
                 new TreeMap<>(partitions),
+                view -> protocols.apply(
+                        view, new RaftProtocol(view, group -> group.number() < PARTITIONS, node.figures, NAMES)),
                 new NodeDisk(incarnation, isWhole),
                 node,
                 node,
                 new Plain(),
-                node.loop,
+                ShardLoop.of(node.loop),
                 node.background,
                 node.background,
                 System::currentTimeMillis,
+                (groups, bytes, nanos) -> {
+                    node.figures.synced(nanos);
+                    node.commits.committed(groups, bytes, true, nanos);
+                },
                 message -> {
                     failures.add(message);
                     failed.complete(message);
                 },
                 failures::add);
-        on(node, () -> {
-            Shard shard = new Shard(folderOf(place), settingsOf(node), supplies);
-            shard.reportTo(node.figures, node.commits, NAMES);
-            node.shard = shard;
-        });
+        node.figures.logIsIn(new ShardDirectory(folderOf(place)).log());
+        on(node, () -> node.shard = new Shard(new ShardDirectory(folderOf(place)), settingsOf(node), supplies));
     }
 
     private ShardSettings settingsOf(Node node) {
@@ -195,7 +209,7 @@ final class ThreeShards implements AutoCloseable {
 
     /// Gives a group other replicas, at the running nodes and for the next starts.
     void follow(int partition, Replicas next) {
-        partitions.put(partition, next);
+        partitions.put(new GroupId(partition), next);
         for (Node node : nodes) {
             Shard shard = node.shard;
             if (shard != null) {
@@ -264,7 +278,7 @@ final class ThreeShards implements AutoCloseable {
         on(
                 node,
                 () -> Objects.requireNonNull(node.shard)
-                        .audit(audits -> audits.compare(List.of(partition), true, ticket, 0, found)));
+                        .audit(audits -> audits.compare(List.of(new GroupId(partition)), true, ticket, 0, found)));
         return found.join().getFirst();
     }
 
@@ -274,9 +288,13 @@ final class ThreeShards implements AutoCloseable {
 
     /// What the rows of a node say of a group while the node is not running.
     Checkpoint stored(int place, int partition) throws IOException {
-        try (StoredRows rows = new StoredRows(folderOf(place).resolve("rows"), 1 << 20, 1 << 19)) {
-            return Objects.requireNonNull(rows.state(partition));
+        try (StoredRows rows = new RocksRows(folderOf(place).resolve("rows"), 1 << 20, 1 << 19)) {
+            return checkpointIn(rows, partition);
         }
+    }
+
+    private static Checkpoint checkpointIn(StoredRows rows, int partition) {
+        return Checkpoint.readFrom(new BytesReader(Objects.requireNonNull(rows.state(new GroupId(partition)))));
     }
 
     /// Changes a row in RocksDB behind the back of a replica, as a defect would.
@@ -286,15 +304,17 @@ final class ThreeShards implements AutoCloseable {
         kill(place);
         boolean isSettled = false;
         while (!isSettled) {
-            try (StoredRows rows = new StoredRows(folderOf(place).resolve("rows"), 1 << 20, 1 << 19)) {
-                Row row = rows.find(partition, key);
+            try (StoredRows rows = new RocksRows(folderOf(place).resolve("rows"), 1 << 20, 1 << 19)) {
+                Row row = rows.find(new GroupId(partition), key);
                 isSettled = row != null;
                 if (row != null) {
                     Row wrong = changed == null ? null : new Row(changed.item(), row.index());
                     TreeMap<Key, @Nullable Row> changes = new TreeMap<>();
                     changes.put(key, wrong);
-                    Checkpoint state = Objects.requireNonNull(rows.state(partition));
-                    rows.write(List.of(new StoredRows.Changes(partition, changes, state)), rows.knownRecord());
+                    Checkpoint state = checkpointIn(rows, partition);
+                    rows.write(
+                            List.of(new StoredRows.Changes(new GroupId(partition), changes, state::writeTo)),
+                            rows.knownRecord());
                     rows.flush();
                 }
             }
@@ -314,14 +334,18 @@ final class ThreeShards implements AutoCloseable {
         on(
                 node,
                 () -> Objects.requireNonNull(node.shard)
-                        .audit(audits -> audits.compare(List.of(partitions), reads, 0, found)));
+                        .audit(audits -> audits.compare(
+                                Stream.of(partitions).map(GroupId::new).toList(), reads, 0, found)));
         return found.join();
     }
 
     ShownKey explain(int place, int partition, Key key) {
         CompletableFuture<List<ShownKey>> found = new CompletableFuture<>();
         Node node = nodes.get(place);
-        on(node, () -> Objects.requireNonNull(node.shard).audit(audits -> audits.explain(partition, key, found)));
+        on(
+                node,
+                () -> Objects.requireNonNull(node.shard)
+                        .audit(audits -> audits.explain(new GroupId(partition), key, found)));
         return found.join().getFirst();
     }
 
@@ -415,13 +439,13 @@ final class ThreeShards implements AutoCloseable {
         long id = numbers.incrementAndGet();
         CompletableFuture<Reply> answer = new CompletableFuture<>();
         node.waiting.put(id, answer);
-        var call = new GroupCaller.Call(id, connection, 0, isTransaction, watched, List.of(commands));
+        var call = new GroupRequest(id, connection, 0, GroupOperation.of(isTransaction, watched, List.of(commands)));
         node.loop.execute(() -> {
             Shard shard = node.shard;
             if (shard == null) {
                 node.answered(id, Reply.error("unknown"));
             } else {
-                shard.call(partition, call, TIMEOUT_MILLIS);
+                shard.call(new GroupId(partition), call, TIMEOUT_MILLIS);
             }
         });
         return answer;
@@ -446,7 +470,7 @@ final class ThreeShards implements AutoCloseable {
         }
 
         @Override
-        public Surroundings surroundingsOf(int partition) {
+        public Surroundings surroundingsOf(GroupId group) {
             return Surroundings.ALONE;
         }
 

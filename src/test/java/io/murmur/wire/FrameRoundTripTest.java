@@ -104,6 +104,7 @@ class FrameRoundTripTest {
         roots.forEach(root -> addLeaves(root, all));
         // These messages never leave their node.
         all.removeAll(List.of(
+                Outcome.Described.class,
                 ReplicaRequest.CreateEvent.class,
                 ReplicaReply.EventCreated.class,
                 ReplicaReply.Repeated.class,

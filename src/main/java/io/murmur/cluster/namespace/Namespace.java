@@ -1,7 +1,6 @@
 package io.murmur.cluster.namespace;
 
 import io.murmur.machine.Invariant;
-import java.util.Locale;
 
 /// The settings of a namespace. They are the same on every node of the cluster.
 ///
@@ -38,13 +37,13 @@ public record Namespace(
             ReadRepair repair,
             boolean sloppy) {
         this(name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy, false);
-        Invariant.check(protocol != ReplicationProtocol.RAFT, "replicas of raft namespaces do not merge");
+        Invariant.check(isLeaderless(), "only leaderless replicas merge");
     }
 
-    /// A namespace in which one replica leads.
+    /// A namespace with `protocol = raft`.
     ///
     /// @param majority of the replicas
-    public static Namespace led(String name, int majority, boolean together) {
+    public static Namespace raft(String name, int majority, boolean together) {
         return new Namespace(
                 name,
                 majority,
@@ -57,14 +56,18 @@ public record Namespace(
                 together);
     }
 
-    /// Whether one replica leads, and decides the order of commands.
-    public boolean isLed() {
-        return protocol == ReplicationProtocol.RAFT;
+    public NamespaceKind kind() {
+        return protocol.kind(together);
+    }
+
+    /// Whether the leaderless code serves its keys. That holds for no kind that is added later.
+    public boolean isLeaderless() {
+        return kind() instanceof NamespaceKind.Leaderless;
     }
 
     /// The name with the protocol, for messages.
     public String described() {
-        return name + " (protocol = " + protocol.name().toLowerCase(Locale.ROOT) + ")";
+        return name + " (protocol = " + protocol.word() + ")";
     }
 
     /// How an error ends that a command gets because its key is in this namespace.

@@ -1,5 +1,6 @@
 package io.murmur.consensus.audit;
 
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.HeldRow;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -16,7 +17,7 @@ import java.util.TreeMap;
 /// @param isFinished false if there was not enough time. Else it ends early with the greatest number of differing
 ///     keys, and when too few replicas answer
 public record ComparedReplicas(
-        int partition,
+        GroupId group,
         SortedMap<NodeId, Replica> replicas,
         long rows,
         List<DifferingKey> differing,

@@ -2,6 +2,7 @@ package io.murmur.consensus.audit;
 
 import io.murmur.consensus.audit.ComparedReplicas.Replica;
 import io.murmur.consensus.audit.ComparedReplicas.State;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.AskHeld;
 import io.murmur.consensus.group.GroupMessage.Held;
 import io.murmur.consensus.group.GroupMessage.ToAuditor;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// all of them have applied.
 public final class KeyInquiry implements Inquiry<ShownKey> {
 
-    private final int partition;
+    private final GroupId group;
     private final Key key;
     private final Correlations correlations;
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
@@ -35,8 +36,8 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
     private boolean isDone;
 
     /// @param away nodes that are not asked
-    public KeyInquiry(int partition, Key key, Collection<NodeId> members, Set<NodeId> away, Correlations correlations) {
-        this.partition = partition;
+    public KeyInquiry(GroupId group, Key key, Collection<NodeId> members, Set<NodeId> away, Correlations correlations) {
+        this.group = group;
         this.key = key;
         this.correlations = correlations;
         for (NodeId member : members) {
@@ -113,6 +114,6 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
 
     @Override
     public ShownKey report() {
-        return new ShownKey(key, partition, leader, replicas, seen.last(), seen.isContradictory());
+        return new ShownKey(key, group, leader, replicas, seen.last(), seen.isContradictory());
     }
 }

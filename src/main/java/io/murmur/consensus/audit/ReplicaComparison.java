@@ -3,6 +3,7 @@ package io.murmur.consensus.audit;
 import io.murmur.consensus.audit.ComparedReplicas.DifferingKey;
 import io.murmur.consensus.audit.ComparedReplicas.Replica;
 import io.murmur.consensus.audit.ComparedReplicas.State;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.AskDigests;
 import io.murmur.consensus.group.GroupMessage.AskHeld;
 import io.murmur.consensus.group.GroupMessage.Digests;
@@ -50,7 +51,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         SECOND_LOOK
     }
 
-    private final int partition;
+    private final GroupId group;
     private final boolean reads;
     private final Correlations correlations;
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
@@ -77,8 +78,8 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     /// @param reads whether to compare rows
     /// @param away nodes that are not asked
     public ReplicaComparison(
-            int partition, Collection<NodeId> members, boolean reads, Set<NodeId> away, Correlations correlations) {
-        this.partition = partition;
+            GroupId group, Collection<NodeId> members, boolean reads, Set<NodeId> away, Correlations correlations) {
+        this.group = group;
         this.reads = reads;
         this.correlations = correlations;
         this.leftMin = Math.min(2, members.size());
@@ -256,6 +257,6 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
 
     @Override
     public ComparedReplicas report() {
-        return new ComparedReplicas(partition, replicas, rows, List.copyOf(differing.values()), isDone);
+        return new ComparedReplicas(group, replicas, rows, List.copyOf(differing.values()), isDone);
     }
 }

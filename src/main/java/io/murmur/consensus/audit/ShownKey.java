@@ -2,6 +2,7 @@ package io.murmur.consensus.audit;
 
 import io.murmur.consensus.audit.ComparedReplicas.Replica;
 import io.murmur.consensus.audit.ComparedReplicas.State;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.HeldRow;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param isContradictory whether replicas differ without a write that explains it
 public record ShownKey(
         Key key,
-        int partition,
+        GroupId group,
         @Nullable NodeId leader,
         SortedMap<NodeId, Replica> replicas,
         SortedMap<NodeId, HeldRow> held,

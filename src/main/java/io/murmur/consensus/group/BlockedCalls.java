@@ -34,13 +34,13 @@ final class BlockedCalls {
     /// Makes an attempt.
     @FunctionalInterface
     interface Attempts {
-        void make(GroupCaller.Call call, GroupMessage.Waiter waiter, int timeoutMillis, CallerStep step);
+        void make(GroupRequest call, GroupMessage.Waiter waiter, int timeoutMillis, CallerStep step);
     }
 
     private static final class Waiting {
         private final long sinceNanos;
         private final int attemptMillis;
-        private GroupCaller.Call call;
+        private GroupRequest call;
         private long timeoutMillis;
         private long againNanos;
 
@@ -50,7 +50,7 @@ final class BlockedCalls {
         /// The leader may wake it before the answer to its attempt is here.
         private boolean isWoken;
 
-        private Waiting(GroupCaller.Call call, int attemptMillis, long sinceNanos) {
+        private Waiting(GroupRequest call, int attemptMillis, long sinceNanos) {
             this.call = call;
             this.attemptMillis = attemptMillis;
             this.sinceNanos = sinceNanos;
@@ -80,7 +80,7 @@ final class BlockedCalls {
         return waiting.isEmpty();
     }
 
-    void begin(GroupCaller.Call call, int attemptMillis, CallerStep step) {
+    void begin(GroupRequest call, int attemptMillis, CallerStep step) {
         lookNanos = waiting.isEmpty() ? step.now().nanos() : lookNanos;
         waiting.put(call.id(), new Waiting(call, attemptMillis, step.now().nanos()));
         attempts.make(call, new GroupMessage.Waiter(call.id(), 0), attemptMillis, step);
@@ -99,8 +99,8 @@ final class BlockedCalls {
             return;
         }
         one.timeoutMillis = ((Reply.Whole) parts.get(1)).value();
-        one.call = one.call.with(Request.ofBytes(
-                parts.stream().skip(2).map(part -> ((Reply.Bulk) part).bytes()).toArray(byte[][]::new)));
+        one.call = one.call.with(new GroupOperation.Command(Request.ofBytes(
+                parts.stream().skip(2).map(part -> ((Reply.Bulk) part).bytes()).toArray(byte[][]::new))));
         one.served = served;
         one.isWoken |= wasResent;
         // Clients that came together are not all tried at the same moment.

@@ -4,8 +4,6 @@ import io.murmur.consensus.group.GroupMessage.Answered;
 import io.murmur.consensus.group.GroupMessage.Declined;
 import io.murmur.consensus.group.GroupMessage.Name;
 import io.murmur.consensus.group.GroupMessage.Submit;
-import io.murmur.consensus.group.GroupMessage.Watched;
-import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
@@ -30,57 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// with a floor above its number, so it takes effect before them or never.
 public final class GroupCaller {
 
-    /// A request of a client.
-    ///
-    /// @param id by which its answer is given
-    /// @param connection on which it came
-    /// @param mayBlock whether its client waits if the command finds nothing, see [BlockedCalls]
-    /// @param watched keys that must not have changed since a `WATCH`; else the answer is nil, and nothing changes
-    /// @param commands one command, or those between `MULTI` and `EXEC`. `WATCH` is answered with the versions of
-    ///     its keys
-    public record Call(
-            long id,
-            long connection,
-            Client client,
-            boolean isTransaction,
-            boolean mayBlock,
-            List<Watched> watched,
-            List<Request> commands) {
-
-        public Call {
-            watched = List.copyOf(watched);
-            commands = List.copyOf(commands);
-        }
-
-        /// One that does not block, of a client that may do everything.
-        public Call(
-                long id,
-                long connection,
-                int database,
-                boolean isTransaction,
-                List<Watched> watched,
-                List<Request> commands) {
-            this(id, connection, Client.in(database), isTransaction, false, watched, commands);
-        }
-
-        /// The same call of a client that waits.
-        public Call blocking() {
-            return new Call(id, connection, client, isTransaction, true, watched, commands);
-        }
-
-        Call with(Request command) {
-            return new Call(id, connection, client, isTransaction, mayBlock, watched, List.of(command));
-        }
-
-        /// The same call with another id.
-        public Call numbered(long number) {
-            return new Call(number, connection, client, isTransaction, mayBlock, watched, commands);
-        }
-    }
-
     /// A call without an answer. Those of one connection are linked.
     private static final class Open {
-        private final Call call;
+        private final GroupRequest call;
         private final GroupMessage.@Nullable Waiter waiter;
         private final long number;
         private final long sinceNanos;
@@ -94,7 +44,12 @@ public final class GroupCaller {
         private @Nullable Reply reply;
         private @Nullable Served served;
 
-        private Open(Call call, GroupMessage.@Nullable Waiter waiter, long number, long sinceNanos, int timeoutMillis) {
+        private Open(
+                GroupRequest call,
+                GroupMessage.@Nullable Waiter waiter,
+                long number,
+                long sinceNanos,
+                int timeoutMillis) {
             this.waiter = waiter;
             this.call = call;
             this.number = number;
@@ -109,8 +64,8 @@ public final class GroupCaller {
     private static final long LARGE_ANSWER_BYTES = 128 << 10;
 
     /// No client has its id or its connection.
-    private static final Call RELEASE =
-            new Call(Long.MIN_VALUE, Long.MIN_VALUE, 0, false, List.of(), List.of(Request.of("PING")));
+    private static final GroupRequest RELEASE =
+            new GroupRequest(Long.MIN_VALUE, Long.MIN_VALUE, 0, new GroupOperation.Command(Request.of("PING")));
 
     private static final int VAIN_MAX = 5;
     private static final int ANNOUNCED_MAX = 128;
@@ -181,7 +136,7 @@ public final class GroupCaller {
         return !open.isEmpty() || !blocked.isEmpty() || lastLarge != 0;
     }
 
-    public void submit(Call call, int timeoutMillis, CallerStep step) {
+    public void submit(GroupRequest call, int timeoutMillis, CallerStep step) {
         if (call.mayBlock()) {
             blocked.begin(call, timeoutMillis, step);
         } else {
@@ -189,7 +144,7 @@ public final class GroupCaller {
         }
     }
 
-    private void begin(Call call, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
+    private void begin(GroupRequest call, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
         if (open.isEmpty()) {
             heardNanos = step.now().nanos();
             againNanos = heardNanos;
@@ -217,7 +172,7 @@ public final class GroupCaller {
         one.attempt++;
         one.isSent = true;
         one.sentNanos = step.now().nanos();
-        Call call = one.call;
+        GroupRequest call = one.call;
         step.send(
                 target,
                 new Submit(
@@ -226,10 +181,8 @@ public final class GroupCaller {
                         one.previous == null ? 0 : one.previous.number,
                         mustBeLogged(one),
                         call.client(),
-                        call.isTransaction(),
                         one.waiter,
-                        call.watched(),
-                        call.commands()));
+                        call.operation()));
     }
 
     /// Whether an unanswered attempt, of this command or an earlier one, could otherwise run after it.

@@ -97,7 +97,7 @@ public final class GroupFormat {
         writeName(SUBMIT, submit.name(), out);
         out.varint(submit.name().number() - submit.floor()).varint(submit.after());
         out.u8((submit.mayHaveRun() ? MAY_HAVE_RUN : 0)
-                | (submit.isTransaction() ? IS_TRANSACTION : 0)
+                | (submit.operation() instanceof GroupOperation.Transaction ? IS_TRANSACTION : 0)
                 | (client.isResp3() ? IS_RESP3 : 0)
                 | (hasUser ? HAS_USER : 0)
                 | (waiter != null ? HAS_WAITER : 0));
@@ -109,10 +109,13 @@ public final class GroupFormat {
         if (waiter != null) {
             out.varint(waiter.id()).varint(waiter.waitedMillis());
         }
-        out.varint(submit.commands().size());
-        submit.commands().forEach(command -> write(command, out));
-        out.varint(submit.watched().size());
-        submit.watched().forEach(one -> out.bytes(one.key().bytes()).varint(one.version()));
+        List<Request> commands = submit.operation().commands();
+        List<Watched> watched =
+                submit.operation() instanceof GroupOperation.Transaction(_, var keys) ? keys : List.of();
+        out.varint(commands.size());
+        commands.forEach(command -> write(command, out));
+        out.varint(watched.size());
+        watched.forEach(one -> out.bytes(one.key().bytes()).varint(one.version()));
     }
 
     static void writeKey(@Nullable Key key, BytesWriter out) {
@@ -274,10 +277,8 @@ public final class GroupFormat {
                 after,
                 (flags & MAY_HAVE_RUN) != 0,
                 new Client(database, (flags & IS_RESP3) != 0, userName, userRules),
-                (flags & IS_TRANSACTION) != 0,
                 waiter,
-                watched,
-                commands);
+                GroupOperation.of((flags & IS_TRANSACTION) != 0, watched, commands));
     }
 
     private static Request readRequest(BytesReader in) {

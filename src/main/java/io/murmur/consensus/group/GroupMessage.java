@@ -7,7 +7,6 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -40,25 +39,15 @@ public sealed interface GroupMessage extends Message {
     /// @param mayHaveRun whether an attempt of this command, or of an earlier one, was left unanswered. The leader
     ///     then logs the command even if it changes nothing
     /// @param waiter who is to be woken if the command blocks; null if nobody waits
-    /// @param watched keys on whose versions the commands depend
-    /// @param commands one command, or those between `MULTI` and `EXEC`
     record Submit(
             Name name,
             long floor,
             long after,
             boolean mayHaveRun,
             Client client,
-            boolean isTransaction,
             @Nullable Waiter waiter,
-            List<Watched> watched,
-            List<Request> commands)
-            implements GroupMessage {
-
-        public Submit {
-            watched = List.copyOf(watched);
-            commands = List.copyOf(commands);
-        }
-    }
+            GroupOperation operation)
+            implements GroupMessage {}
 
     /// What a caller is told.
     sealed interface ToCaller extends GroupMessage {}

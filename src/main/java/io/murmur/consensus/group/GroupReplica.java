@@ -1,5 +1,6 @@
 package io.murmur.consensus.group;
 
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.GroupMessage.AskRows;
 import io.murmur.consensus.group.GroupMessage.Declined;
 import io.murmur.consensus.group.GroupMessage.Name;
@@ -9,7 +10,6 @@ import io.murmur.consensus.raft.LogEntry;
 import io.murmur.consensus.raft.Membership;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftReplica;
-import io.murmur.consensus.raft.Replicas;
 import io.murmur.engine.Engine;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;

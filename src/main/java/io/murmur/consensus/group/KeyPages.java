@@ -4,21 +4,16 @@ import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Lists and counts the keys of a group for commands such as `SCAN`, which ask all groups. Clients cannot
-/// send these two requests themselves.
+/// Lists and counts the keys of a group for commands such as `SCAN`, which ask all groups.
 ///
 /// | request | answer |
 /// |---|---|
-/// | [#LIST] hash limit database | the hash behind the page, whether it is the last one, keys |
-/// | [#COUNT] hash rows | the same, then how many keys each database has from `hash` on |
+/// | [GroupOperation.ListKeys] | the hash behind the page, whether it is the last one, keys |
+/// | [GroupOperation.CountKeys] | the same, then how many keys each database has from `hash` on |
 public final class KeyPages {
-
-    public static final String LIST = "KV.LIST";
-    public static final String COUNT = "KV.COUNT";
 
     /// How many rows one request looks at, so that it keeps others waiting for a few milliseconds only.
     public static final int ROWS_MAX = 2_000;
@@ -28,18 +23,20 @@ public final class KeyPages {
 
     private KeyPages() {}
 
-    static boolean isAsked(Request request) {
-        return request.is(0, LIST) || request.is(0, COUNT);
+    static Reply answer(GroupOperation.Walk walk, Rows rows, Workspace newest) {
+        return switch (walk) {
+            case GroupOperation.ListKeys(var from, var limit, var database) ->
+                walk(from, ROWS_MAX, true, limit, database, rows, newest);
+            case GroupOperation.CountKeys(var from, var most) ->
+                walk(from, (int) Math.min(most, ROWS_MAX), false, Long.MAX_VALUE, 0, rows, newest);
+        };
     }
 
-    static Reply answer(Request request, Rows rows, Workspace newest) {
-        boolean isList = request.is(0, LIST);
-        long limit = isList ? request.number(2) : Long.MAX_VALUE;
-        long database = isList ? request.number(3) : 0;
-        int rowsMax = isList ? ROWS_MAX : (int) Math.min(request.number(2), ROWS_MAX);
+    private static Reply walk(
+            long fromHash, int rowsMax, boolean isList, long limit, long database, Rows rows, Workspace newest) {
         long[] counts = new long[Key.DATABASES];
         List<Reply> keys = new ArrayList<>();
-        Key at = Key.beforeHash(request.number(1));
+        Key at = Key.beforeHash(fromHash);
         List<KeyedRow> page = List.of();
         for (int looked = 0; looked < rowsMax && keys.size() < limit; looked += page.size()) {
             page = rows.afterInMemory(at, (int) Math.min(rowsMax - looked, Math.max(limit, PAGE_ROWS_MIN)));

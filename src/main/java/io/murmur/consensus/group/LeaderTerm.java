@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 /// It knows what the log has beyond the committed rows, and who waits for an answer.
 final class LeaderTerm {
 
-    private static final String WATCH = "WATCH";
     /// With so much a batch ends, so that its entry has room in a message.
     private static final long BATCH_BYTES = 1 << 20;
     /// How much the answers may take up that go to the log only because a later command of their connection does.
@@ -225,13 +224,13 @@ final class LeaderTerm {
 
     private void runOrHold(Held one, GroupStep step) {
         Submit submit = one.submit();
-        if (submit.commands().getFirst().is(0, WATCH)) {
+        if (submit.operation() instanceof GroupOperation.Watch) {
             // A later change of the key needs another version than what the open batch has put there.
             endBatch(step);
         }
         try {
             run(submit, one.loads() >= LOADS_MAX, step);
-            if (submit.commands().getFirst().is(0, WATCH)) {
+            if (submit.operation() instanceof GroupOperation.Watch) {
                 endBatch(step);
             }
         } catch (RowOnDisk missing) {
@@ -279,7 +278,7 @@ final class LeaderTerm {
             step.send(name.caller().node(), new Declined(name, false, raft.leader()));
             return;
         }
-        if (KeyPages.isAsked(submit.commands().getFirst()) && !raft.isReady()) {
+        if (submit.operation() instanceof GroupOperation.Walk && !raft.isReady()) {
             // The rows may lack what an earlier leader has acknowledged.
             step.send(name.caller().node(), new Declined(name, false, raft.leader()));
             return;
@@ -351,27 +350,30 @@ final class LeaderTerm {
             keys.block(behind);
             return Replies.NO_LISTING;
         }
-        for (Watched watched : submit.watched()) {
+        Client client = submit.client();
+        return switch (submit.operation()) {
+            case GroupOperation.Command(var command) -> execute(command, keys, client);
+            case GroupOperation.Transaction transaction -> execute(transaction, keys, client);
+            case GroupOperation.Watch(var command) -> versions(command, client.database(), keys);
+            case GroupOperation.Walk walk -> {
+                awaitReservedKeys(keys);
+                yield KeyPages.answer(walk, rows, keys);
+            }
+        };
+    }
+
+    private Reply execute(GroupOperation.Transaction transaction, Workspace keys, Client first) {
+        for (Watched watched : transaction.watched()) {
             if (hasChanged(watched, keys)) {
                 return Replies.NO_LISTING;
             }
         }
-        if (submit.commands().getFirst().is(0, WATCH)) {
-            return versions(submit, keys);
-        }
-        if (KeyPages.isAsked(submit.commands().getFirst())) {
-            awaitReservedKeys(keys);
-            return KeyPages.answer(submit.commands().getFirst(), rows, keys);
-        }
-        if (!submit.isTransaction()) {
-            return carryOut(submit.commands().getFirst(), keys, submit.client());
-        }
-        List<Reply> replies = new ArrayList<>(submit.commands().size());
+        List<Reply> replies = new ArrayList<>(transaction.commands().size());
         long bytes = 0;
-        Client client = submit.client();
-        for (Request command : submit.commands()) {
+        Client client = first;
+        for (Request command : transaction.commands()) {
             keys.checkTime();
-            replies.add(carryOut(command, keys, client));
+            replies.add(execute(command, keys, client));
             client = client.after(command, replies.getLast());
             bytes += Replies.weightOf(replies.getLast());
             keys.requireRoom(bytes);
@@ -388,22 +390,21 @@ final class LeaderTerm {
     }
 
     /// A node of a later version may send a command that this one does not know.
-    private Reply carryOut(Request command, Workspace keys, Client client) {
+    private Reply execute(Request command, Workspace keys, Client client) {
         if (!engine.knows(command.at(0))) {
             throw new Aborted("NOTSUPPORTED", "the leader does not know " + command.text(0) + "; nothing was done");
         }
         return engine.run(command, keys, client);
     }
 
-    private Reply versions(Submit submit, Workspace keys) {
-        Request command = submit.commands().getFirst();
+    private Reply versions(Request command, int database, Workspace keys) {
         for (int i = 1; i < command.size(); i++) {
             // This deletes a key that has expired, which is no change after the WATCH.
-            keys.has(Key.in(submit.client().database(), command.at(i)));
+            keys.has(Key.in(database, command.at(i)));
         }
         List<Reply> versions = new ArrayList<>(command.size() - 1);
         for (int i = 1; i < command.size(); i++) {
-            versions.add(Reply.number(versionOf(Key.in(submit.client().database(), command.at(i)), keys)));
+            versions.add(Reply.number(versionOf(Key.in(database, command.at(i)), keys)));
         }
         return new Reply.Listing(versions);
     }

@@ -1,5 +1,6 @@
 package io.murmur.consensus.raft;
 
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.dialogue.Quorums;
 import java.util.ArrayList;

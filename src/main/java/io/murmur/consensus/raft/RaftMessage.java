@@ -18,8 +18,8 @@ public sealed interface RaftMessage extends Message {
     ///
     /// @param lastIndex of the last entry of the candidate
     /// @param lastTerm of the same entry
-    /// @param isPreVote whether the candidate asks if it would be elected, before it begins a term (Ongaro's thesis,
-    ///     9.6). So a replica that was cut off does not depose a leader when it is back
+    /// @param isPreVote whether the candidate asks if it would be elected, before it begins a term (Ongaro's
+    ///     thesis, 9.6). So a replica that was cut off does not depose a leader when it is back
     record AskVote(long term, long lastIndex, long lastTerm, boolean isPreVote) implements RaftMessage {
 
         @Override

@@ -1,5 +1,6 @@
 package io.murmur.consensus.raft;
 
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.NodeId;

@@ -163,7 +163,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     private boolean writesReservedKey(ReplicaRequest.Change request) {
         Namespaces current = namespaces.current();
         return request instanceof ReplicaRequest.CreateEvent create
-                && (current.isReserved(create.key()) || current.of(create.key()).isLed())
+                && (current.isReserved(create.key())
+                        || !current.of(create.key()).isLeaderless())
                 && safeguards.has(Safeguard.REFUSE_RESERVED_KEYS);
     }
 

@@ -7,7 +7,9 @@ import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.machine.dialogue.Quorums;
 import io.murmur.node.configuration.BadSettings;
@@ -29,8 +31,7 @@ public final class ClusterRules {
 
     private static final String NAMESPACES = "namespaces";
     private static final String PROTOCOL = "protocol";
-    private static final String PASSIVE = "passive";
-    private static final String RAFT = "raft";
+    private static final String PASSIVE = ReplicationProtocol.PASSIVE.word();
     private static final List<String> QUORUMS = List.of("write-quorum", "read-quorum");
     private static final int REPLICAS_MAX = 64;
     private static final String TOGETHER = "together";
@@ -220,15 +221,24 @@ public final class ClusterRules {
             QUORUMS.forEach(key -> after.put(key, protocol.equals(PASSIVE) ? "1" : "majority"));
         }
         after.putAll(given);
-        if (before != null && protocol.equals(RAFT)) {
+        ReplicationProtocol known = ReplicationProtocol.named(protocol);
+        if (before != null && known != null && !hasQuorums(known)) {
             given.forEach((key, value) -> {
                 if (!key.equals(PROTOCOL) && !key.equals(TOGETHER) && !value.equals(before.get(key))) {
-                    throw new PlanRefused(key + " has no meaning with protocol = raft, only together has");
+                    throw new PlanRefused(key + " has no meaning with protocol = " + protocol + ", only together has");
                 }
             });
         }
         values.put(name, after);
         return rulesOf(values, rules.replicas(), rules);
+    }
+
+    /// Whether quorums and the other settings of leaderless replication apply.
+    private static boolean hasQuorums(ReplicationProtocol protocol) {
+        return switch (protocol.kind(true)) {
+            case NamespaceKind.Leaderless _ -> true;
+            case NamespaceKind.Raft _ -> false;
+        };
     }
 
     private static Map<String, String> pairsIn(List<String> settings, Set<String> keys) {

@@ -1,8 +1,10 @@
 package io.murmur.node.settings;
 
 import com.typesafe.config.ConfigUtil;
+import io.murmur.cluster.bootstrap.durable.SettingsText;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.cluster.namespace.ReplicationProtocol;
@@ -76,10 +78,22 @@ final class NamespaceReader {
         boolean synced = one.choice("durability", DURABILITIES);
         ReplicationProtocol protocol = one.choice("protocol", PROTOCOLS);
         boolean together = one.choice("together", SWITCHES);
-        if (protocol == ReplicationProtocol.RAFT) {
+        return switch (protocol.kind(together)) {
             // What it inherits from the default namespace has no meaning for it.
-            return Namespace.led(name, majority, together);
-        }
+            case NamespaceKind.Raft _ -> Namespace.raft(name, majority, together);
+            case NamespaceKind.Leaderless _ ->
+                leaderless(name, one, protocol, writeQuorum, readQuorum, conflict, synced);
+        };
+    }
+
+    private Namespace leaderless(
+            String name,
+            Readings one,
+            ReplicationProtocol protocol,
+            int writeQuorum,
+            int readQuorum,
+            ConflictRule conflict,
+            boolean synced) {
         if (protocol == ReplicationProtocol.PASSIVE && writeQuorum != 1) {
             all.problems()
                     .add(one.path() + ".write-quorum is " + writeQuorum
@@ -126,7 +140,7 @@ final class NamespaceReader {
                         ? ""
                         : ",read-repair=" + wordFor(REPAIRS, namespace.repair()))
                 + (namespace.sloppy() ? ",sloppy=on" : "")
-                + (namespace.isLed() && !namespace.together() ? ",together=off" : "")
+                + (namespace.kind().equals(new NamespaceKind.Raft(false)) ? ",together=off" : "")
                 + "}";
     }
 
@@ -147,9 +161,9 @@ final class NamespaceReader {
 
     private static Map<String, ReplicationProtocol> protocols() {
         Map<String, ReplicationProtocol> words = new LinkedHashMap<>();
-        words.put("active", ReplicationProtocol.ACTIVE);
-        words.put("passive", ReplicationProtocol.PASSIVE);
-        words.put("raft", ReplicationProtocol.RAFT);
+        for (ReplicationProtocol protocol : ReplicationProtocol.values()) {
+            words.put(protocol.word(), protocol);
+        }
         return words;
     }
 

@@ -15,17 +15,18 @@ import io.murmur.server.redis.data.DataCommands;
 import io.murmur.server.redis.data.DataSupplies;
 import io.murmur.server.redis.data.ExpiryOptions;
 import io.murmur.server.redis.data.OperationIds;
+import io.murmur.server.redis.group.GroupRouter;
+import io.murmur.server.redis.group.GroupSender;
+import io.murmur.server.redis.group.GroupTransactions;
+import io.murmur.server.redis.group.NamespaceErrors;
+import io.murmur.server.redis.group.TransactionCommands;
 import io.murmur.server.redis.keyspace.KeyspaceCommands;
 import io.murmur.server.redis.keyspace.KeyspaceLines;
 import io.murmur.server.redis.pubsub.PubSubCommands;
-import io.murmur.server.redis.raft.NamespaceErrors;
-import io.murmur.server.redis.raft.RaftCommands;
-import io.murmur.server.redis.raft.TransactionCommands;
 import io.murmur.server.redis.sortedset.SortedSetCommands;
 import io.murmur.server.redis.trace.TraceCommands;
 import io.murmur.server.redis.users.UserCommands;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Creates the commands of each port. The ports share most of their handlers, but present the server differently.
 final class ServerCommands {
@@ -84,20 +85,16 @@ final class ServerCommands {
         new UserCommands(server, services.users(), accessLog, table).writeInto(registry);
         new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).writeInto(registry);
         new TraceCommands(cluster, connections.slowLog()).writeInto(registry);
-        RaftCommands raft = raftCommands(cluster);
-        if (raft != null) {
-            registry.route(raft);
-        }
-        new TransactionCommands(raft).writeInto(registry);
-        return registry.complete((facts, call) -> NamespaceErrors.needsLeader(facts, call, keys));
-    }
-
-    private @Nullable RaftCommands raftCommands(ShownClusterCache cluster) {
         RedisServer.RaftServices raft = services.raft();
-        return raft == null
-                ? null
-                : new RaftCommands(raft.plan(), raft.commands(), raft.meter(), keys.arguments(), cluster, (int)
-                        settings.commandTimeoutMillis());
+        GroupTransactions transactions = null;
+        if (raft != null) {
+            var sender = new GroupSender(
+                    raft.plan(), raft.commands(), raft.meter(), cluster, (int) settings.commandTimeoutMillis());
+            transactions = new GroupTransactions(sender);
+            registry.route(new GroupRouter(sender, transactions, keys.arguments(), cluster));
+        }
+        new TransactionCommands(transactions).writeInto(registry);
+        return registry.complete((facts, call) -> NamespaceErrors.needsLeader(facts, call, keys));
     }
 
     private static String version() {

@@ -29,7 +29,7 @@ public final class RowFiles {
     /// A table file of RocksDB.
     ///
     /// @param entries how many rows and deletions it has
-    record Table(Path path, long entries) {}
+    public record Table(Path path, long entries) {}
 
     private RowFiles() {}
 

@@ -8,6 +8,7 @@ import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.InvariantViolation;
 
 /// Encodes the outcome of an operation at the end of a message: a tag, then its fields.
 final class OutcomeField {
@@ -36,6 +37,7 @@ final class OutcomeField {
                 Fields.writeFlag(last, out.i64(nextHash));
             }
             case Outcome.Counted(var numbers) -> numbers.writeTo(out.u8(COUNTED));
+            case Outcome.Described _ -> throw new InvariantViolation("descriptions of keys are not sent");
             case Outcome.Failed(var failure) -> Codes.FAILURE.write(failure, out.u8(FAILED));
         }
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.audit.ComparedReplicas.DifferingKey;
 import io.murmur.consensus.audit.ComparedReplicas.State;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.Condition;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -33,7 +34,8 @@ final class ReplicaComparisonTest {
     }
 
     private ComparedReplicas compare(boolean reads) {
-        return replicas.run(new ReplicaComparison(7, replicas.nodes, reads, new TreeSet<>(), replicas.numbers));
+        return replicas.run(
+                new ReplicaComparison(new GroupId(7), replicas.nodes, reads, new TreeSet<>(), replicas.numbers));
     }
 
     private static List<String> keysOf(ComparedReplicas found) {
@@ -154,7 +156,8 @@ final class ReplicaComparisonTest {
     void countsOnNoLeaderThatIsAway() {
         last.leader = new NodeId(1);
         TreeSet<NodeId> away = new TreeSet<>(List.of(first.node));
-        ComparedReplicas found = replicas.run(new ReplicaComparison(7, replicas.nodes, true, away, replicas.numbers));
+        ComparedReplicas found =
+                replicas.run(new ReplicaComparison(new GroupId(7), replicas.nodes, true, away, replicas.numbers));
         assertEquals(State.SILENT, stateOf(found, first));
         assertEquals(State.WITHOUT_LEADER, stateOf(found, last));
     }
@@ -172,13 +175,14 @@ final class ReplicaComparisonTest {
 
     @Test
     void showsOneKey() {
-        ShownKey shown =
-                replicas.run(new KeyInquiry(7, Key.of("key3"), replicas.nodes, new TreeSet<>(), replicas.numbers));
+        ShownKey shown = replicas.run(
+                new KeyInquiry(new GroupId(7), Key.of("key3"), replicas.nodes, new TreeSet<>(), replicas.numbers));
         assertFalse(shown.isContradictory());
         assertEquals(first.node, shown.leader());
         assertEquals(3, shown.heldBy(last.node).index());
         last.rows.remove(Key.of("key3"));
-        shown = replicas.run(new KeyInquiry(7, Key.of("key3"), replicas.nodes, new TreeSet<>(), replicas.numbers));
+        shown = replicas.run(
+                new KeyInquiry(new GroupId(7), Key.of("key3"), replicas.nodes, new TreeSet<>(), replicas.numbers));
         assertTrue(shown.isContradictory());
         assertFalse(shown.heldBy(last.node).exists());
     }

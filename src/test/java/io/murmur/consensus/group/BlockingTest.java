@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
-import io.murmur.consensus.raft.Replicas;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
@@ -74,8 +74,8 @@ final class BlockingTest implements GroupStep, CallerStep {
 
     private long call(String command) {
         lastId++;
-        var call =
-                new GroupCaller.Call(lastId, lastId, 0, false, List.of(), List.of(Request.of(command.split(" ", -1))));
+        var call = new GroupRequest(
+                lastId, lastId, 0, GroupOperation.of(false, List.of(), List.of(Request.of(command.split(" ", -1)))));
         caller.submit(command.startsWith("B") ? call.blocking() : call, 5_000, this);
         pass(1);
         return lastId;

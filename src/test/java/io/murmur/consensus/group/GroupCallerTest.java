@@ -28,7 +28,10 @@ final class GroupCallerTest implements CallerStep {
     @Test
     void sendsAgainWhatTheLastLeaderDeclinesLate() {
         for (long id = 1; id <= 2; id++) {
-            caller.submit(new GroupCaller.Call(id, id, 0, false, List.of(), List.of(Request.of("PING"))), 5_000, this);
+            caller.submit(
+                    new GroupRequest(id, id, 0, GroupOperation.of(false, List.of(), List.of(Request.of("PING")))),
+                    5_000,
+                    this);
         }
         for (long number = 1; number <= 2; number++) {
             caller.receive(OLD, new GroupMessage.Declined(new GroupMessage.Name(self, number, 1), false, NEW), this);

@@ -107,7 +107,7 @@ class GroupReplicaTest {
     void listsNoKeysWhileAWriteToAReservedKeyMayStillCommit() {
         assertInstanceOf(Reply.Failure.class, listBehindWriteToReservedKey());
         TestGroup.settle(a, b, c);
-        a.submit(3, 1, KeyPages.LIST, "0", "10", "0");
+        a.submit(3, 1, "KV.LIST", "0", "10", "0");
         TestGroup.settle(a, b, c);
         assertEquals(Reply.listing(Reply.number(0), new Reply.Truth(true), Reply.bulk("reserved")), a.answer(3, 1));
 
@@ -118,7 +118,7 @@ class GroupReplicaTest {
     private @Nullable Reply listBehindWriteToReservedKey() {
         a.lead(b, c);
         a.submit(1, 1, "SET", "reserved", "v");
-        a.submit(2, 1, KeyPages.LIST, "0", "10", "0");
+        a.submit(2, 1, "KV.LIST", "0", "10", "0");
         a.deliver(b);
         b.deliver(a);
         return a.answer(2, 1);

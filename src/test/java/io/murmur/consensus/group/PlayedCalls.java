@@ -42,7 +42,8 @@ final class PlayedCalls implements CallerStep {
 
     /// Returns the id for [#told].
     long ask(long connection, String... command) {
-        var call = new GroupCaller.Call(++lastId, connection, 0, false, List.of(), List.of(Request.of(command)));
+        var call = new GroupRequest(
+                ++lastId, connection, 0, GroupOperation.of(false, List.of(), List.of(Request.of(command))));
         caller.submit(call, TIMEOUT_MILLIS, this);
         return lastId;
     }

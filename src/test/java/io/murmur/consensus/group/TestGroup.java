@@ -1,5 +1,6 @@
 package io.murmur.consensus.group;
 
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.GroupMessage.Answered;
 import io.murmur.consensus.group.GroupMessage.AskRows;
 import io.murmur.consensus.group.GroupMessage.Name;
@@ -10,7 +11,6 @@ import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
-import io.murmur.consensus.raft.Replicas;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Surroundings;
@@ -152,7 +152,15 @@ final class TestGroup implements GroupStep {
     private void send(Name name, long floor, boolean isTransaction, List<Watched> watched, List<Request> commands) {
         boolean mayHaveRun = name.attempt() > 1;
         replica.submit(
-                new Submit(name, floor, 0, mayHaveRun, Client.in(0), isTransaction, null, watched, commands), this);
+                new Submit(
+                        name,
+                        floor,
+                        0,
+                        mayHaveRun,
+                        Client.in(0),
+                        null,
+                        GroupOperation.of(isTransaction, watched, commands)),
+                this);
         replica.endBatch(this);
     }
 
@@ -277,7 +285,7 @@ final class TestGroup implements GroupStep {
     void submitBeforeEpoch(long epoch, List<TestGroup> all, String... command) {
         Name name = new Name(new Caller(node, 1), 1, 1);
         replica.submit(
-                new Submit(name, 1, 0, false, Client.in(0), false, null, List.of(), List.of(Request.of(command))),
+                new Submit(name, 1, 0, false, Client.in(0), null, new GroupOperation.Command(Request.of(command))),
                 this);
         var next = new Replicas(epoch, all.stream().map(one -> one.node).toList(), null, null, false);
         all.forEach(one -> one.replica.follow(next, one));

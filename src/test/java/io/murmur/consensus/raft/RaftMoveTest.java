@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;

@@ -2,6 +2,7 @@ package io.murmur.consensus.raft;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.raft.TranscriptGroup.Node;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;

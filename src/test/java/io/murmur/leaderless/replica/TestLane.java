@@ -74,7 +74,7 @@ final class TestLane {
                                     false),
                             TestNamespace.passive("passive", 1),
                             TestNamespace.active("sloppy", 2, 2, true),
-                            Namespace.led("led", 2, true)))
+                            Namespace.raft("led", 2, true)))
             .changing("reserved");
 
     /// The content of the data directory.

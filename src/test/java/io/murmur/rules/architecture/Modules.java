@@ -19,7 +19,8 @@ final class Modules {
     /// Stands for the modules that have one of these names or lie below one.
     private static final String ANY_CORE = "core.*";
 
-    private static final List<String> CORE = List.of("bytes", "machine", "encoding", "cluster", "leaderless", "access.rules", "access.exchange");
+    private static final List<String> CORE =
+            List.of("bytes", "machine", "encoding", "cluster", "leaderless", "access.rules", "access.exchange");
     private static final String ANY_ACTOR = "actor.*";
     private static final String ANYTHING = "*";
 
@@ -37,7 +38,7 @@ final class Modules {
         protocol("cluster.namespace");
         protocol("cluster.features");
         protocol("cluster.gossip");
-        protocol("cluster.bootstrap", "cluster.ring");
+        protocol("cluster.bootstrap", "cluster.ring", "cluster.namespace");
         protocol("cluster.membership", "cluster.ring", "cluster.bootstrap");
         protocol("cluster.plan", "cluster.ring", "cluster.bootstrap");
 
@@ -73,7 +74,15 @@ final class Modules {
         // Apart from the engine, which uses the JDK only.
         module("script", "bytes", "machine", "access.rules", "resp", "engine");
         module("pubsub", ANY_CORE, "resp");
-        module("consensus", "bytes", "machine", "machine.dialogue", "cluster.ring", "cluster.bootstrap", "resp", "engine");
+        module(
+                "consensus",
+                "bytes",
+                "machine",
+                "machine.dialogue",
+                "cluster.ring",
+                "cluster.bootstrap",
+                "resp",
+                "engine");
         module(
                 "shard",
                 "bytes",
@@ -86,6 +95,7 @@ final class Modules {
                 "consensus",
                 "log",
                 "storage");
+        module("shard.raft", "shard", "bytes", "machine", "cluster.ring", "consensus", "storage");
         module("access.rules", "bytes", "machine", "resp");
         module("access.exchange", "access.rules", "bytes", "machine");
         module("access", "access.rules", "bytes", "machine", "resp");
@@ -131,12 +141,22 @@ final class Modules {
 
     /// A pure protocol, which may also use the base.
     private static void protocol(String name, String... seen) {
-        ALLOWED.put(name, Stream.concat(Stream.of("bytes", "machine", "machine.dialogue"), Stream.of(seen)).toList());
+        ALLOWED.put(
+                name,
+                Stream.concat(Stream.of("bytes", "machine", "machine.dialogue"), Stream.of(seen))
+                        .toList());
     }
 
     /// A leaderless protocol, which may also use replicas and all that they are made of.
     private static void leaderless(String name, String... seen) {
-        Stream<String> below = Stream.of("encoding", "cluster.ring", "cluster.namespace", "leaderless.version", "leaderless.merkle", "leaderless.value", "leaderless.replica");
+        Stream<String> below = Stream.of(
+                "encoding",
+                "cluster.ring",
+                "cluster.namespace",
+                "leaderless.version",
+                "leaderless.merkle",
+                "leaderless.value",
+                "leaderless.replica");
         protocol(name, Stream.concat(below, Stream.of(seen)).toArray(String[]::new));
     }
 

@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks every source file of the repository. If a check fails, fix the file that it names.
-@Execution(ExecutionMode.CONCURRENT)
+///
+/// The checks run one after the other: they share a compiler, which parses comments on demand and is not thread-safe.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TidyTest {
 

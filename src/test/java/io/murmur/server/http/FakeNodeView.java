@@ -9,16 +9,20 @@ import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Planner;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.HeldRow;
 import io.murmur.leaderless.audit.AuditRefused;
 import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.audit.KeyReport;
 import io.murmur.leaderless.outage.ConflictOutcome;
 import io.murmur.leaderless.outage.OutageHistory;
+import io.murmur.load.fault.Agreement;
+import io.murmur.load.target.Readiness;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.storage.Identity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +43,7 @@ public final class FakeNodeView implements NodeView {
     private static final Namespaces NAMESPACES =
             new Namespaces(TestNamespace.active("default", 2, 2), List.of(TestNamespace.active("all", 3, 1)));
     private static final Namespaces WITH_LEADER =
-            new Namespaces(TestNamespace.active("default", 2, 2), List.of(Namespace.led("orders", 2, true)));
+            new Namespaces(TestNamespace.active("default", 2, 2), List.of(Namespace.raft("orders", 2, true)));
 
     private final int self;
     private final Map<String, Member> members = new TreeMap<>();
@@ -233,7 +237,7 @@ public final class FakeNodeView implements NodeView {
                 "orders",
                 home,
                 new ComparedReplicas(
-                        1,
+                        new GroupId(1),
                         replicas,
                         10,
                         differs ? List.of(new ComparedReplicas.DifferingKey(Key.of("orders:7"), held)) : List.of(),
@@ -245,7 +249,7 @@ public final class FakeNodeView implements NodeView {
         LedPartition partition = ledPartition(3, true, ofLast);
         return new ShownKey(
                 key,
-                1,
+                new GroupId(1),
                 id(0),
                 partition.found().replicas(),
                 partition.found().differing().getFirst().held(),
@@ -278,7 +282,7 @@ public final class FakeNodeView implements NodeView {
                         .map(one -> new LedPartition(
                                 one.namespace(),
                                 one.home(),
-                                new ComparedReplicas(1, one.found().replicas(), count, List.of(), false)))
+                                new ComparedReplicas(new GroupId(1), one.found().replicas(), count, List.of(), false)))
                         .toList();
     }
 
@@ -289,7 +293,7 @@ public final class FakeNodeView implements NodeView {
 
     @Override
     public CompletionStage<Explained> explain(Key key) {
-        if (Objects.requireNonNull(agreement()).namespaces().of(key).isLed()) {
+        if (!Objects.requireNonNull(agreement()).namespaces().of(key).isLeaderless()) {
             return CompletableFuture.completedFuture(new LedKey(3, Objects.requireNonNull(shown)));
         }
         KeyReport report = known;

@@ -1,6 +1,7 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.linear.Operation;
 import io.murmur.linear.Operation.Outcome;
 import io.murmur.resp.Reply;
@@ -90,7 +91,7 @@ final class RaftClient implements RaftWaiter {
         open.put(id, new Sent(operation));
         simulation.waits(id, this);
         simulation.call(
-                node, new GroupCaller.Call(id, connection, 0, isTransaction, List.of(), commands), TIMEOUT_MILLIS);
+                node, new GroupRequest(id, connection, 0, GroupOperation.of(isTransaction, List.of(), commands)), TIMEOUT_MILLIS);
     }
 
     private Request command(String key) {

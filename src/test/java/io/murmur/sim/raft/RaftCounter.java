@@ -1,7 +1,8 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.GroupCaller;
 import io.murmur.consensus.group.GroupMessage.Watched;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -52,7 +53,7 @@ final class RaftCounter implements RaftWaiter {
         waitsFor = simulation.nextNumber();
         simulation.waits(waitsFor, this);
         int node = random.nextInt(simulation.nodes());
-        var call = new GroupCaller.Call(waitsFor, waitsFor, 0, isTransaction, watched, List.of(Request.of(command)));
+        var call = new GroupRequest(waitsFor, waitsFor, 0, GroupOperation.of(isTransaction, watched, List.of(Request.of(command))));
         if (simulation.processOf(node) > 0) {
             simulation.call(node, call, TIMEOUT_MILLIS);
         }
@@ -91,7 +92,7 @@ final class RaftCounter implements RaftWaiter {
         if (simulation.processOf(node) > 0 && !simulation.isOver()) {
             long id = simulation.nextNumber();
             Request write = Request.of("SET", EXPIRING + random.nextInt(5), "v", "PX", "200");
-            simulation.call(node, new GroupCaller.Call(id, id, 0, false, List.of(), List.of(write)), 200);
+            simulation.call(node, new GroupRequest(id, id, 0, GroupOperation.of(false, List.of(), List.of(write))), 200);
         }
         simulation.world().after(random.nextLong(50 * World.MILLI), this::begin);
     }

@@ -11,6 +11,7 @@ import io.murmur.consensus.group.Checkpoint;
 import io.murmur.consensus.group.GroupCaller;
 import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupReplica;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.GroupSettings;
 import io.murmur.consensus.group.GroupStep;
 import io.murmur.consensus.group.MemoryRows;
@@ -21,7 +22,7 @@ import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
-import io.murmur.consensus.raft.Replicas;
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
@@ -333,7 +334,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
         });
     }
 
-    void call(GroupCaller.Call call, int timeoutMillis) {
+    void call(GroupRequest call, int timeoutMillis) {
         whenAwake(() -> Objects.requireNonNull(caller).submit(call, timeoutMillis, this));
     }
 

@@ -1,9 +1,10 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.GroupCaller;
 import io.murmur.consensus.group.GroupMessage.Answered;
 import io.murmur.consensus.group.GroupMessage.Name;
 import io.murmur.consensus.group.GroupMessage.Submit;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.machine.Message;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -72,8 +73,8 @@ final class RaftOrder {
     /// @param send puts the message on the network
     /// @return whether this class has taken over the message
     boolean intercepts(Message message, Runnable send) {
-        if (message instanceof Submit submit && submit.commands().getFirst().is(1, rising) && openReads == 1) {
-            if (submit.mayHaveRun() && submit.commands().getFirst().is(0, "GET")) {
+        if (message instanceof Submit submit && submit.operation().commands().getFirst().is(1, rising) && openReads == 1) {
+            if (submit.mayHaveRun() && submit.operation().commands().getFirst().is(0, "GET")) {
                 simulation.world().after(0, this::read);
                 simulation.world().after(3 * World.MILLI, this::raise);
                 simulation.world().after(10 * World.MILLI, send);
@@ -136,7 +137,7 @@ final class RaftOrder {
             }
         });
         simulation.call(
-                node, new GroupCaller.Call(id, connection, 0, false, List.of(), List.of(command)), timeoutMillis);
+                node, new GroupRequest(id, connection, 0, GroupOperation.of(false, List.of(), List.of(command))), timeoutMillis);
     }
 
     private static long numberIn(Reply reply) {

@@ -1,6 +1,7 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Row;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Elements;
@@ -56,19 +57,14 @@ final class RaftQueue {
         simulation.world().after(random.nextLong(200 * World.MILLI), this::act);
     }
 
-    private GroupCaller.Call push(long id) {
+    private GroupRequest push(long id) {
         String job = "job" + id;
         await(id, _ -> acknowledged.add(job), () -> {});
-        return new GroupCaller.Call(
-                id,
-                id,
-                0,
-                true,
-                List.of(),
-                List.of(Request.of("LPUSH", QUEUE, job + PADDING), Request.of("PUBLISH", "news", job)));
+        return new GroupRequest(id, id, 0, GroupOperation.of(true, List.of(),
+                List.of(Request.of("LPUSH", QUEUE, job + PADDING), Request.of("PUBLISH", "news", job))));
     }
 
-    private GroupCaller.Call take(long id) {
+    private GroupRequest take(long id) {
         unknown++;
         await(
                 id,
@@ -79,7 +75,7 @@ final class RaftQueue {
                     }
                 },
                 () -> unknown--);
-        return new GroupCaller.Call(id, id, 0, false, List.of(), List.of(Request.of("BRPOPLPUSH", QUEUE, TAKEN, "0.4")))
+        return new GroupRequest(id, id, 0, GroupOperation.of(false, List.of(), List.of(Request.of("BRPOPLPUSH", QUEUE, TAKEN, "0.4"))))
                 .blocking();
     }
 

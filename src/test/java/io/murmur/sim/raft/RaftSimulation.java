@@ -1,6 +1,7 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.GroupCaller;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Row;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Content;
@@ -256,7 +257,7 @@ public final class RaftSimulation {
             Operation read =
                     Operation.single(name, world.nanos(), new Outcome.Unanswered(), "MGET", "key0", "key1", "key2");
             lastReads.put(id, read);
-            call(place, new GroupCaller.Call(id, id, 0, false, List.of(), read.commands()), ANSWER_MILLIS);
+            call(place, new GroupRequest(id, id, 0, GroupOperation.of(false, List.of(), read.commands())), ANSWER_MILLIS);
         }
     }
 
@@ -373,7 +374,7 @@ public final class RaftSimulation {
         waiting.put(id, client);
     }
 
-    void call(int node, GroupCaller.Call call, int timeoutMillis) {
+    void call(int node, GroupRequest call, int timeoutMillis) {
         nodes.get(node).call(call, timeoutMillis);
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.cluster.bootstrap.durable;
 
+import io.murmur.cluster.namespace.ReplicationProtocol;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -74,7 +75,12 @@ public final class SettingsText {
         if (values == null) {
             return "none";
         }
-        return "raft".equals(values.get("protocol")) ? "together=" + values.get("together") : "leaderless";
+        String word = values.get("protocol");
+        ReplicationProtocol protocol = ReplicationProtocol.named(word);
+        // A protocol of a later version is known by its name only.
+        return protocol == null
+                ? String.valueOf(word)
+                : protocol.kind(!"off".equals(values.get("together"))).toString();
     }
 
     /// Values by namespace and key; empty if `text` has another format.

@@ -6,6 +6,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The result of an operation.
 public sealed interface Outcome extends Message {
@@ -26,6 +27,13 @@ public sealed interface Outcome extends Message {
             this(past, existed, 0);
         }
     }
+
+    /// The reply to a read of a key that another replication model holds: only what commands need that go through
+    /// all keys. It never leaves the node.
+    ///
+    /// @param type as `TYPE` shows it; null if the key does not exist
+    /// @param expiresAt in milliseconds since 1970; negative if the key does not expire
+    record Described(@Nullable String type, long expiresAt) implements Outcome {}
 
     /// One page of keys.
     ///

@@ -33,7 +33,7 @@ public final class CausalSession {
             VersionVector shown = switch (outcome) {
                 case Outcome.Read(var object) -> object.context();
                 case Outcome.Written written -> written.past().context();
-                case Outcome.Listed _, Outcome.Counted _, Outcome.Failed _ -> VersionVector.EMPTY;
+                case Outcome.Described _, Outcome.Listed _, Outcome.Counted _, Outcome.Failed _ -> VersionVector.EMPTY;
             };
             note(partitions.of(ofKey.key()), shown);
         }

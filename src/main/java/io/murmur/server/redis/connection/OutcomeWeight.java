@@ -27,7 +27,7 @@ final class OutcomeWeight {
                 }
                 yield weight;
             }
-            case Outcome.Written _, Outcome.Counted _, Outcome.Failed _ -> 0;
+            case Outcome.Written _, Outcome.Described _, Outcome.Counted _, Outcome.Failed _ -> 0;
         };
     }
 }

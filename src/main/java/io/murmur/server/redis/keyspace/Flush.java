@@ -3,11 +3,13 @@ package io.murmur.server.redis.keyspace;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.version.HybridTime;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -97,7 +99,12 @@ final class Flush implements KeyWalk.Visitor {
     private void read(Key key, Outcome outcome) {
         if (outcome instanceof Outcome.Read(var object)) {
             if (wasThere(object)) {
-                call.submit(deleteOf(key, object), this::deleted);
+                call.submit(deleteOf(key, object.past()), this::deleted);
+                return;
+            }
+        } else if (outcome instanceof Outcome.Described(var type, _)) {
+            if (type != null) {
+                call.submit(deleteOf(key, CausalPast.of(VersionVector.EMPTY)), this::deleted);
                 return;
             }
         } else {
@@ -118,8 +125,8 @@ final class Flush implements KeyWalk.Visitor {
         return false;
     }
 
-    private ClientOperation deleteOf(Key key, StoredObject object) {
-        return supplies.put(key, Mutation.of(null, Lifetime.PLAIN), object.past());
+    private ClientOperation deleteOf(Key key, CausalPast past) {
+        return supplies.put(key, Mutation.of(null, Lifetime.PLAIN), past);
     }
 
     private void deleted(Outcome outcome) {

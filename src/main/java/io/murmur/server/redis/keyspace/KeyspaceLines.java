@@ -155,6 +155,8 @@ public final class KeyspaceLines {
             if (outcome instanceof Outcome.Read(var object)) {
                 end = supplies.endOf(key, object);
                 bytes += object.weight();
+            } else if (outcome instanceof Outcome.Described(var type, var expiresAt) && type != null) {
+                end = expiresAt < 0 ? Expiry.NEVER : expiresAt;
             }
             shown += end == Lifetime.PLAIN ? 0 : 1;
             if (end != Lifetime.PLAIN && end != Expiry.NEVER) {

@@ -5,7 +5,6 @@ import io.murmur.encoding.KeyType;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
-import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.MatchLimit;
@@ -87,15 +86,16 @@ final class Scan implements KeyWalk.Visitor {
         }
     }
 
-    private String typeOf(Key key, StoredObject object) {
-        // A leader tells the name of the type in place of the value.
-        return supplies.namespaces().of(key).isLed() && !object.siblings().isEmpty()
-                ? String.valueOf(object.siblings().getFirst().value())
-                : ReadCommands.wordOf(supplies.typeOf(key, object));
+    /// The type of a key as `TYPE` shows it; null if the read has failed.
+    private @Nullable String typeIn(Outcome outcome, Key key) {
+        if (outcome instanceof Outcome.Described(var name, _)) {
+            return name == null ? ReadCommands.wordOf(null) : name;
+        }
+        return outcome instanceof Outcome.Read(var object) ? ReadCommands.wordOf(supplies.typeOf(key, object)) : null;
     }
 
     private boolean isServed(String name) {
-        boolean hasLeaders = supplies.namespaces().current().all().stream().anyMatch(Namespace::isLed);
+        boolean hasLeaders = !supplies.namespaces().current().all().stream().allMatch(Namespace::isLeaderless);
         return Arrays.stream(KeyType.values()).map(ReadCommands::wordOf).anyMatch(name::equals)
                 || (hasLeaders
                         && Arrays.stream(CollectionType.values())
@@ -173,9 +173,10 @@ final class Scan implements KeyWalk.Visitor {
         }
 
         private void add(Key key, Outcome outcome) {
-            if (!(outcome instanceof Outcome.Read(var object))) {
+            String actual = typeIn(outcome, key);
+            if (actual == null) {
                 failed = outcome;
-            } else if (!typeOf(key, object).equals(wanted)) {
+            } else if (!actual.equals(wanted)) {
                 others.add(key);
             }
             waiting--;

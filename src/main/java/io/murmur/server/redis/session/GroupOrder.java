@@ -1,6 +1,8 @@
 package io.murmur.server.redis.session;
 
+import io.murmur.consensus.group.GroupId;
 import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps the order in which the commands of a connection take effect, though their groups have several leaders.
 /// For the event loop of the connection.
@@ -9,21 +11,19 @@ import java.util.ArrayDeque;
 /// answered, unless all of them only read.
 public final class GroupOrder {
 
-    private static final int SEVERAL = -2;
-
-    private record Waiting(int partition, boolean isRead, Runnable start) {}
+    private record Waiting(GroupId group, boolean isRead, Runnable start) {}
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     /// How many commands are sent and not answered.
     private int open;
-    /// Where they are, or [#SEVERAL].
-    private int partition;
+    /// Where they are, or null if in several groups.
+    private @Nullable GroupId group;
     private boolean areReads;
     private boolean hasWritten;
 
     /// Runs `start` when it is the turn of the command, perhaps at once. [#ended] says that the command is
     /// answered.
-    public void submit(int wanted, boolean isRead, Runnable start) {
+    public void submit(GroupId wanted, boolean isRead, Runnable start) {
         hasWritten |= !isRead;
         Waiting one = new Waiting(wanted, isRead, start);
         if (waiting.isEmpty() && mayStart(one)) {
@@ -34,11 +34,11 @@ public final class GroupOrder {
     }
 
     private boolean mayStart(Waiting one) {
-        return open == 0 || one.partition() == partition || (areReads && one.isRead());
+        return open == 0 || one.group().equals(group) || (areReads && one.isRead());
     }
 
     private void start(Waiting one) {
-        partition = open == 0 || one.partition() == partition ? one.partition() : SEVERAL;
+        group = open == 0 || one.group().equals(group) ? one.group() : null;
         areReads = one.isRead() && (open == 0 || areReads);
         open++;
         one.start().run();

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.session;
 
 import io.murmur.access.rules.User;
+import io.murmur.consensus.group.GroupId;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.pubsub.Topic;
@@ -295,11 +296,11 @@ public final class Session {
 
     /// Adds a command to the open transaction, to be carried out at `EXEC`.
     ///
-    /// @param group of its keys; [WatchedKeys#ANY] if it has none
-    public Reply queue(Transaction.Queued command, int partition) {
+    /// @param group of its keys; null if it has none
+    public Reply queue(Transaction.Queued command, @Nullable GroupId group) {
         Transaction open = transaction;
         if (open != null) {
-            open.add(command, partition);
+            open.add(command, group);
         }
         return Replies.QUEUED;
     }

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.session;
 
+import io.murmur.consensus.group.GroupId;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -41,7 +42,7 @@ public final class Transaction {
 
     private final List<Queued> commands = new ArrayList<>();
     private final List<NodeCommand> nodeCommands = new ArrayList<>();
-    private int partition = WatchedKeys.ANY;
+    private @Nullable GroupId group;
     private long bytes;
     private int database;
     private final AtomicInteger queued = new AtomicInteger();
@@ -81,9 +82,9 @@ public final class Transaction {
         return Collections.unmodifiableList(nodeCommands);
     }
 
-    /// The group of the keys; [WatchedKeys#ANY] if they have none.
-    public int partition() {
-        return partition;
+    /// The group of the keys; null if they have none.
+    public @Nullable GroupId group() {
+        return group;
     }
 
     /// Whether one of the commands [may flush][#mayFlush(Request)].
@@ -119,16 +120,16 @@ public final class Transaction {
 
     /// Adds a command for `EXEC`.
     ///
-    /// @param where the group of its keys; [WatchedKeys#ANY] if it has none
-    void add(Queued command, int where) {
+    /// @param where the group of its keys; null if it has none
+    void add(Queued command, @Nullable GroupId where) {
         add();
         bytes += command.request().weight();
         if (bytes > BYTES_MAX) {
             note(TOO_LARGE);
-        } else if (where != WatchedKeys.ANY && partition != WatchedKeys.ANY && partition != where) {
+        } else if (where != null && group != null && !group.equals(where)) {
             note(SPREAD);
         } else {
-            partition = where == WatchedKeys.ANY ? partition : where;
+            group = where == null ? group : where;
             commands.add(command);
             mayFlush |= mayFlush(command.request());
             database = command.facts().name().equals("SELECT")
@@ -183,7 +184,7 @@ public final class Transaction {
         } else if (foreigners > 0 && accepted + foreigners == queued()) {
             return aborted(", nothing of it was done: " + foreign + " cannot be in one. Send it without MULTI.");
         }
-        return aborted((partition == WatchedKeys.ANY
+        return aborted((group == null
                         ? ", nothing of it was done: only keys of namespaces with protocol = raft can be in one. Sent"
                                 + " without MULTI, its commands are carried out one by one."
                         : ", nothing of it was done: a transaction takes only commands on keys of one namespace with"

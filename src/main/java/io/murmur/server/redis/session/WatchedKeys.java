@@ -1,33 +1,29 @@
 package io.murmur.server.redis.session;
 
+import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.Watched;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The keys that a connection watches, all of one group.
 ///
-/// @param group [#ANY] if there are none
-public record WatchedKeys(int partition, List<Watched> keys) {
+/// @param group null if there are no such keys
+/// @param isUnwatchable whether it watches keys of a leaderless namespace, whose changes cannot be detected. No
+///     transaction may rely on them
+public record WatchedKeys(@Nullable GroupId group, List<Watched> keys, boolean isUnwatchable) {
 
-    /// Stands for every group.
-    public static final int ANY = -1;
-
-    /// Stands for keys of a namespace in which nobody can tell whether they change.
-    private static final int ELSEWHERE = -3;
-
-    /// For a client that watches keys of such a namespace: no transaction may rely on it.
-    public static final WatchedKeys VAIN = new WatchedKeys(ELSEWHERE, List.of());
-
-    public static final WatchedKeys NONE = new WatchedKeys(ANY, List.of());
+    public static final WatchedKeys NONE = new WatchedKeys(null, List.of(), false);
+    public static final WatchedKeys UNWATCHABLE = new WatchedKeys(null, List.of(), true);
 
     public WatchedKeys {
         keys = List.copyOf(keys);
     }
 
     /// With more keys of the same group.
-    public WatchedKeys with(int more, List<Watched> others) {
+    public WatchedKeys with(GroupId theirs, List<Watched> others) {
         List<Watched> all = new ArrayList<>(keys);
         all.addAll(others);
-        return new WatchedKeys(more, all);
+        return new WatchedKeys(theirs, all, false);
     }
 }

@@ -223,6 +223,7 @@ final class TranscriptText {
 
     static String outcome(Outcome outcome) {
         return switch (outcome) {
+            case Outcome.Described described -> described.toString();
             case Outcome.Read(var object) -> "read " + object(object);
             case Outcome.Written(var past, _, var number) ->
                 "written " + known(past) + (number == 0 ? "" : ", now " + number);

@@ -1,0 +1,14 @@
+package io.murmur.cluster.namespace;
+
+/// How the keys of a namespace are stored, and so which code serves them. Switch over it where the kinds need
+/// different handling, so that a new kind does not compile until it is handled.
+public sealed interface NamespaceKind {
+
+    /// Replicas merge concurrent writes: `active` and `passive`.
+    record Leaderless() implements NamespaceKind {}
+
+    /// The leader of a Raft group orders the commands.
+    ///
+    /// @param together whether one group has all keys. Otherwise there is a group for each partition
+    record Raft(boolean together) implements NamespaceKind {}
+}

@@ -1,0 +1,71 @@
+package io.murmur.consensus.group;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.Request;
+import java.util.List;
+
+/// What a client asks of a group. Between nodes each kind is sent as commands, as released versions expect.
+public sealed interface GroupOperation {
+
+    /// One command for the engine, perhaps a script.
+    record Command(Request command) implements GroupOperation {}
+
+    /// The commands between `MULTI` and `EXEC`.
+    ///
+    /// @param watched keys that must not have changed since a `WATCH`; otherwise the reply is nil, and nothing
+    ///     changes
+    record Transaction(List<Request> commands, List<GroupMessage.Watched> watched) implements GroupOperation {
+
+        public Transaction {
+            commands = List.copyOf(commands);
+            watched = List.copyOf(watched);
+        }
+    }
+
+    /// A `WATCH` command. The reply has the version of each of its keys.
+    record Watch(Request command) implements GroupOperation {}
+
+    /// Goes through the keys of the group in the order of their hashes, see [KeyPages]. Clients cannot send it.
+    sealed interface Walk extends GroupOperation {
+        long fromHash();
+    }
+
+    /// Lists a page of the keys of a database.
+    record ListKeys(long fromHash, long limit, long database) implements Walk {}
+
+    /// Counts the keys of each database in a number of rows.
+    record CountKeys(long fromHash, long rows) implements Walk {}
+
+    /// The operation as it is sent between nodes.
+    default List<Request> commands() {
+        return switch (this) {
+            case Command(var command) -> List.of(command);
+            case Transaction(var commands, _) -> commands;
+            case Watch(var command) -> List.of(command);
+            case ListKeys(var from, var limit, var database) ->
+                List.of(Request.of("KV.LIST", Long.toString(from), Long.toString(limit), Long.toString(database)));
+            case CountKeys(var from, var rows) ->
+                List.of(Request.of("KV.COUNT", Long.toString(from), Long.toString(rows)));
+        };
+    }
+
+    /// Reads an operation as it was sent.
+    ///
+    /// @throws MalformedBytes if that is no operation
+    static GroupOperation of(boolean isTransaction, List<GroupMessage.Watched> watched, List<Request> commands) {
+        if (isTransaction) {
+            return new Transaction(commands, watched);
+        } else if (commands.size() != 1 || !watched.isEmpty()) {
+            throw new MalformedBytes("only a transaction has several commands or watched keys");
+        }
+        Request only = commands.getFirst();
+        if (only.is(0, "WATCH")) {
+            return new Watch(only);
+        } else if (only.is(0, "KV.LIST") && only.size() == 4) {
+            return new ListKeys(only.number(1), only.number(2), only.number(3));
+        } else if (only.is(0, "KV.COUNT") && only.size() == 3) {
+            return new CountKeys(only.number(1), only.number(2));
+        }
+        return new Command(only);
+    }
+}

@@ -1,0 +1,255 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.actor.coordinator.ClientOperations;
+import io.murmur.actor.coordinator.OutcomeReceiver;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.KeyPages;
+import io.murmur.consensus.group.Served;
+import io.murmur.engine.keys.KeyCommands;
+import io.murmur.engine.keyspace.Lookups;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.replica.message.KeyCounts;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.machine.trace.Span;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.shard.ClientCommands;
+import io.murmur.shard.GroupPlan;
+import io.murmur.shard.ShardClients;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Lets commands that go through all keys, such as `SCAN`, `DBSIZE` and `FLUSHALL`, find those of `raft` namespaces
+/// too. It lists and counts the keys of a group together with the partition that is its home, and answers a read with
+/// the type and the expiry time of the key. Thread-safe.
+public final class GroupListing implements ClientOperations {
+
+    /// An estimate reads so many rows of each group of a spread namespace.
+    private static final int SAMPLE_ROWS = 32;
+
+    private final ClientOperations others;
+    private final Supplier<GroupPlan> plans;
+    private final ClientCommands commands;
+    private final AtomicLong connections = new AtomicLong();
+
+    /// @param others carries out operations on keys of other namespaces
+    public GroupListing(ClientOperations others, Supplier<GroupPlan> plans, ClientCommands commands) {
+        this.others = others;
+        this.plans = plans;
+        this.commands = commands;
+    }
+
+    @Override
+    public void delivered(ClientOperation operation, List<Span> path) {
+        others.delivered(operation, path);
+    }
+
+    @Override
+    public void submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver) {
+        GroupPlan plan = plans.get();
+        if (plan.isEmpty()) {
+            others.submit(operation, timeoutMillis, receiver);
+            return;
+        }
+        int timeout = (int) timeoutMillis;
+        switch (operation) {
+            case ClientOperation.List list -> {
+                List<GroupId> groups = plan.at(list.partition());
+                MergedPages pages = new MergedPages(1 + groups.size(), outcome -> receiver.answered(outcome, null));
+                if (plan.hasOthers()) {
+                    others.submit(list, timeoutMillis, (outcome, _) -> pages.add(outcome));
+                } else {
+                    pages.add(new Outcome.Listed(List.of(), 0, true));
+                }
+                groups.forEach(group -> list(group, list, timeout, pages));
+            }
+            case ClientOperation.Count count -> {
+                List<GroupId> groups = plan.at(count.partition());
+                Sum sum = new Sum(1 + groups.size(), outcome -> receiver.answered(outcome, null));
+                if (plan.hasOthers()) {
+                    others.submit(count, timeoutMillis, (outcome, _) -> sum.add(outcome));
+                } else {
+                    sum.add(new Outcome.Counted(KeyCounts.NONE));
+                }
+                groups.forEach(group -> count(group, count.mayEstimate(), 0, KeyCounts.NONE, timeout, sum));
+            }
+            case ClientOperation.OfKey ofKey -> {
+                GroupId group = plan.groupOf(ofKey.key());
+                if (group == null) {
+                    others.submit(ofKey, timeoutMillis, receiver);
+                } else {
+                    execute(group, ofKey, timeout, receiver);
+                }
+            }
+            case ClientOperation other -> others.submit(other, timeoutMillis, receiver);
+        }
+    }
+
+    private void list(GroupId group, ClientOperation.List list, int timeout, MergedPages pages) {
+        var request = new GroupOperation.ListKeys(list.fromHash(), list.limit(), list.database());
+        ask(group, 0, request, timeout, (reply, failure) -> {
+            if (reply instanceof Reply.Listing(var parts)) {
+                List<Key> keys = new ArrayList<>();
+                for (Reply part : parts.subList(2, parts.size())) {
+                    keys.add(Key.ofOwned(((Reply.Bulk) part).bytes()));
+                }
+                pages.add(new Outcome.Listed(keys, numberIn(parts.get(0)), isLast(parts)));
+            } else {
+                pages.add(new Outcome.Failed(failure));
+            }
+        });
+    }
+
+    private void count(GroupId group, boolean mayEstimate, long fromHash, KeyCounts before, int timeout, Sum sum) {
+        int rows = mayEstimate && !plans.get().isTogether(group) ? SAMPLE_ROWS : KeyPages.ROWS_MAX;
+        var request = new GroupOperation.CountKeys(fromHash, rows);
+        ask(group, 0, request, timeout, (reply, failure) -> {
+            if (reply instanceof Reply.Listing(var parts)) {
+                // Rows stand in the order of a hash, so the first ones tell by how far they reach how many there are.
+                double share = mayEstimate && !isLast(parts)
+                        ? (numberIn(parts.get(0)) >>> 1) * 0x1p-63 * rows / (rows - 1)
+                        : 1;
+                long[] counts = new long[Key.DATABASES];
+                for (int database = 0; database < counts.length; database++) {
+                    counts[database] = Math.round(numberIn(parts.get(2 + database)) / share);
+                }
+                KeyCounts known = before.plus(KeyCounts.of(counts));
+                if (mayEstimate || isLast(parts)) {
+                    sum.add(new Outcome.Counted(known));
+                } else {
+                    count(group, false, numberIn(parts.get(0)), known, timeout, sum);
+                }
+            } else {
+                sum.add(new Outcome.Failed(failure));
+            }
+        });
+    }
+
+    private static long numberIn(Reply reply) {
+        return ((Reply.Whole) reply).value();
+    }
+
+    private static boolean isLast(List<Reply> parts) {
+        return ((Reply.Truth) parts.get(1)).value();
+    }
+
+    /// Reads or deletes a key. Nothing else is done to keys that were listed.
+    private void execute(GroupId group, ClientOperation.OfKey operation, int timeout, OutcomeReceiver receiver) {
+        Key key = operation.key();
+        int database = key.database();
+        if (operation instanceof ClientOperation.Get) {
+            List<Request> requests = List.of(
+                    Request.ofBytes(Value.of("TYPE").bytes(), key.name()),
+                    Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()),
+                    Lookups.UNCOUNTED);
+            ask(
+                    group,
+                    database,
+                    new GroupOperation.Transaction(requests, List.of()),
+                    timeout,
+                    (reply, failure) -> receiver.answered(
+                            reply instanceof Reply.Listing(var parts)
+                                    ? described(parts.get(0), numberIn(parts.get(1)))
+                                    : new Outcome.Failed(failure),
+                            null));
+        } else if (operation instanceof ClientOperation.Put put && put.mutation() instanceof Mutation.Delete) {
+            delete(group, KeyCommands.FLUSH_KEY, key, timeout, receiver);
+        } else {
+            // A command that does not know this kind of namespace. It must not write beside the log.
+            receiver.answered(new Outcome.Failed(Failure.WRONG_TYPE), null);
+        }
+    }
+
+    private void delete(GroupId group, String command, Key key, int timeout, OutcomeReceiver receiver) {
+        Request delete = Request.ofBytes(Value.of(command).bytes(), key.name());
+        ask(group, key.database(), new GroupOperation.Command(delete), timeout, (reply, failure) -> {
+            if (reply instanceof Reply.Whole(var deleted)) {
+                receiver.answered(new Outcome.Written(CausalPast.of(VersionVector.EMPTY), deleted == 1), null);
+            } else if (reply instanceof Reply.Failure(var code, _)
+                    && code.equals("NOTSUPPORTED")
+                    && !command.equals("DEL")) {
+                // A leader of an earlier version knows only DEL, which causes a keyspace event.
+                delete(group, "DEL", key, timeout, receiver);
+            } else {
+                receiver.answered(new Outcome.Failed(failure), null);
+            }
+        });
+    }
+
+    private static Outcome described(Reply type, long expiresAt) {
+        return new Outcome.Described(
+                type instanceof Reply.Simple(var name) && !name.equals("none") ? name : null, expiresAt);
+    }
+
+    /// Takes an answer, or else why there is none.
+    @FunctionalInterface
+    private interface Taker {
+        void take(@Nullable Reply reply, Failure failure);
+    }
+
+    private void ask(GroupId group, int database, GroupOperation operation, int timeout, Taker taker) {
+        // No connection has such a number, so nobody waits in line.
+        long connection = -connections.incrementAndGet();
+        var call = new GroupRequest(0, connection, database, operation);
+        commands.submit(group, call, timeout, new ClientCommands.Receiver() {
+            @Override
+            public void answered(Reply reply, Served served) {
+                taker.take(reply, reply.equals(ShardClients.DISK_FULL) ? Failure.DISK_FULL : Failure.TRY_AGAIN);
+            }
+
+            @Override
+            public void gaveUp(boolean mayHaveRun) {
+                Request first = operation.commands().getFirst();
+                boolean writes = first.is(0, KeyCommands.FLUSH_KEY) || first.is(0, "DEL");
+                Failure late = writes ? Failure.UNKNOWN : Failure.TRY_AGAIN;
+                taker.take(null, mayHaveRun ? late : Failure.TOO_FEW_OWNERS);
+            }
+
+            @Override
+            public void overloaded() {
+                taker.take(null, Failure.OVERLOADED);
+            }
+        });
+    }
+
+    /// Adds up counts. Thread-safe.
+    private static final class Sum {
+
+        private final Consumer<Outcome> then;
+        private int waiting;
+        private Outcome result = new Outcome.Counted(KeyCounts.NONE);
+
+        Sum(int waiting, Consumer<Outcome> then) {
+            this.waiting = waiting;
+            this.then = then;
+        }
+
+        void add(Outcome outcome) {
+            Outcome whole;
+            synchronized (this) {
+                if (result instanceof Outcome.Counted(var sum)) {
+                    result = outcome instanceof Outcome.Counted(var keys)
+                            ? new Outcome.Counted(sum.plus(keys))
+                            : outcome;
+                }
+                waiting--;
+                whole = waiting == 0 ? result : null;
+            }
+            if (whole != null) {
+                then.accept(whole);
+            }
+        }
+    }
+}

@@ -1,0 +1,266 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.engine.Engine;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.machine.Key;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandState;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandHandler;
+import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.CommandRoute;
+import io.murmur.server.redis.command.InnerCall;
+import io.murmur.server.redis.data.Arguments;
+import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.session.Transaction;
+import io.murmur.shard.GroupPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the group of a command's keys, and takes over the command if there is one. It refuses commands whose keys are
+/// in several groups, and queues those of a transaction.
+public final class GroupRouter implements CommandRoute {
+
+    static final String ONCE = "KV.ONCE";
+
+    private static final Reply NOT_ONCE = new Reply.Failure(
+            "NOTSUPPORTED",
+            "KV.ONCE is for single commands on keys of namespaces with protocol = raft; not executed. Elsewhere KV.SET"
+                    + " and KV.DEL take an ID.");
+
+    private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
+    private static final int ONCE_COMMAND_AT = 2;
+    private static final String WATCH = "WATCH";
+
+    private final GroupSender sender;
+    private final GroupTransactions transactions;
+    private final Engine engine = new Engine(0);
+    private final Arguments arguments;
+    private final ShownClusterCache cluster;
+
+    /// @param cluster as clients of this port see it
+    public GroupRouter(
+            GroupSender sender, GroupTransactions transactions, Arguments arguments, ShownClusterCache cluster) {
+        this.sender = sender;
+        this.transactions = transactions;
+        this.arguments = arguments;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public boolean isOpen() {
+        GroupPlan plan = sender.plan();
+        return !plan.isEmpty() || plan.hasReserved();
+    }
+
+    @Override
+    public CommandRegistry.@Nullable Entry entryOf(CommandFacts facts, Request request, Session session) {
+        GroupPlan plan = sender.plan();
+        if (plan.hasReserved()
+                && placesOfKeys(facts, request).stream()
+                        .anyMatch(at -> plan.isReserved(arguments.key(request, at, 0)))) {
+            return refusal(facts, NamespaceErrors.reserved(plan.reserved()));
+        }
+        if (session.transaction() != null || facts.name().equals(WATCH)) {
+            noteLeaderless(facts, request, session, plan);
+        }
+        return plan.isEmpty() ? null : entryOf(facts, request, session, plan);
+    }
+
+    /// `EXEC` refuses such keys later, and names their namespace.
+    private void noteLeaderless(CommandFacts facts, Request request, Session session, GroupPlan plan) {
+        placesOfKeys(facts, request).stream()
+                .map(at -> plan.namespaceOf(arguments.key(request, at, 0)))
+                .filter(namespace -> namespace.isLeaderless())
+                .findFirst()
+                .ifPresent(namespace -> session.noteLeaderless(namespace.sentenceForErrors()));
+    }
+
+    private CommandRegistry.@Nullable Entry entryOf(
+            CommandFacts facts, Request request, Session session, GroupPlan plan) {
+        boolean isKnown = facts.state() == CommandState.RAFT || (facts.isServed() && engine.knows(request.at(0)));
+        if (facts.name().equals(ONCE)) {
+            // Its keys are those of another command, so a transaction could not tell where they are.
+            return session.transaction() != null ? refusal(facts, NOT_ONCE) : null;
+        }
+        Transaction open = session.transaction();
+        if (open != null && facts.name().equals("SELECT") && !exists(request.number(1))) {
+            return refusal(facts, NO_SUCH_DATABASE);
+        }
+        int database = open == null ? session.database() : open.database();
+        List<Key> keys = new ArrayList<>();
+        placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
+        if (keys.isEmpty()) {
+            return isKnown ? withoutKeys(facts, request, session) : null;
+        }
+        GroupId group = plan.groupOf(keys.getFirst());
+        for (Key other : keys.subList(1, keys.size()).reversed()) {
+            if (!Objects.equals(plan.groupOf(other), group)) {
+                return refusal(
+                        facts, NamespaceErrors.apart(plan.namespaceOf(keys.getFirst()), plan.namespaceOf(other)));
+            }
+        }
+        if (group == null) {
+            return null;
+        }
+        Reply fault = plan.isTogether(group) ? null : faultOfSpread(facts, request, keys, plan.namespaceOf(group));
+        if (fault == null
+                && open != null
+                && open.group() != null
+                && !open.group().equals(group)) {
+            fault = NamespaceErrors.apart(plan, open.group(), group);
+        }
+        if (fault != null) {
+            return refusal(facts, fault);
+        } else if (facts.name().equals(WATCH)) {
+            return new CommandRegistry.Entry(
+                    facts, facts.shownName(), call -> transactions.watch(call, group, keys), true, false);
+        } else if (!isKnown) {
+            return facts.isServed() ? refusal(facts, NamespaceErrors.notServed(facts, plan.namespaceOf(group))) : null;
+        }
+        return open != null ? queued(facts, group) : plain(facts, request, group);
+    }
+
+    private boolean exists(long database) {
+        return database >= 0 && database < cluster.databases();
+    }
+
+    static List<Integer> placesOfKeys(CommandFacts facts, Request request) {
+        try {
+            // Sharded channels stand where keys do, and belong to no namespace.
+            return facts.group().equals("pubsub") ? List.of() : facts.keys().in(request);
+        } catch (MalformedBytes miscounted) {
+            // The command itself says better what is wrong.
+            return List.of();
+        }
+    }
+
+    private CommandRegistry.@Nullable Entry withoutKeys(CommandFacts facts, Request request, Session session) {
+        if (session.transaction() != null) {
+            return queued(facts, null);
+        } else if (facts.state() != CommandState.RAFT) {
+            return null;
+        } else if (facts.isSubcommand()) {
+            return new CommandRegistry.Entry(facts, facts.shownName(), this::sendToAll, true, false);
+        }
+        GroupId group = sender.plan().groupWithoutKeys();
+        return facts.keys().hasAny() && group != null ? plain(facts, request, group) : null;
+    }
+
+    /// `SCRIPT`: each group has scripts of its own.
+    private void sendToAll(Call call) {
+        GroupPlan plan = sender.plan();
+        List<Reply> replies = new ArrayList<>();
+        if (plan.isEmpty()) {
+            // The last namespace with a leader has lost it since the command was read.
+            call.answer(FailureReplies.of(Failure.TRY_AGAIN));
+        }
+        for (GroupId group : plan.replicas().keySet()) {
+            // Like reads they may run beside each other, and be repeated.
+            sender.send(
+                    call,
+                    group,
+                    true,
+                    GroupSender.requestOf(call, new GroupOperation.Command(call.request())),
+                    reply -> {
+                        replies.add(reply);
+                        if (replies.size() == plan.replicas().size()) {
+                            call.answer(replies.stream().reduce(reply, GroupRouter::ofBoth));
+                        }
+                    });
+        }
+    }
+
+    /// An error of either counts, and a script exists if both have it.
+    private static Reply ofBoth(Reply one, Reply other) {
+        if (one instanceof Reply.Listing(var first) && other instanceof Reply.Listing(var second)) {
+            return new Reply.Listing(IntStream.range(0, first.size())
+                    .mapToObj(at -> ofBoth(first.get(at), second.get(at)))
+                    .toList());
+        }
+        return other instanceof Reply.Failure || other.equals(Replies.ZERO) ? other : one;
+    }
+
+    /// The rules of Redis Cluster, so that what works does not depend on how many groups there are.
+    private static @Nullable Reply faultOfSpread(
+            CommandFacts facts, Request request, List<Key> keys, Namespace namespace) {
+        for (Key key : keys) {
+            if (key.slot() != keys.getFirst().slot()) {
+                return Transaction.SPREAD;
+            }
+        }
+        boolean namesDatabase = facts.name().equals("MOVE");
+        for (int i = 3; facts.name().equals("COPY") && i < request.size(); i++) {
+            namesDatabase |= request.is(i, "DB");
+        }
+        return namesDatabase ? NamespaceErrors.otherDatabase(namespace) : null;
+    }
+
+    private static CommandRegistry.Entry refusal(CommandFacts facts, Reply reply) {
+        return entry(facts, call -> call.answer(call.session().refuse(reply)));
+    }
+
+    private static CommandRegistry.Entry queued(CommandFacts facts, @Nullable GroupId group) {
+        return entry(
+                facts, call -> call.answer(call.session().queue(new Transaction.Queued(facts, call.request()), group)));
+    }
+
+    private CommandRegistry.Entry plain(CommandFacts facts, Request request, GroupId group) {
+        boolean isRead = facts.flags().contains("readonly");
+        boolean mayBlock = facts.flags().contains("blocking");
+        CommandHandler handler = call -> {
+            GroupRequest sent = GroupSender.requestOf(call, new GroupOperation.Command(call.sent()));
+            if (facts.name().equals("EVAL") || facts.name().equals("EVALSHA")) {
+                sender.sendGuarded(call, group, sent, call::answer);
+                return;
+            }
+            // Within another command nobody waits, as in a transaction.
+            sender.send(
+                    call,
+                    group,
+                    isRead,
+                    mayBlock && !(call instanceof InnerCall) ? sent.blocking() : sent,
+                    call::answer);
+        };
+        return new CommandRegistry.Entry(
+                facts, facts.shownName(), new Routed(handler), mayBlock || Transaction.mayFlush(request), false);
+    }
+
+    private static CommandRegistry.Entry entry(CommandFacts facts, CommandHandler handler) {
+        return new CommandRegistry.Entry(facts, facts.shownName(), new Routed(handler), false, false);
+    }
+
+    /// Marks what is handled here.
+    private record Routed(CommandHandler handler) implements CommandHandler {
+
+        @Override
+        public void handle(Call call) {
+            handler.handle(call);
+        }
+    }
+
+    /// `KV.ONCE`: the leader gets the whole command, and knows what to do.
+    static void once(Call call, CommandRegistry registry) {
+        Request inner = call.request().from(ONCE_COMMAND_AT);
+        CommandRegistry.Entry entry = registry.entryOf(inner, call.session());
+        boolean isRefusal = entry.facts() == null;
+        if (isRefusal || entry.handler() instanceof Routed) {
+            entry.handler().handle(new InnerCall(call, inner, call.request(), (reply, _) -> reply));
+        } else {
+            call.answer(NOT_ONCE);
+        }
+    }
+}

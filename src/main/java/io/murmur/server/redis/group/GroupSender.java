@@ -1,0 +1,153 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.access.rules.User;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.Served;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.trace.Span;
+import io.murmur.machine.trace.Stage;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.resp.RespVersion;
+import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.session.Session;
+import io.murmur.shard.ClientCommands;
+import io.murmur.shard.GroupPlan;
+import io.murmur.shard.ShardClients;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Sends requests to groups in the order of their connection, measures them, and turns failures into error replies.
+public final class GroupSender {
+
+    private static final Reply MAY_HAVE_RUN = new Reply.Failure(
+            "UNKNOWN",
+            "the command may or may not have been carried out; look at the key on this connection before you repeat"
+                    + " it");
+    private static final List<String> CHOOSING_KEYS =
+            List.of("EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "SORT", "SORT_RO");
+    /// Stands for any answer.
+    private static final Outcome ANSWERED = new Outcome.Counted(0);
+
+    private final Supplier<GroupPlan> plans;
+    private final ClientCommands commands;
+    private final CommandMeter meter;
+    private final ShownClusterCache cluster;
+    private final int timeoutMillis;
+
+    /// @param cluster as clients of this port see it
+    /// @param timeoutMillis after which clients are told that no replica has answered
+    public GroupSender(
+            Supplier<GroupPlan> plans,
+            ClientCommands commands,
+            CommandMeter meter,
+            ShownClusterCache cluster,
+            int timeoutMillis) {
+        this.plans = plans;
+        this.commands = commands;
+        this.meter = meter;
+        this.cluster = cluster;
+        this.timeoutMillis = timeoutMillis;
+    }
+
+    /// The groups as they are now.
+    GroupPlan plan() {
+        return plans.get();
+    }
+
+    /// The request of a client, with its permissions if they have to be checked while it runs.
+    static GroupRequest requestOf(Call call, GroupOperation operation) {
+        Session session = call.session();
+        User user = session.checked();
+        boolean isResp3 = session.protocol() == RespVersion.RESP3;
+        Client client = user != null
+                        && (choosesKeys(call.request())
+                                || operation.commands().stream().anyMatch(GroupSender::choosesKeys))
+                ? new Client(session.database(), isResp3, user.name(), user.text())
+                : new Client(session.database(), isResp3, "", "");
+        return new GroupRequest(0, session.id(), client, false, operation);
+    }
+
+    private static boolean choosesKeys(Request request) {
+        return CHOOSING_KEYS.stream().anyMatch(name -> request.is(0, name));
+    }
+
+    /// Sends a script or transaction, which may contain a flush.
+    void sendGuarded(Call call, GroupId group, GroupRequest sent, Consumer<Reply> then) {
+        GuardedFlush.Sender sender = (attempt, answered) -> send(call, group, false, attempt, answered);
+        new GuardedFlush(call, sent, sender, cluster, plans.get(), then).begin();
+    }
+
+    void send(Call call, GroupId group, boolean isRead, GroupRequest sent, Consumer<Reply> then) {
+        Session session = call.session();
+        long read = System.nanoTime();
+        session.order().submit(group, isRead, () -> {
+            long began = System.nanoTime();
+            meter.begun();
+            AtomicBoolean hasLeft = new AtomicBoolean();
+            if (sent.mayBlock()) {
+                session.whenLeaving(() -> hasLeft.set(true));
+            }
+            CompletableFuture<Answer> answer = new CompletableFuture<>();
+            commands.submit(group, sent, timeoutMillis, new ClientCommands.Receiver() {
+                @Override
+                public void answered(Reply reply, Served served) {
+                    // How long a client has chosen to wait says nothing of the cluster.
+                    long nanos = sent.mayBlock() ? served.nanos() : System.nanoTime() - began;
+                    meter.ended(
+                            isRead,
+                            reply.equals(ShardClients.DISK_FULL) ? new Outcome.Failed(Failure.DISK_FULL) : ANSWERED,
+                            nanos);
+                    List<Span> path = wayTo(served, nanos);
+                    meter.spent(isRead, path);
+                    answer.complete(new Answer(reply, path));
+                }
+
+                @Override
+                public void gaveUp(boolean mayHaveRun) {
+                    fail(!mayHaveRun ? Failure.TOO_FEW_OWNERS : isRead ? Failure.TRY_AGAIN : Failure.UNKNOWN);
+                }
+
+                @Override
+                public void overloaded() {
+                    fail(Failure.OVERLOADED);
+                }
+
+                @Override
+                public boolean isAwaited() {
+                    session.block();
+                    return !hasLeft.get();
+                }
+
+                private void fail(Failure failure) {
+                    meter.ended(isRead, new Outcome.Failed(failure), System.nanoTime() - began);
+                    Reply told = failure == Failure.UNKNOWN ? MAY_HAVE_RUN : FailureReplies.of(failure);
+                    answer.complete(new Answer(told, List.of()));
+                }
+            });
+            call.await(answer, answered -> {
+                session.order().ended();
+                call.spent(read, began, answered.path());
+                then.accept(answered.reply());
+            });
+        });
+    }
+
+    /// @param path where the time went before it was here
+    private record Answer(Reply reply, List<Span> path) {}
+
+    private static List<Span> wayTo(Served served, long nanos) {
+        long there = Math.min(served.nanos(), nanos);
+        return List.of(
+                new Span(Stage.LINK, served.leader(), nanos - there), new Span(Stage.MAJORITY, served.leader(), there));
+    }
+}

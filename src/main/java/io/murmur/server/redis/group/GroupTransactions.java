@@ -1,0 +1,136 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.access.rules.Refusal;
+import io.murmur.access.rules.User;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupMessage.Watched;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.machine.Key;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.session.Transaction;
+import io.murmur.server.redis.session.WatchedKeys;
+import io.murmur.shard.GroupPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// `WATCH` and `EXEC` on keys of a group. All commands of a transaction, and all watched keys, must be in one group.
+public final class GroupTransactions {
+
+    static final Reply WATCH_INSIDE = Reply.error("WATCH inside MULTI is not allowed");
+
+    private static final String UNWATCHABLE =
+            "Transaction discarded, nothing of it was done: a watched key is in a namespace without protocol = raft,"
+                    + " where nobody can tell whether it has changed.";
+    private static final Reply PROTOCOL_CHANGED = new Reply.Failure(
+            "EXECABORT", "Transaction discarded, nothing of it was done: the protocol of its namespace has changed.");
+    private static final long WATCHED_BYTES_MAX = 2 << 20;
+    private static final long WATCHED_KEY_BYTES = 24;
+    private static final Reply WATCHES_TOO_MUCH = new Reply.Failure(
+            "TOOLARGE", "a connection may watch " + (WATCHED_BYTES_MAX >> 20) + " MiB of keys; these are not watched");
+
+    private final GroupSender sender;
+
+    public GroupTransactions(GroupSender sender) {
+        this.sender = sender;
+    }
+
+    /// Whether the cluster has any group.
+    boolean isInUse() {
+        return !sender.plan().isEmpty();
+    }
+
+    void watch(Call call, GroupId group, List<Key> keys) {
+        Session session = call.session();
+        if (session.transaction() != null) {
+            call.answer(WATCH_INSIDE);
+            return;
+        }
+        WatchedKeys before = session.watched();
+        if (before.isUnwatchable()) {
+            call.answer(new Reply.Failure(
+                    "CROSSSLOT", "a key without a leader is watched already." + session.unwatchable()));
+            return;
+        } else if (before.group() != null && !before.group().equals(group)) {
+            call.answer(NamespaceErrors.apart(sender.plan(), before.group(), group));
+            return;
+        }
+        if (call.request().weight()
+                        + before.keys().stream()
+                                .mapToLong(one -> one.key().length() + WATCHED_KEY_BYTES)
+                                .sum()
+                > WATCHED_BYTES_MAX) {
+            call.answer(WATCHES_TOO_MUCH);
+            return;
+        }
+        sender.send(call, group, true, GroupSender.requestOf(call, new GroupOperation.Watch(call.request())), reply -> {
+            if (reply instanceof Reply.Listing(var versions)) {
+                List<Watched> watched = new ArrayList<>();
+                for (int i = 0; i < keys.size(); i++) {
+                    watched.add(new Watched(keys.get(i), ((Reply.Whole) versions.get(i)).value()));
+                }
+                session.watch(before.with(group, watched));
+                call.answer(Replies.OK);
+            } else {
+                call.answer(reply);
+            }
+        });
+    }
+
+    /// The answer to `EXEC` after a `WATCH` of keys without a leader.
+    static Reply unwatchable(Session session) {
+        return new Reply.Failure("EXECABORT", UNWATCHABLE + session.unwatchable());
+    }
+
+    /// Executes a transaction, unless a watched key has changed.
+    ///
+    /// @param then receives the outcome if the transaction was sent; if it was refused here, `call` is answered
+    void execute(Call call, Transaction transaction, WatchedKeys watched, Consumer<Reply> then) {
+        if (watched.isUnwatchable()) {
+            call.answer(unwatchable(call.session()));
+            return;
+        }
+        User user = call.session().checked();
+        for (Transaction.Queued queued : transaction.commands()) {
+            // Permissions may have changed since it was queued.
+            Refusal refusal = user == null ? null : user.refusal(queued.facts(), queued.request());
+            if (refusal != null) {
+                call.answer(new Reply.Failure(
+                        "EXECABORT", "Transaction discarded, nothing of it was done: NOPERM " + refusal.sentence()));
+                return;
+            }
+        }
+        GroupPlan plan = sender.plan();
+        GroupId group = transaction.group() == null ? watched.group() : transaction.group();
+        if (group != null && watched.group() != null && !watched.group().equals(group)) {
+            call.answer(NamespaceErrors.apart(plan, watched.group(), group));
+            return;
+        }
+        group = group == null ? plan.groupWithoutKeys() : group;
+        if (group == null || !plan.replicas().containsKey(group)) {
+            call.answer(PROTOCOL_CHANGED);
+            return;
+        }
+        List<Request> requests =
+                transaction.commands().stream().map(Transaction.Queued::request).toList();
+        boolean selects = transaction.database() != call.session().database();
+        // An empty transaction still tells whether watched keys have changed.
+        sender.sendGuarded(
+                call,
+                group,
+                GroupSender.requestOf(
+                        call,
+                        new GroupOperation.Transaction(
+                                requests.isEmpty() ? List.of(Request.of("PING")) : requests, watched.keys())),
+                reply -> {
+                    if (selects && reply instanceof Reply.Listing) {
+                        call.session().select(transaction.database());
+                    }
+                    then.accept(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
+                });
+    }
+}

@@ -1,0 +1,63 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.session.Transaction;
+import io.murmur.shard.GroupPlan;
+import java.util.List;
+
+/// Errors that a command gets because of the namespace of a key. Each one names that namespace, since a client sees
+/// only a prefix, and keys without one belong to `default`.
+public final class NamespaceErrors {
+
+    private NamespaceErrors() {}
+
+    /// The error for a command that needs a leader, on keys that have none.
+    public static Reply needsLeader(CommandFacts facts, Call call, DataSupplies supplies) {
+        List<Integer> places = GroupRouter.placesOfKeys(facts, call.request());
+        return places.isEmpty()
+                ? facts.refusal()
+                : supplies.withNamespace(facts.refusal(), call.request(), places.getFirst());
+    }
+
+    /// The error for keys that are in different groups, or of which only one has a leader.
+    static Reply apart(Namespace one, Namespace other) {
+        if (one.equals(other)) {
+            return Transaction.SPREAD;
+        }
+        String reason = !one.isLeaderless() && !other.isLeaderless()
+                ? Transaction.SPREAD.sentence()
+                : "some of the keys are in a namespace with protocol = raft, others are not; not executed";
+        return new Reply.Failure(
+                "CROSSSLOT",
+                reason + ". They are in the namespaces " + one.described() + " and " + other.described() + ".");
+    }
+
+    static Reply apart(GroupPlan plan, GroupId one, GroupId other) {
+        return apart(plan.namespaceOf(one), plan.namespaceOf(other));
+    }
+
+    static Reply notServed(CommandFacts facts, Namespace namespace) {
+        return new Reply.Failure(
+                "NOTSUPPORTED",
+                facts.name() + " is not served in namespaces with protocol = raft. Use a key of another namespace. "
+                        + namespace.sentenceForErrors());
+    }
+
+    static Reply otherDatabase(Namespace namespace) {
+        return new Reply.Failure(
+                "CROSSSLOT",
+                "in the namespace " + namespace.name()
+                        + " the keys of another database are in other slots; not executed");
+    }
+
+    static Reply reserved(String namespace) {
+        return new Reply.Failure(
+                "TRYAGAIN",
+                "the namespace " + namespace + " is being added or changed; not executed, try again in a moment");
+    }
+}

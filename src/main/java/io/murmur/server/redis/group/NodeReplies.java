@@ -1,0 +1,159 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.trace.Span;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.session.Transaction;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Executes the commands of one transaction that are about the server or the connection, such as `INFO`, and puts
+/// their replies between those of the leader. They run one at a time, and only if the leader has executed the rest.
+///
+/// To their handlers this is the [Call]. An error of one becomes its reply: the transaction has taken effect by then,
+/// so `EXEC` itself must not fail. Runs on the event loop of the connection.
+final class NodeReplies implements Call {
+
+    private static final long BYTES_MAX = 16L << 20;
+    private static final Reply TOO_LARGE = new Reply.Failure(
+            "TOOLARGE",
+            "the replies about the server in one transaction may have " + (BYTES_MAX >> 20)
+                    + " MiB; this command was not executed");
+
+    private final Call exec;
+    private final CommandRegistry registry;
+    private final List<Transaction.NodeCommand> commands;
+    private final List<Reply> replies = new ArrayList<>();
+    private Iterator<Reply> ofLeader = Collections.emptyIterator();
+    private int started;
+    private int answered;
+    private long bytes;
+    private boolean isAdvancing;
+
+    NodeReplies(Call exec, CommandRegistry registry, List<Transaction.NodeCommand> commands) {
+        this.exec = exec;
+        this.registry = registry;
+        this.commands = commands;
+    }
+
+    /// Answers `EXEC`.
+    ///
+    /// @param outcome the leader's replies, or why it has not executed the transaction
+    void addTo(Reply outcome) {
+        if (!commands.isEmpty() && outcome instanceof Reply.Listing(var elements)) {
+            ofLeader = elements.iterator();
+            advance();
+        } else {
+            exec.answer(outcome);
+        }
+    }
+
+    /// Most handlers answer at once. A loop keeps the stack flat however many there are.
+    private void advance() {
+        isAdvancing = true;
+        while (answered == started && started < commands.size()) {
+            Transaction.NodeCommand next = commands.get(started++);
+            while (replies.size() < next.position()) {
+                replies.add(ofLeader.next());
+            }
+            if (bytes > BYTES_MAX) {
+                answer(TOO_LARGE);
+            } else {
+                run(() -> registry.entryOf(next.request(), session()).handler().handle(this));
+            }
+        }
+        isAdvancing = false;
+        if (answered == commands.size()) {
+            ofLeader.forEachRemaining(replies::add);
+            exec.answer(new Reply.Listing(replies));
+        }
+    }
+
+    private void run(Runnable step) {
+        try {
+            step.run();
+        } catch (MalformedBytes fault) {
+            answer(Reply.error(String.valueOf(fault.getMessage())));
+        } catch (RejectedExecutionException full) {
+            answer(new Reply.Failure("OVERLOADED", String.valueOf(full.getMessage())));
+        }
+    }
+
+    @Override
+    public void answer(Reply reply) {
+        replies.add(reply);
+        bytes += Replies.weightOf(reply);
+        answered++;
+        if (!isAdvancing) {
+            advance();
+        }
+    }
+
+    @Override
+    public Request request() {
+        return commands.get(started - 1).request();
+    }
+
+    @Override
+    public Session session() {
+        return exec.session();
+    }
+
+    @Override
+    public void answerAndClose(Reply reply) {
+        throw new IllegalStateException(request().text(0) + " closes the connection, so no transaction can have it");
+    }
+
+    @Override
+    public void hangUp() {
+        exec.hangUp();
+    }
+
+    @Override
+    public void submit(ClientOperation operation, Consumer<Outcome> then) {
+        exec.submit(operation, outcome -> run(() -> then.accept(outcome)));
+    }
+
+    @Override
+    public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> then) {
+        exec.await(work, result -> run(() -> then.accept(result)));
+    }
+
+    @Override
+    public void spent(long readNanos, long leftNanos, List<Span> path) {
+        exec.spent(readNanos, leftNanos, path);
+    }
+
+    @Override
+    public void keepOnly(long kept) {
+        exec.keepOnly(bytes + kept);
+    }
+
+    @Override
+    public boolean renew() {
+        return exec.renew();
+    }
+
+    @Override
+    public void wantDelays() {
+        exec.wantDelays();
+    }
+
+    @Override
+    public List<OperationDelays> delays() {
+        return exec.delays();
+    }
+}

@@ -1,0 +1,104 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.session.Transaction;
+import io.murmur.server.redis.session.WatchedKeys;
+import java.util.Collections;
+import org.jspecify.annotations.Nullable;
+
+/// `MULTI`, `EXEC` and related commands. A transaction on keys of `raft` namespaces is executed at `EXEC`, and may
+/// also ask about the server ([NodeReplies]). Any other is accepted command by command, and refused there as a whole.
+///
+/// Clients send a transaction without waiting for replies. If `MULTI` were refused at once, the following commands
+/// would be executed one by one, and again with each retry of the transaction.
+public final class TransactionCommands {
+
+    private final @Nullable GroupTransactions groups;
+
+    /// @param groups null if there are no `raft` namespaces
+    public TransactionCommands(@Nullable GroupTransactions groups) {
+        this.groups = groups;
+    }
+
+    /// Registers them.
+    public void writeInto(CommandRegistry registry) {
+        registry.serveInTransaction("MULTI", TransactionCommands::begin)
+                .serveInTransaction("EXEC", call -> execute(call, registry))
+                .serveInTransaction("DISCARD", TransactionCommands::discard)
+                .serveInTransaction("WATCH", TransactionCommands::watch)
+                .serve(GroupRouter.ONCE, call -> GroupRouter.once(call, registry))
+                .serve("UNWATCH", call -> {
+                    call.session().watch(WatchedKeys.NONE);
+                    call.answer(Replies.OK);
+                });
+    }
+
+    private static void begin(Call call) {
+        if (call.session().transaction() != null) {
+            call.answer(Reply.error("MULTI calls can not be nested"));
+            return;
+        }
+        call.session().beginTransaction();
+        call.answer(Replies.OK);
+    }
+
+    private void execute(Call call, CommandRegistry registry) {
+        Session session = call.session();
+        Transaction open = session.transaction();
+        if (open == null) {
+            session.endTransaction(false);
+            call.answer(Reply.error("EXEC without MULTI"));
+            return;
+        }
+        WatchedKeys watched = session.watched();
+        session.watch(WatchedKeys.NONE);
+        boolean isEmpty = groups != null && groups.isInUse() && open.isEmpty();
+        Reply refusal = isEmpty ? null : open.refusal();
+        session.endTransaction(refusal != null);
+        if (refusal != null) {
+            call.answer(session.database() == 0 ? refusal : eachRefused(open, refusal));
+            return;
+        }
+        NodeReplies replies = new NodeReplies(call, registry, open.nodeCommands());
+        if (open.commands().isEmpty() && watched.equals(WatchedKeys.NONE)) {
+            replies.addTo(Replies.EMPTY);
+        } else if (groups != null) {
+            groups.execute(call, open, watched, replies::addTo);
+        } else {
+            call.answer(GroupTransactions.unwatchable(session));
+        }
+    }
+
+    /// The answer in numbered databases: an error for each command. After a single one, phpredis makes a new
+    /// connection without selecting its database again, and would go on with the keys of others in database 0.
+    private static Reply eachRefused(Transaction open, Reply refusal) {
+        return new Reply.Listing(Collections.nCopies(open.queued(), refusal));
+    }
+
+    /// Also succeeds after a refused `EXEC`, which has discarded the commands already. The cluster client of
+    /// phpredis sends it then, and does not read an error: it would take the rest of one for the answer to its next
+    /// command, and return each value for the key that is asked next.
+    private static void discard(Call call) {
+        Session session = call.session();
+        boolean isDiscarded = session.transaction() != null || session.wasRefusedAtExec();
+        if (session.transaction() != null) {
+            // Outside a transaction the keys stay watched: the client still relies on them at its next EXEC.
+            session.watch(WatchedKeys.NONE);
+        }
+        session.endTransaction(false);
+        call.answer(isDiscarded ? Replies.OK : Reply.error("DISCARD without MULTI"));
+    }
+
+    /// For keys that nobody watches, because they cannot be in a transaction.
+    private static void watch(Call call) {
+        boolean isInside = call.session().transaction() != null;
+        if (!isInside) {
+            call.session().watch(WatchedKeys.UNWATCHABLE);
+        }
+        call.answer(isInside ? GroupTransactions.WATCH_INSIDE : Replies.OK);
+    }
+}

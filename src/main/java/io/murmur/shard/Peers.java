@@ -1,0 +1,119 @@
+package io.murmur.shard;
+
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.dialogue.Quorums;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+
+/// The nodes and groups of the cluster, and what this node hears of them. For the thread of the shard.
+final class Peers implements ShardView {
+
+    final Detours links;
+    final DiskStates disks;
+    final BusyNodes busy;
+
+    private final ShardSupplies supplies;
+    private final ShardThread thread;
+    private SortedMap<GroupId, Replicas> groups;
+
+    Peers(ShardSupplies supplies, ShardThread thread) {
+        this.supplies = supplies;
+        this.thread = thread;
+        this.groups = supplies.groups();
+        this.links = new Detours(supplies.self(), nodes(), supplies.links());
+        this.disks = new DiskStates(supplies.self(), this::nodes, links);
+        this.busy = new BusyNodes(supplies.self(), this::nodes, links, thread.now());
+    }
+
+    /// The partition map has changed.
+    void follow(SortedMap<GroupId, Replicas> next) {
+        groups = next;
+        links.follow(nodes());
+    }
+
+    /// The replicas of each group. The map does not change.
+    SortedMap<GroupId, Replicas> replicas() {
+        return groups;
+    }
+
+    Replicas replicasOf(GroupId group) {
+        return Objects.requireNonNull(groups.get(group));
+    }
+
+    /// All nodes of the cluster.
+    Set<NodeId> nodes() {
+        Set<NodeId> nodes = new TreeSet<>(supplies.context().nodes());
+        groups.values().forEach(one -> nodes.addAll(one.all()));
+        return nodes;
+    }
+
+    @Override
+    public NodeId self() {
+        return supplies.self();
+    }
+
+    @Override
+    public Now now() {
+        return thread.now();
+    }
+
+    @Override
+    public Set<GroupId> groups() {
+        return groups.keySet();
+    }
+
+    @Override
+    public List<NodeId> votersOf(GroupId group) {
+        Replicas replicas = groups.get(group);
+        return replicas == null ? List.of() : replicas.voters();
+    }
+
+    @Override
+    public boolean isConnected(NodeId node) {
+        return links.isReachable(node);
+    }
+
+    @Override
+    public boolean takesPart(NodeId node) {
+        return disks.of(node).takesPart();
+    }
+
+    /// Whether the replicas of this node take messages.
+    boolean takesPart() {
+        return takesPart(self());
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return isConnected(node) && takesPart(node);
+    }
+
+    @Override
+    public boolean isBusy(NodeId node) {
+        return busy.delays(node);
+    }
+
+    @Override
+    public boolean reachesMajority(GroupId group) {
+        return reachesMajority(votersOf(group));
+    }
+
+    boolean reachesMajority(List<NodeId> voters) {
+        int reached = 0;
+        for (NodeId voter : voters) {
+            reached += isReachable(voter) ? 1 : 0;
+        }
+        return reached >= Quorums.majorityOf(voters.size());
+    }
+
+    @Override
+    public boolean lacksRoom(GroupId group) {
+        return disks.lacksRoom(votersOf(group), false);
+    }
+}

@@ -1,0 +1,335 @@
+package io.murmur.shard.raft;
+
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupReplica;
+import io.murmur.consensus.group.GroupStep;
+import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.raft.LogEntry;
+import io.murmur.consensus.raft.Membership;
+import io.murmur.consensus.raft.RaftFormat;
+import io.murmur.consensus.raft.RaftMessage;
+import io.murmur.consensus.raft.RaftRecord;
+import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.consensus.raft.RaftRole;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.shard.GroupHost;
+import io.murmur.shard.HostedGroup;
+import io.murmur.shard.ShardView;
+import io.murmur.storage.rows.StoredRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// A Raft replica on the shard. It passes the calls of the shard to [GroupReplica], and what that decides to the
+/// [GroupHost].
+final class HostedRaftGroup implements HostedGroup, GroupStep {
+
+    private static final int ENTRY_HEAD_BYTES_MAX = 16;
+    private static final int ASK_EVERY_TICKS = 2;
+    private static final int STAND_AFTER_TICKS = 4;
+    private static final int URGE_EVERY_TICKS = 9;
+
+    private final GroupHost host;
+    private final ShardView view;
+    private final GroupReplica replica;
+    private final EntryPlaces places;
+    private final ReplicaWatch watch;
+
+    /// How many records the replica had written when the last batch was appended.
+    private long appended;
+
+    private long checkpointIndex;
+    private boolean isSnapshotInCheckpoint;
+
+    /// Whether rows have arrived from the disk for which commands wait.
+    private boolean hasLoaded;
+
+    private boolean hasLeft;
+
+    HostedRaftGroup(GroupHost host, GroupReplica replica, EntryPlaces places, ReplicaWatch watch) {
+        this.host = host;
+        this.view = host.view();
+        this.replica = replica;
+        this.places = places;
+        this.watch = watch;
+    }
+
+    GroupId id() {
+        return host.id();
+    }
+
+    ReplicaWatch watch() {
+        return watch;
+    }
+
+    @Override
+    public void receive(NodeId from, Message message) {
+        switch (message) {
+            case RaftMessage raft -> {
+                replica.receive(from, raft, this);
+                stopIfRolledBack();
+            }
+            case GroupMessage.Submit submit -> replica.submit(submit, this);
+            case GroupMessage.Seek _ -> replica.seek(from, this);
+            case GroupMessage.AskRows ask -> replica.supply(from, ask, this);
+            case GroupMessage.Page page -> {
+                long bytes = bytesOf(page);
+                host.copied(bytes);
+                watch.received(bytes);
+                replica.take(page, this);
+            }
+            default -> throw new InvariantViolation("replicas do not take " + message);
+        }
+    }
+
+    private void stopIfRolledBack() {
+        if (replica.log().hasLostEntries()) {
+            host.stopRolledBack("the leader of Raft group " + id() + " remembers that this node has acknowledged"
+                    + " entries that its data directory lacks: it was put back to an older state");
+        }
+    }
+
+    private static long bytesOf(GroupMessage.Page page) {
+        return page.range() == null
+                ? 0
+                : page.range().rows().stream()
+                        .mapToLong(one -> one.row().item().weight())
+                        .sum();
+    }
+
+    @Override
+    public boolean isLeader() {
+        return replica.isLeader();
+    }
+
+    @Override
+    public boolean isVoter() {
+        return replica.log().isVoter();
+    }
+
+    /// A replica whose files are gone is not restored: only `murmur recover` lets it begin empty.
+    @Override
+    public boolean isSoleAndRestored(Replicas replicas) {
+        Membership membership = replica.log().membership();
+        return replicas.all().size() == 1 && !membership.isMember() && membership.suspensions() > 0;
+    }
+
+    @Override
+    public boolean isUpToDate() {
+        return replica.log().isUpToDate();
+    }
+
+    /// Asks for the leader. If there is none, the preferred replica stands for election first, and the others a moment
+    /// later. A replica that cannot win, because it lacks entries or has lost data, then urges the others to stand.
+    @Override
+    public int catchUp(Replicas replicas, long ticks, int stalled) {
+        NodeId leader = replica.log().leader();
+        int leaderless = leader != null && isReachable(leader) ? 0 : stalled + 1;
+        if (leaderless == 1 || ticks % ASK_EVERY_TICKS == 0) {
+            boolean isPreferred = replicas.voters().stream()
+                    .filter(view::isReachable)
+                    .limit(1)
+                    .anyMatch(view.self()::equals);
+            host.touch();
+            replica.seekLeader(isPreferred || leaderless > STAND_AFTER_TICKS, this);
+        }
+        if (leaderless > 0 && leaderless % URGE_EVERY_TICKS == 0) {
+            host.touch();
+            replica.urgeElection(this);
+        }
+        return leaderless;
+    }
+
+    @Override
+    public long newestMillis() {
+        return replica.newestMillis();
+    }
+
+    @Override
+    public GroupMessage.Standing standing() {
+        return replica.standing();
+    }
+
+    @Override
+    public void endBatch() {
+        if (hasLeft) {
+            return;
+        }
+        if (hasLoaded) {
+            replica.loaded(this);
+            hasLoaded = replica.isHolding() && !hasRoom();
+            if (!replica.isHolding()) {
+                host.forgetLoaded();
+            }
+        }
+        replica.endBatch(this);
+        watch.look(replica.hasSnapshot(), now().nanos());
+    }
+
+    @Override
+    public boolean needsTicks() {
+        return !hasLeft && (hasLoaded || replica.needsTicks(this) || host.hasManyExpired());
+    }
+
+    @Override
+    public void tick() {
+        replica.tick(this);
+        if (host.hasManyExpired() && host.mayWrite()) {
+            expire();
+        }
+    }
+
+    @Override
+    public void follow(Replicas replicas) {
+        replica.follow(replicas, this);
+    }
+
+    @Override
+    public boolean hasCaughtUp() {
+        return replica.hasCaughtUp(this);
+    }
+
+    @Override
+    public void leave() {
+        replica.leave(this);
+        hasLeft = true;
+    }
+
+    @Override
+    public void recover(Set<NodeId> left) {
+        replica.recover(left);
+    }
+
+    @Override
+    public void recovered(Set<NodeId> left) {
+        replica.recovered(left);
+    }
+
+    @Override
+    public void expire() {
+        replica.expire(this);
+    }
+
+    @Override
+    public void appended() {
+        appended = replica.written();
+    }
+
+    @Override
+    public void synced() {
+        if (!hasLeft) {
+            replica.synced(appended, this);
+        }
+    }
+
+    @Override
+    public boolean needsFlush() {
+        return replica.hasSnapshot();
+    }
+
+    @Override
+    public StoredRows.State beginCheckpoint() {
+        Checkpoint state = replica.state();
+        checkpointIndex = state.index();
+        isSnapshotInCheckpoint = replica.hasSnapshot();
+        return state::writeTo;
+    }
+
+    @Override
+    public void endCheckpoint() {
+        // A snapshot that has arrived in the meantime is installed by the next checkpoint, which contains it.
+        if (!hasLeft && (isSnapshotInCheckpoint || !replica.hasSnapshot())) {
+            replica.checkpointed(checkpointIndex, this);
+        }
+    }
+
+    @Override
+    public long neededFrom(long synced) {
+        return places.neededFrom(checkpointIndex, synced);
+    }
+
+    /// The entries behind the checkpoint must fit into one record, since a part of them would cut off the rest.
+    @Override
+    public void rewrite(long bytesMax) {
+        RaftReplica log = replica.log();
+        List<LogEntry> open = new ArrayList<>();
+        long bytes = 0;
+        for (long index = Math.max(checkpointIndex, log.baseIndex()) + 1; index <= log.lastIndex(); index++) {
+            open.add(log.entry(index));
+            bytes += open.getLast().payload().length() + ENTRY_HEAD_BYTES_MAX;
+        }
+        if (bytes <= bytesMax) {
+            places.repeat(host.nextRecord());
+            if (!open.isEmpty()) {
+                write(new RaftRecord.Entries(open));
+            }
+        }
+    }
+
+    @Override
+    public Now now() {
+        return view.now();
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return view.isReachable(node);
+    }
+
+    @Override
+    public boolean isBusy(NodeId node) {
+        return view.isBusy(node);
+    }
+
+    @Override
+    public long runningNanos() {
+        return host.runningNanos();
+    }
+
+    @Override
+    public void write(RaftRecord record) {
+        host.write(out -> RaftFormat.write(record, out));
+        places.note(record, host.nextRecord());
+    }
+
+    @Override
+    public void send(NodeId to, Message message) {
+        host.send(to, message);
+    }
+
+    @Override
+    public void load(WantedRows wanted) {
+        host.load(wanted, () -> hasLoaded = true);
+    }
+
+    @Override
+    public void announce(GroupMessage.Announced announced) {
+        host.announce(announced);
+    }
+
+    @Override
+    public void grew(long bytes) {
+        host.grew(bytes);
+    }
+
+    @Override
+    public boolean mayCopy() {
+        return host.mayCopy();
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return host.hasRoom();
+    }
+
+    @Override
+    public void roleChanged(RaftRole role, long term) {
+        watch.roleChanged(role, term);
+    }
+}

@@ -1,0 +1,126 @@
+package io.murmur.shard.raft;
+
+import io.murmur.consensus.group.GroupId;
+import java.util.BitSet;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Counts and logs the elections and snapshot transfers of one namespace on this node. For the thread of the shard.
+///
+/// Events are collected until [#flush]. Equal events of different groups share one line, so the failure of a node
+/// takes a few lines even in a namespace with hundreds of groups.
+final class RaftEvents {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RaftEvents.class);
+
+    /// The groups of a spread namespace elect one by one, as clients use them. So its lines are collected for longer.
+    private static final long SPREAD_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private enum Kind {
+        ELECTION,
+        WON,
+        FOLLOWS,
+        NO_LEADER,
+        SNAPSHOT_BEGUN,
+        SNAPSHOT_INSTALLED
+    }
+
+    /// @param node the leader that the line names, if any
+    /// @param detail the end of the line
+    private record Event(Kind kind, String node, String detail) {}
+
+    private static final class Occurrences {
+        private final BitSet groups = new BitSet();
+        private long term;
+    }
+
+    private final String namespace;
+    private final Map<Event, Occurrences> pending = new LinkedHashMap<>();
+    private final Map<ElectionReason, Long> won = new EnumMap<>(ElectionReason.class);
+    private long elections;
+    private long snapshots;
+    private long snapshotBytes;
+    private long dueNanos;
+
+    RaftEvents(String namespace, long nowNanos) {
+        this.namespace = namespace;
+        this.dueNanos = nowNanos;
+    }
+
+    void startedElection(GroupId group, long term, ElectionReason reason, String previous) {
+        elections++;
+        add(new Event(Kind.ELECTION, "", reason.sentence(previous)), group, term);
+    }
+
+    void wonElection(GroupId group, long term, ElectionReason reason, String previous) {
+        won.merge(reason, 1L, Long::sum);
+        add(new Event(Kind.WON, "", reason.sentence(previous)), group, term);
+    }
+
+    void follows(GroupId group, long term, String leader, String previous) {
+        add(new Event(Kind.FOLLOWS, leader, previous), group, term);
+    }
+
+    void findsNoLeader(GroupId group, long term) {
+        add(new Event(Kind.NO_LEADER, "", ""), group, term);
+    }
+
+    void beganSnapshot(GroupId group, long term, String leader, String why) {
+        add(new Event(Kind.SNAPSHOT_BEGUN, leader, why), group, term);
+    }
+
+    void receivedRows(long bytes) {
+        snapshotBytes += bytes;
+    }
+
+    void installedSnapshot(GroupId group, long term) {
+        snapshots++;
+        add(new Event(Kind.SNAPSHOT_INSTALLED, "", ""), group, term);
+    }
+
+    private void add(Event event, GroupId group, long term) {
+        Occurrences seen = pending.computeIfAbsent(event, _ -> new Occurrences());
+        seen.groups.set(group.number());
+        seen.term = Math.max(seen.term, term);
+    }
+
+    RaftFigures.Counts counts() {
+        return new RaftFigures.Counts(elections, Map.copyOf(won), snapshots, snapshotBytes);
+    }
+
+    /// Logs the collected events, unless the namespace is spread and has logged recently.
+    void flushIfDue(boolean isSpread, long nowNanos) {
+        if (!pending.isEmpty() && nowNanos - dueNanos >= 0) {
+            flush(isSpread);
+            dueNanos = nowNanos + (isSpread ? SPREAD_PAUSE_NANOS : 0);
+        }
+    }
+
+    void flush(boolean isSpread) {
+        pending.forEach((event, seen) -> log(event, describe(seen, isSpread)));
+        pending.clear();
+    }
+
+    private String describe(Occurrences seen, boolean isSpread) {
+        int count = seen.groups.cardinality();
+        String part = isSpread ? count + (count == 1 ? " group of " : " groups of ") : "";
+        return part + "namespace " + namespace + (count == 1 ? " (term " : " (highest term ") + seen.term + ")";
+    }
+
+    private static void log(Event event, String groups) {
+        switch (event.kind()) {
+            case ELECTION -> LOG.info("This node started an election for {}: {}", groups, event.detail());
+            case WON -> LOG.info("This node is now the leader of {}: {}", groups, event.detail());
+            case FOLLOWS ->
+                LOG.info("{} is now the leader of {}; previous leader: {}", event.node(), groups, event.detail());
+            case NO_LEADER -> LOG.warn("No leader can be elected for {}: too few replicas vote for this node", groups);
+            case SNAPSHOT_BEGUN ->
+                LOG.info("Fetching a snapshot of {} from {}: {}", groups, event.node(), event.detail());
+            case SNAPSHOT_INSTALLED -> LOG.info("Installed a snapshot of {}", groups);
+        }
+    }
+}

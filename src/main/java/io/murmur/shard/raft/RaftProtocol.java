@@ -1,0 +1,81 @@
+package io.murmur.shard.raft;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.raft.RaftFormat;
+import io.murmur.consensus.raft.RaftMessage;
+import io.murmur.machine.Message;
+import io.murmur.shard.GroupProtocol;
+import io.murmur.shard.HostedGroup;
+import io.murmur.shard.ShardSettings;
+import io.murmur.shard.ShardView;
+import io.murmur.shard.StoredGroup;
+import io.murmur.storage.rows.StoredRows;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/// Raft as a protocol of the shard.
+public final class RaftProtocol implements GroupProtocol {
+
+    private final Predicate<GroupId> runs;
+    private final RaftWatch watch;
+
+    /// @param runs which groups are Raft groups
+    /// @param figures where their metrics are published
+    /// @param names for logs and metrics
+    public RaftProtocol(ShardView view, Predicate<GroupId> runs, RaftStatistics figures, RaftNames names) {
+        this.runs = runs;
+        this.watch = new RaftWatch(view, runs, figures, names);
+    }
+
+    @Override
+    public int kind() {
+        return RAFT;
+    }
+
+    @Override
+    public boolean runs(GroupId group) {
+        return runs.test(group);
+    }
+
+    @Override
+    public StoredRows.State blank(boolean isVoter) {
+        return Checkpoint.nothing(isVoter)::writeTo;
+    }
+
+    @Override
+    public StoredGroup restore(BytesReader checkpoint, ShardSettings settings) {
+        return new StoredRaftGroup(
+                Checkpoint.readFrom(checkpoint), settings.raft().safeguards(), watch);
+    }
+
+    @Override
+    public void write(Message message, BytesWriter out) {
+        RaftFormat.write((RaftMessage) message, out);
+    }
+
+    @Override
+    public Message read(BytesReader in) {
+        return RaftFormat.readMessage(in);
+    }
+
+    @Override
+    public void report(List<HostedGroup> hosted) {
+        Map<GroupId, ReplicaWatch> replicas = new TreeMap<>();
+        for (HostedGroup one : hosted) {
+            if (one instanceof HostedRaftGroup raft) {
+                replicas.put(raft.id(), raft.watch());
+            }
+        }
+        watch.refresh(replicas);
+    }
+
+    @Override
+    public void close() {
+        watch.flush();
+    }
+}

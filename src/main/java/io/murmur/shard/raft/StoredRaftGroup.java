@@ -1,0 +1,65 @@
+package io.murmur.shard.raft;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.GroupReplica;
+import io.murmur.consensus.group.GroupSettings;
+import io.murmur.consensus.raft.LogState;
+import io.murmur.consensus.raft.RaftFormat;
+import io.murmur.consensus.raft.RaftRecord;
+import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.machine.Safeguards;
+import io.murmur.shard.GroupHost;
+import io.murmur.shard.HostedGroup;
+import io.murmur.shard.ShardSettings;
+import io.murmur.shard.StoredGroup;
+import java.util.function.Consumer;
+
+/// A Raft replica while the log is replayed behind its checkpoint.
+final class StoredRaftGroup implements StoredGroup {
+
+    private final Checkpoint checkpoint;
+    private final LogState log;
+    private final EntryPlaces places = new EntryPlaces();
+    private final RaftWatch watch;
+
+    StoredRaftGroup(Checkpoint checkpoint, Safeguards safeguards, RaftWatch watch) {
+        this.checkpoint = checkpoint;
+        this.log = checkpoint.log(safeguards);
+        this.watch = watch;
+    }
+
+    @Override
+    public void replay(BytesReader in, long record) {
+        RaftRecord written = RaftFormat.readRecord(in);
+        log.apply(written);
+        places.note(written, record);
+    }
+
+    @Override
+    public boolean hasGap() {
+        return log.hasGap();
+    }
+
+    @Override
+    public Consumer<BytesWriter> suspend() {
+        RaftRecord suspended = new RaftRecord.Suspended(log.membership().suspensions() + 1);
+        log.apply(suspended);
+        return out -> RaftFormat.write(suspended, out);
+    }
+
+    @Override
+    public HostedGroup start(GroupHost host, Replicas replicas) {
+        ShardSettings settings = host.settings();
+        RaftReplica raft = new RaftReplica(host.view().self(), replicas, log, settings.raft(), host.random());
+        var ofGroup = new GroupSettings(
+                settings.changeBytesMax(),
+                settings.runMillisMax(),
+                host.surroundings(),
+                settings.raft().safeguards());
+        GroupReplica replica = new GroupReplica(raft, host.engine(), host.rows(), checkpoint, ofGroup, host.random());
+        return new HostedRaftGroup(host, replica, places, new ReplicaWatch(host.id(), raft, watch));
+    }
+}

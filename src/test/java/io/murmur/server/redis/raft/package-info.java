@@ -1,5 +1,0 @@
-/// Tests of commands on keys of `raft` namespaces, over a real shard.
-@NullMarked
-package io.murmur.server.redis.raft;
-
-import org.jspecify.annotations.NullMarked;

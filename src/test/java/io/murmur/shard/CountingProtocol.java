@@ -1,0 +1,205 @@
+package io.murmur.shard;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.resp.Reply;
+import io.murmur.storage.rows.StoredRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// A second protocol for the shard, which shows that it needs no more than [GroupProtocol]. A group of one replica
+/// counts the commands that it gets, and replies with their number when that is on the disk.
+final class CountingProtocol implements GroupProtocol {
+
+    private final GroupId group;
+
+    CountingProtocol(GroupId group) {
+        this.group = group;
+    }
+
+    @Override
+    public int kind() {
+        return KIND_MIN;
+    }
+
+    @Override
+    public boolean runs(GroupId other) {
+        return other.equals(group);
+    }
+
+    @Override
+    public StoredRows.State blank(boolean isVoter) {
+        return out -> out.varint(0);
+    }
+
+    @Override
+    public StoredGroup restore(BytesReader checkpoint, ShardSettings settings) {
+        return new Counter(checkpoint.varint());
+    }
+
+    @Override
+    public void write(Message message, BytesWriter out) {
+        throw new InvariantViolation("a single replica sends nothing");
+    }
+
+    @Override
+    public Message read(BytesReader in) {
+        throw new MalformedBytes("a single replica gets nothing");
+    }
+
+    @Override
+    public void report(List<HostedGroup> hosted) {}
+
+    @Override
+    public void close() {}
+
+    private static final class Counter implements StoredGroup, HostedGroup {
+
+        private final List<GroupMessage.Answered> replies = new ArrayList<>();
+        private long count;
+        private @Nullable GroupHost host;
+
+        Counter(long count) {
+            this.count = count;
+        }
+
+        @Override
+        public void replay(BytesReader in, long record) {
+            count = Math.max(count, in.varint());
+        }
+
+        @Override
+        public Consumer<BytesWriter> suspend() {
+            return out -> out.varint(count);
+        }
+
+        @Override
+        public HostedGroup start(GroupHost own, Replicas replicas) {
+            host = own;
+            return this;
+        }
+
+        @Override
+        public void receive(NodeId from, Message message) {
+            if (message instanceof GroupMessage.Submit submit) {
+                long next = ++count;
+                Objects.requireNonNull(host).write(out -> out.varint(next));
+                replies.add(new GroupMessage.Answered(submit.name(), Reply.number(next), 0));
+            }
+        }
+
+        @Override
+        public void synced() {
+            replies.forEach(reply ->
+                    Objects.requireNonNull(host).send(reply.name().caller().node(), reply));
+            replies.clear();
+        }
+
+        @Override
+        public StoredRows.State beginCheckpoint() {
+            long now = count;
+            return out -> out.varint(now);
+        }
+
+        @Override
+        public GroupMessage.Standing standing() {
+            return new GroupMessage.Standing(count, GroupMessage.Condition.WHOLE, null);
+        }
+
+        @Override
+        public long neededFrom(long synced) {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
+        public boolean hasGap() {
+            return false;
+        }
+
+        @Override
+        public boolean needsTicks() {
+            return false;
+        }
+
+        @Override
+        public boolean needsFlush() {
+            return false;
+        }
+
+        @Override
+        public boolean hasCaughtUp() {
+            return true;
+        }
+
+        @Override
+        public boolean isVoter() {
+            return true;
+        }
+
+        @Override
+        public boolean isUpToDate() {
+            return true;
+        }
+
+        @Override
+        public boolean isLeader() {
+            return true;
+        }
+
+        @Override
+        public boolean isSoleAndRestored(Replicas replicas) {
+            return false;
+        }
+
+        @Override
+        public int catchUp(Replicas replicas, long ticks, int stalled) {
+            return 0;
+        }
+
+        @Override
+        public long newestMillis() {
+            return 0;
+        }
+
+        @Override
+        public void endBatch() {}
+
+        @Override
+        public void appended() {}
+
+        @Override
+        public void tick() {}
+
+        @Override
+        public void expire() {}
+
+        @Override
+        public void endCheckpoint() {}
+
+        @Override
+        public void rewrite(long bytesMax) {}
+
+        @Override
+        public void follow(Replicas replicas) {}
+
+        @Override
+        public void leave() {}
+
+        @Override
+        public void recover(Set<NodeId> left) {}
+
+        @Override
+        public void recovered(Set<NodeId> left) {}
+    }
+}

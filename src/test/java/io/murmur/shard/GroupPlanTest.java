@@ -1,0 +1,37 @@
+package io.murmur.shard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.machine.NodeId;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Released data depends on which groups a namespace has.
+final class GroupPlanTest {
+
+    @Test
+    void numbersGroupsByTheRangeOfTheirNamespaceAndTheirHome() {
+        Partitions partitions = new Partitions(4);
+        var map = new PartitionMap(
+                1, partitions, Collections.nCopies(4, new PartitionMap.ReplicaSet(1, List.of(new NodeId(1)))));
+        Namespaces namespaces = new Namespaces(
+                Namespace.raft("default", 1, true),
+                List.of(Namespace.raft("jobs", 1, true), Namespace.raft("spread", 1, false)));
+
+        assertEquals(List.of(0, 6, 8, 9, 10, 11), numbersIn(new GroupPlan(namespaces, map)));
+        // After a change of its protocol a namespace has a new range, and the same home.
+        assertEquals(
+                List.of(0, 8, 9, 10, 11, 14),
+                numbersIn(new GroupPlan(namespaces.withGroupRanges(List.of(0, 3, 2)), map)));
+    }
+
+    private static List<Integer> numbersIn(GroupPlan plan) {
+        return plan.replicas().keySet().stream().map(GroupId::number).toList();
+    }
+}

@@ -1,0 +1,39 @@
+package io.murmur.shard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.resp.Reply;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Another protocol shares the log of a shard with Raft.
+final class SecondProtocolTest {
+
+    private static final int COUNTING = ThreeShards.PARTITIONS;
+    private static final int NEVER = 600_000;
+
+    @Test
+    void replaysTheRecordsOfEachProtocolAndSkipsThoseOfADroppedGroup(@TempDir Path folder) {
+        try (ThreeShards shards = new ThreeShards(folder)) {
+            shards.protocols = (_, raft) -> List.of(raft, new CountingProtocol(new GroupId(COUNTING)));
+            shards.restartAll(NEVER);
+            shards.follow(COUNTING, Replicas.first(List.of(shards.nodeAt(0))));
+            assertEquals(Reply.number(1), shards.ask(1, COUNTING, 1, "PING").join());
+            assertEquals(Reply.number(1), shards.ask(1, 0, 1, "INCR", "a").join());
+            assertEquals(Reply.number(2), shards.ask(2, COUNTING, 1, "PING").join());
+
+            shards.restartAll(NEVER);
+            assertEquals(Reply.number(3), shards.ask(1, COUNTING, 1, "PING").join());
+            assertEquals(Reply.number(2), shards.ask(1, 0, 1, "INCR", "a").join());
+
+            shards.follow(COUNTING, Replicas.first(List.of(shards.nodeAt(1))));
+            shards.restartAll(NEVER);
+            assertEquals(Reply.number(3), shards.ask(0, 0, 1, "INCR", "a").join());
+            assertEquals(List.of(), shards.failures);
+        }
+    }
+}
