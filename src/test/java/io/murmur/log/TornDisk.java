@@ -15,10 +15,10 @@ import java.util.TreeMap;
 ///
 /// As with a real kernel, what was written can be read at once, also by the next process if only the process ended;
 /// and after a failed sync the kernel takes the bytes for written.
-final class TornDisk implements LogDisk {
+public final class TornDisk implements LogDisk {
 
     /// The power fails inside a call.
-    static final class PowerCut extends RuntimeException {
+    public static final class PowerCut extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
@@ -44,7 +44,7 @@ final class TornDisk implements LogDisk {
     int partialPages;
 
     /// The power fails in the call after so many others.
-    void cutAfter(int calls) {
+    public void cutAfter(int calls) {
         callsUntilCut = calls;
     }
 
@@ -58,7 +58,7 @@ final class TornDisk implements LogDisk {
     }
 
     /// Ends all faults, and loses what a power cut would lose: a random part of what was not synced.
-    void cut(Random random) {
+    public void cut(Random random) {
         names = new TreeMap<>(history.get(random.nextInt(history.size())));
         int chance = random.nextInt(5);
         for (Inode file : names.values()) {
@@ -79,9 +79,16 @@ final class TornDisk implements LogDisk {
     }
 
     /// Ends all faults.
-    void heal() {
+    public void heal() {
         callsUntilCut = Integer.MAX_VALUE;
         callsUntilFailure = Integer.MAX_VALUE;
+    }
+
+    /// Another disk with what is durable on this one.
+    public TornDisk copy() {
+        TornDisk copy = new TornDisk();
+        history.getFirst().forEach((name, file) -> copy.put(name, file.durable));
+        return copy;
     }
 
     private Inode inode(String name) {

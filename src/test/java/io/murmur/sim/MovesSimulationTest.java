@@ -2,13 +2,13 @@ package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.sim.raft.RaftResult;
+import io.murmur.sim.raft.RaftSeeds;
 import io.murmur.sim.raft.RaftSimulation;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -18,15 +18,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every guarantee holds while an operator moves replicas and stewards decide epochs, all under the same faults, and
-/// every plan ends. Each seed is run without a leader, and with a `raft` partition.
+/// every plan ends. Each seed is run without a leader, and with a Raft group.
 @Execution(ExecutionMode.CONCURRENT)
 class MovesSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 60);
-    private static final long FIRST_SEED = Long.getLong("murmur.from", 0);
-
     /// What both simulations tell of a run.
-    private record Run(long traceHash, int moves, List<String> violations, String report) {}
+    private record Run(long traceHash, List<String> violations) {}
 
     /// The simulations.
     enum Kind {
@@ -36,10 +33,10 @@ class MovesSimulationTest {
         private Run run(long seed, Safeguards safeguards) {
             if (this == LEADERLESS) {
                 Simulation.Result result = Simulation.runWithMoves(seed, safeguards);
-                return new Run(result.traceHash(), result.moves(), result.violations(), result.report());
+                return new Run(result.traceHash(), result.violations());
             }
-            RaftSimulation.Result result = RaftSimulation.runWithMoves(seed, safeguards);
-            return new Run(result.traceHash(), result.moves(), result.violations(), result.report());
+            RaftResult result = RaftSimulation.runWithMoves(seed, safeguards);
+            return new Run(result.traceHash(), result.violations());
         }
     }
 
@@ -48,19 +45,9 @@ class MovesSimulationTest {
         LeaderlessSeeds.WITH_MOVES.check();
     }
 
-    @ParameterizedTest
-    @EnumSource(names = "RAFT")
-    void keepsItsPromisesWhileReplicasMove(Kind kind) {
-        Long one = Long.getLong("murmur.seed");
-        LongStream seeds = one == null ? LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS) : LongStream.of(one);
-        long moves = seeds.parallel()
-                .mapToObj(seed -> kind.run(seed, Safeguards.ALL))
-                .mapToLong(run -> {
-                    assertTrue(run.violations().isEmpty(), run::report);
-                    return run.moves();
-                })
-                .sum();
-        assertTrue(one != null || moves >= SEEDS / 2, "only " + moves + " replicas have moved");
+    @Test
+    void keepsItsPromisesWithALeaderWhileReplicasMove() {
+        RaftSeeds.WITH_MOVES.check();
     }
 
     @ParameterizedTest

@@ -25,7 +25,7 @@ final class RaftClient implements RaftWaiter {
 
     private record Sent(Operation operation) {}
 
-    private final RaftSimulation simulation;
+    private final RaftWorkload workload;
     private final World world;
     private final SplittableRandom random;
     private final TreeMap<Long, Sent> open = new TreeMap<>();
@@ -36,22 +36,22 @@ final class RaftClient implements RaftWaiter {
     private long connection;
     private long written;
 
-    RaftClient(RaftSimulation simulation) {
-        this.simulation = simulation;
-        this.world = simulation.world();
+    RaftClient(RaftWorkload workload) {
+        this.workload = workload;
+        this.world = workload.world();
         this.random = world.stream();
         connect();
         act();
     }
 
     private void connect() {
-        open.forEach((id, sent) -> simulation.record(sent.operation().with(new Outcome.Unanswered())));
+        open.forEach((id, sent) -> workload.record(sent.operation().with(new Outcome.Unanswered())));
         open.clear();
-        simulation.judgeOrder(own);
+        workload.judgeOrder(own);
         own.clear();
-        connection = simulation.nextNumber();
-        node = random.nextInt(simulation.nodes());
-        process = simulation.processOf(node);
+        connection = workload.nextNumber();
+        node = random.nextInt(workload.nodes());
+        process = workload.processOf(node);
     }
 
     /// What is open now will have no answer.
@@ -60,10 +60,10 @@ final class RaftClient implements RaftWaiter {
     }
 
     private void act() {
-        if (process != simulation.processOf(node)) {
+        if (process != workload.processOf(node)) {
             connect();
         }
-        if (simulation.isOver()) {
+        if (workload.isOver()) {
             return;
         }
         if (process > 0) {
@@ -85,13 +85,15 @@ final class RaftClient implements RaftWaiter {
             boolean isLinked = random.nextInt(4) == 0;
             commands.add(command(isLinked ? "key" + random.nextInt(SHARED_KEYS) : key));
         }
-        long id = simulation.nextNumber();
+        long id = workload.nextNumber();
         Operation operation =
                 new Operation("client " + connection, commands, isTransaction, world.nanos(), new Outcome.Unanswered());
         open.put(id, new Sent(operation));
-        simulation.waits(id, this);
-        simulation.call(
-                node, new GroupRequest(id, connection, 0, GroupOperation.of(isTransaction, List.of(), commands)), TIMEOUT_MILLIS);
+        workload.waits(id, this);
+        workload.call(
+                node,
+                new GroupRequest(id, connection, 0, GroupOperation.of(isTransaction, List.of(), commands)),
+                TIMEOUT_MILLIS);
     }
 
     private Request command(String key) {
@@ -122,7 +124,7 @@ final class RaftClient implements RaftWaiter {
         if (sent != null) {
             Operation done = sent.operation().with(new Outcome.Answered(world.nanos(), reply));
             own.add(done);
-            simulation.record(done);
+            workload.record(done);
         }
     }
 
@@ -130,7 +132,7 @@ final class RaftClient implements RaftWaiter {
     public void gaveUp(long id, boolean mayHaveRun) {
         Sent sent = open.remove(id);
         if (sent != null) {
-            simulation.record(sent.operation().with(mayHaveRun ? new Outcome.Unanswered() : new Outcome.Refused()));
+            workload.record(sent.operation().with(mayHaveRun ? new Outcome.Unanswered() : new Outcome.Refused()));
             connect();
         }
     }

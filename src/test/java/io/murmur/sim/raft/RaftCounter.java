@@ -19,7 +19,7 @@ final class RaftCounter implements RaftWaiter {
     static final String EXPIRING = "expiring";
     private static final int TIMEOUT_MILLIS = 2_000;
 
-    private final RaftSimulation simulation;
+    private final RaftWorkload workload;
     private final SplittableRandom random;
     private long waitsFor;
     private long version;
@@ -28,20 +28,20 @@ final class RaftCounter implements RaftWaiter {
     private int counted;
     private int unknown;
 
-    RaftCounter(RaftSimulation simulation) {
-        this.simulation = simulation;
-        this.random = simulation.world().stream();
+    RaftCounter(RaftWorkload workload) {
+        this.workload = workload;
+        this.random = workload.world().stream();
         begin();
     }
 
     private void begin() {
-        if (!simulation.isOver()) {
+        if (!workload.isOver()) {
             isWatching = true;
             isWriting = false;
             send(false, List.of(), "WATCH", KEY);
             // A node that ended answers no more.
             long id = waitsFor;
-            simulation.world().after(2 * TIMEOUT_MILLIS * World.MILLI, () -> {
+            workload.world().after(2 * TIMEOUT_MILLIS * World.MILLI, () -> {
                 if (waitsFor == id) {
                     gaveUp(id, true);
                 }
@@ -50,12 +50,13 @@ final class RaftCounter implements RaftWaiter {
     }
 
     private void send(boolean isTransaction, List<Watched> watched, String... command) {
-        waitsFor = simulation.nextNumber();
-        simulation.waits(waitsFor, this);
-        int node = random.nextInt(simulation.nodes());
-        var call = new GroupRequest(waitsFor, waitsFor, 0, GroupOperation.of(isTransaction, watched, List.of(Request.of(command))));
-        if (simulation.processOf(node) > 0) {
-            simulation.call(node, call, TIMEOUT_MILLIS);
+        waitsFor = workload.nextNumber();
+        workload.waits(waitsFor, this);
+        int node = random.nextInt(workload.nodes());
+        var call = new GroupRequest(
+                waitsFor, waitsFor, 0, GroupOperation.of(isTransaction, watched, List.of(Request.of(command))));
+        if (workload.processOf(node) > 0) {
+            workload.call(node, call, TIMEOUT_MILLIS);
         }
     }
 
@@ -88,13 +89,13 @@ final class RaftCounter implements RaftWaiter {
 
     private void again() {
         waitsFor = 0;
-        int node = random.nextInt(simulation.nodes());
-        if (simulation.processOf(node) > 0 && !simulation.isOver()) {
-            long id = simulation.nextNumber();
+        int node = random.nextInt(workload.nodes());
+        if (workload.processOf(node) > 0 && !workload.isOver()) {
+            long id = workload.nextNumber();
             Request write = Request.of("SET", EXPIRING + random.nextInt(5), "v", "PX", "200");
-            simulation.call(node, new GroupRequest(id, id, 0, GroupOperation.of(false, List.of(), List.of(write))), 200);
+            workload.call(node, new GroupRequest(id, id, 0, new GroupOperation.Command(write)), 200);
         }
-        simulation.world().after(random.nextLong(50 * World.MILLI), this::begin);
+        workload.world().after(random.nextLong(50 * World.MILLI), this::begin);
     }
 
     /// How often it has counted for certain.

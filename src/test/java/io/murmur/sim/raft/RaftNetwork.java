@@ -11,15 +11,10 @@ import io.murmur.machine.Message;
 import io.murmur.sim.World;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /// Carries messages as bytes, or loses, repeats and delays them, and tells which nodes hear each other.
 final class RaftNetwork {
-
-    /// Receives what arrives.
-    @FunctionalInterface
-    interface Receiver {
-        void receive(int from, int to, Message message);
-    }
 
     private static final long LATE_NANOS = 5_000 * World.MILLI;
     /// How long after the last heartbeat a node counts as reachable.
@@ -29,17 +24,15 @@ final class RaftNetwork {
     private final World world;
     private final RaftOptions options;
     private final SplittableRandom random;
-    private final Receiver receiver;
     private final boolean[][] linkDown;
     private final long[][] heardNanos;
     private final long[] starts;
     private boolean hasFaults = true;
 
-    RaftNetwork(World world, RaftOptions options, Receiver receiver) {
+    RaftNetwork(World world, RaftOptions options) {
         this.world = world;
         this.options = options;
         this.random = world.stream();
-        this.receiver = receiver;
         this.linkDown = new boolean[options.nodes()][options.nodes()];
         this.heardNanos = new long[options.nodes()][options.nodes()];
         this.starts = new long[options.nodes()];
@@ -79,14 +72,22 @@ final class RaftNetwork {
         return from == to || world.nanos() - heardNanos[from][to] < SILENCE_NANOS;
     }
 
-    void send(int from, int to, Message message) {
+    /// Carries a message of a group through its bytes.
+    void send(int from, int to, Message message, Consumer<Message> receiver) {
+        Message arriving = throughBytes(message);
+        send(from, to, message instanceof GroupMessage, () -> receiver.accept(arriving));
+    }
+
+    /// Runs `arrival` later, once or twice, or never.
+    ///
+    /// @param isForProcess whether a later process of the receiver does not get it
+    void send(int from, int to, boolean isForProcess, Runnable arrival) {
         if (from != to && (linkDown[from][to] || chance(options.lossPercent()))) {
             return;
         }
-        Message arriving = throughBytes(message);
-        deliver(from, to, arriving);
+        deliver(from, to, isForProcess, arrival);
         if (from != to && chance(options.duplicatePercent())) {
-            deliver(from, to, arriving);
+            deliver(from, to, isForProcess, arrival);
         }
     }
 
@@ -105,19 +106,18 @@ final class RaftNetwork {
         };
     }
 
-    private void deliver(int from, int to, Message message) {
+    private void deliver(int from, int to, boolean isForProcess, Runnable arrival) {
         long start = starts[to];
         long late = from != to && chance(options.latePercent()) ? random.nextLong(LATE_NANOS) : 0;
         long delay = from == to ? 0 : 50_000 + random.nextLong(World.MILLI);
         world.after(late + delay, () -> {
-            boolean isForProcess = message instanceof GroupMessage;
             if (starts[to] > 0 && (from == to || !linkDown[from][to]) && (!isForProcess || starts[to] == start)) {
-                receiver.receive(from, to, message);
+                arrival.run();
             }
         });
     }
 
-    /// Carries something other than the messages of a partition, with the same faults.
+    /// Carries something other than the messages of a group, with the same faults.
     void carry(int from, int to, Runnable arrival) {
         if (from == to || !(linkDown[from][to] || chance(options.lossPercent()))) {
             long late = from != to && chance(options.latePercent()) ? random.nextLong(LATE_NANOS) : 0;
@@ -144,6 +144,16 @@ final class RaftNetwork {
     void restoreAllLinks() {
         for (boolean[] row : linkDown) {
             Arrays.fill(row, false);
+        }
+    }
+
+    /// Ends all faults between the other nodes, and leaves the links of this one as they are.
+    void healAllBut(int broken) {
+        hasFaults = false;
+        for (int from = 0; from < starts.length; from++) {
+            for (int to = 0; to < starts.length; to++) {
+                linkDown[from][to] &= from == broken || to == broken;
+            }
         }
     }
 

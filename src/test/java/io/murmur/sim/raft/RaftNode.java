@@ -4,6 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.Caller;
 import io.murmur.consensus.group.CallerSettings;
 import io.murmur.consensus.group.CallerStep;
@@ -22,7 +23,6 @@ import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
-import io.murmur.cluster.ring.Replicas;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
@@ -283,7 +283,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
     }
 
     /// Writes the rows in the background, while the replica goes on.
-    void settle() {
+    void checkpoint() {
         if (isAlive && !isCheckpointing && replica != null) {
             isCheckpointing = true;
             Checkpoint state = replica().state();
@@ -294,7 +294,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 whenAwake(ofThisReplica(() -> {
                     replica().checkpointed(state.index(), this);
                     if (replica().hasSnapshot()) {
-                        settle();
+                        checkpoint();
                     }
                 }));
             }));
@@ -327,7 +327,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 case GroupMessage.AskRows ask -> replica().supply(members.get(from), ask, this);
                 case GroupMessage.Page page -> {
                     replica().take(page, this);
-                    settle();
+                    checkpoint();
                 }
                 default -> throw new InvariantViolation("nobody takes " + message);
             }
@@ -360,12 +360,12 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
 
     @Override
     public void answer(long id, Reply reply, Served served) {
-        simulation.answered(id, reply);
+        simulation.workload().answered(id, reply);
     }
 
     @Override
     public void giveUp(long id, boolean mayHaveRun) {
-        simulation.gaveUp(id, mayHaveRun);
+        simulation.workload().gaveUp(id, mayHaveRun);
     }
 
     @Override
@@ -386,6 +386,6 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
 
     @Override
     public void deliver(Notice notice) {
-        simulation.heard(place + "." + start, notice);
+        simulation.workload().heard(place + "." + start, notice);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sim.raft;
 
+import io.murmur.sim.World;
 import java.util.SplittableRandom;
 
 /// What a seed draws.
@@ -28,5 +29,11 @@ record RaftOptions(
                 random.nextInt(6),
                 random.nextInt(3),
                 random.nextInt(4) == 0);
+    }
+
+    /// How long a sync takes.
+    long syncNanos(SplittableRandom disk) {
+        boolean isSlow = hasSlowDisks && disk.nextInt(20) == 0;
+        return isSlow ? disk.nextLong(400 * World.MILLI) : 50_000 + disk.nextLong(2 * World.MILLI);
     }
 }

@@ -10,7 +10,6 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.sim.World;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ final class RaftOrder {
     private static final int READ_MILLIS = 2_000;
     private static final int WRITE_MILLIS = 100;
 
-    private final RaftSimulation simulation;
+    private final RaftWorkload workload;
     private final SplittableRandom random;
     private final Consumer<String> violations;
     private final int node;
@@ -39,22 +38,22 @@ final class RaftOrder {
     private long written;
 
     /// Begins to work, until the current process of the node ends.
-    RaftOrder(RaftSimulation simulation, int node, long seed, Consumer<String> violations) {
-        this.simulation = simulation;
+    RaftOrder(RaftWorkload workload, int node, long seed, Consumer<String> violations) {
+        this.workload = workload;
         this.random = new SplittableRandom(seed + node);
         this.violations = violations;
         this.node = node;
-        this.process = simulation.processOf(node);
-        this.reader = simulation.nextNumber();
-        this.writer = simulation.nextNumber();
+        this.process = workload.processOf(node);
+        this.reader = workload.nextNumber();
+        this.writer = workload.nextNumber();
         this.rising = "rising" + reader;
         readAgain();
         later(this::write);
     }
 
     private void later(Runnable action) {
-        simulation.world().after(random.nextLong(200 * World.MILLI), () -> {
-            if (!simulation.isOver()) {
+        workload.world().after(random.nextLong(200 * World.MILLI), () -> {
+            if (!workload.isOver()) {
                 action.run();
             }
         });
@@ -73,11 +72,13 @@ final class RaftOrder {
     /// @param send puts the message on the network
     /// @return whether this class has taken over the message
     boolean intercepts(Message message, Runnable send) {
-        if (message instanceof Submit submit && submit.operation().commands().getFirst().is(1, rising) && openReads == 1) {
+        if (message instanceof Submit submit
+                && submit.operation().commands().getFirst().is(1, rising)
+                && openReads == 1) {
             if (submit.mayHaveRun() && submit.operation().commands().getFirst().is(0, "GET")) {
-                simulation.world().after(0, this::read);
-                simulation.world().after(3 * World.MILLI, this::raise);
-                simulation.world().after(10 * World.MILLI, send);
+                workload.world().after(0, this::read);
+                workload.world().after(3 * World.MILLI, this::raise);
+                workload.world().after(10 * World.MILLI, send);
                 return true;
             }
             unlucky = random.nextInt(8) == 0 ? submit.name() : null;
@@ -86,12 +87,13 @@ final class RaftOrder {
     }
 
     private void raise() {
-        send(simulation.nextNumber(), READ_MILLIS, Request.of("INCR", rising), _ -> {}, () -> {});
+        send(workload.nextNumber(), READ_MILLIS, Request.of("INCR", rising), _ -> {}, () -> {});
     }
 
     private void read() {
         openReads++;
         Consumer<Long> check = number -> {
+            workload.judged(RaftWorkload.ORDERED_REPLIES, 1);
             openReads--;
             if (number < lastRead) {
                 violations.accept("one connection read " + lastRead + " and then " + number);
@@ -103,6 +105,7 @@ final class RaftOrder {
 
     private void write() {
         Consumer<Long> check = number -> {
+            workload.judged(RaftWorkload.ORDERED_REPLIES, 1);
             if (number != written + 1) {
                 violations.accept("an INCR that timed out ran after a later read: " + number + " follows " + written);
             }
@@ -121,11 +124,11 @@ final class RaftOrder {
     }
 
     private void send(long connection, int timeoutMillis, Request command, Consumer<Long> then, Runnable otherwise) {
-        if (process != simulation.processOf(node) || simulation.isOver()) {
+        if (process != workload.processOf(node) || workload.isOver()) {
             return;
         }
-        long id = simulation.nextNumber();
-        simulation.waits(id, new RaftWaiter() {
+        long id = workload.nextNumber();
+        workload.waits(id, new RaftWaiter() {
             @Override
             public void answered(long answered, Reply reply) {
                 then.accept(numberIn(reply));
@@ -136,8 +139,7 @@ final class RaftOrder {
                 otherwise.run();
             }
         });
-        simulation.call(
-                node, new GroupRequest(id, connection, 0, GroupOperation.of(false, List.of(), List.of(command))), timeoutMillis);
+        workload.call(node, new GroupRequest(id, connection, 0, new GroupOperation.Command(command)), timeoutMillis);
     }
 
     private static long numberIn(Reply reply) {

@@ -27,11 +27,12 @@ import java.util.stream.Stream;
 /// long that a few fill a page.
 final class RaftQueue {
     private static final String QUEUE = "queue";
+    private static final String JOB = "job";
     private static final String TAKEN = "taken";
     private static final String PADDING = " ".repeat(200);
     private static final int TIMEOUT_MILLIS = 2_000;
 
-    private final RaftSimulation simulation;
+    private final RaftWorkload workload;
     private final SplittableRandom random;
     private final TreeSet<String> acknowledged = new TreeSet<>();
     private final List<String> received = new ArrayList<>();
@@ -40,28 +41,34 @@ final class RaftQueue {
     /// Workers that were told neither a job nor that they have none.
     private int unknown;
 
-    RaftQueue(RaftSimulation simulation, long seed) {
-        this.simulation = simulation;
+    RaftQueue(RaftWorkload workload, long seed) {
+        this.workload = workload;
         this.random = new SplittableRandom(seed);
     }
 
     void act() {
-        int node = random.nextInt(simulation.nodes());
-        if (simulation.isOver()) {
+        int node = random.nextInt(workload.nodes());
+        if (workload.isOver()) {
             return;
         }
-        if (simulation.processOf(node) > 0) {
-            long id = simulation.nextNumber();
-            simulation.call(node, random.nextBoolean() ? push(id) : take(id), TIMEOUT_MILLIS);
+        if (workload.processOf(node) > 0) {
+            long id = workload.nextNumber();
+            workload.call(node, random.nextBoolean() ? push(id) : take(id), TIMEOUT_MILLIS);
         }
-        simulation.world().after(random.nextLong(200 * World.MILLI), this::act);
+        workload.world().after(random.nextLong(200 * World.MILLI), this::act);
     }
 
     private GroupRequest push(long id) {
-        String job = "job" + id;
+        String job = JOB + id;
         await(id, _ -> acknowledged.add(job), () -> {});
-        return new GroupRequest(id, id, 0, GroupOperation.of(true, List.of(),
-                List.of(Request.of("LPUSH", QUEUE, job + PADDING), Request.of("PUBLISH", "news", job))));
+        return new GroupRequest(
+                id,
+                id,
+                0,
+                GroupOperation.of(
+                        true,
+                        List.of(),
+                        List.of(Request.of("LPUSH", QUEUE, job + PADDING), Request.of("PUBLISH", "news", job))));
     }
 
     private GroupRequest take(long id) {
@@ -75,12 +82,12 @@ final class RaftQueue {
                     }
                 },
                 () -> unknown--);
-        return new GroupRequest(id, id, 0, GroupOperation.of(false, List.of(), List.of(Request.of("BRPOPLPUSH", QUEUE, TAKEN, "0.4"))))
+        return new GroupRequest(id, id, 0, new GroupOperation.Command(Request.of("BRPOPLPUSH", QUEUE, TAKEN, "0.4")))
                 .blocking();
     }
 
     private void await(long awaited, Consumer<Reply> then, Runnable refused) {
-        simulation.waits(awaited, new RaftWaiter() {
+        workload.waits(awaited, new RaftWaiter() {
             @Override
             public void answered(long id, Reply reply) {
                 then.accept(reply);
@@ -105,6 +112,7 @@ final class RaftQueue {
         List<String> taken = jobsIn(TAKEN, rows);
         List<String> all =
                 Stream.concat(taken.stream(), jobsIn(QUEUE, rows).stream()).toList();
+        workload.judged(RaftWorkload.JOBS, acknowledged.size());
         if (hasCopies(all) || !all.containsAll(acknowledged)) {
             violations.accept("pushed " + acknowledged + ", and there are " + all);
         }
@@ -129,5 +137,10 @@ final class RaftQueue {
         return list.slice(0, list.size()).stream()
                 .map(one -> Value.ofOwned(one.value()).toString().strip())
                 .toList();
+    }
+
+    /// The request that has published a notice.
+    static long requestOf(Notice notice) {
+        return Long.parseLong(((Notice.Published) notice).payload().toString().substring(JOB.length()));
     }
 }

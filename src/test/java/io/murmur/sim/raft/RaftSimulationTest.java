@@ -14,28 +14,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Clients of a `raft` partition are told only what fits into one order of all commands, whatever happens to nodes,
+/// Clients of a Raft group are told only what fits into one order of all commands, whatever happens to nodes,
 /// disks and the network; and when that is over, everybody is served and all replicas are equal.
 @Execution(ExecutionMode.CONCURRENT)
 class RaftSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 100);
-    private static final int FROM = Integer.getInteger("murmur.from", 0);
     private static final int SEEDS_TO_NOTICE = 100;
 
     @Test
     void keepsItsPromisesUnderFaults() {
-        Long one = Long.getLong("murmur.seed");
-        LongStream seeds = one == null ? LongStream.range(FROM, FROM + SEEDS).parallel() : LongStream.of(one);
-        List<RaftSimulation.Result> odd = seeds.mapToObj(seed -> RaftSimulation.run(seed, Safeguards.ALL))
-                .filter(result -> result.isUndecided() || !result.violations().isEmpty())
-                .toList();
-        List<String> broken = odd.stream()
-                .filter(result -> !result.violations().isEmpty())
-                .map(RaftSimulation.Result::report)
-                .toList();
-        assertEquals(List.of(), broken);
-        assertTrue(odd.size() <= 1 + SEEDS / 50, () -> "too many histories are undecided: " + odd);
+        RaftSeeds.WITHOUT_SHARD.check();
     }
 
     /// A replay of the log ended a later suspension.
@@ -48,9 +36,9 @@ class RaftSimulationTest {
     @Test
     void runsSeedTheSameWayTwice() {
         for (long seed = 0; seed < 8; seed++) {
-            RaftSimulation.Result result = RaftSimulation.run(seed, Safeguards.ALL);
+            RaftResult result = RaftSimulation.run(seed, Safeguards.ALL);
             assertEquals(result, RaftSimulation.run(seed, Safeguards.ALL), "seed " + seed);
-            assertTrue(result.operations() > 0, "seed " + seed);
+            assertTrue(result.verdicts().get(RaftWorkload.LAST_READS) > 0, "seed " + seed);
         }
     }
 

@@ -1,0 +1,94 @@
+package io.murmur.sim.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.machine.Safeguards;
+import io.murmur.sim.Verdicts;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+
+/// The seeds of a Raft simulation in the build, and how much they must judge. A simulation that stops reaching a
+/// situation, or a checker that stops giving verdicts, fails the test.
+///
+/// @param count how many seeds the build runs
+/// @param seedsPerUndecided the search for an order may give up once, and once more for this many seeds
+/// @param minimums for the seeds of the build, about half of what they reach
+public record RaftSeeds(
+        int count, LongFunction<RaftResult> simulation, int seedsPerUndecided, Map<String, Long> minimums) {
+
+    static final RaftSeeds WITHOUT_SHARD = new RaftSeeds(
+            100,
+            seed -> RaftSimulation.run(seed, Safeguards.ALL),
+            50,
+            Map.ofEntries(
+                    Map.entry(RaftWorkload.LINEARIZABLE, 70_000L),
+                    Map.entry(RaftWorkload.OWN_KEYS, 25_000L),
+                    Map.entry(RaftWorkload.ORDERED_REPLIES, 3_000L),
+                    Map.entry(RaftWorkload.INCREMENTS, 5_000L),
+                    Map.entry(RaftWorkload.JOBS, 900L),
+                    Map.entry(RaftWorkload.EQUAL_ROWS, 2_500L),
+                    Map.entry(RaftWorkload.LAST_READS, 150L)));
+
+    public static final RaftSeeds WITH_MOVES = new RaftSeeds(
+            60,
+            seed -> RaftSimulation.runWithMoves(seed, Safeguards.ALL),
+            50,
+            Map.ofEntries(
+                    Map.entry(RaftWorkload.LINEARIZABLE, 45_000L),
+                    Map.entry(RaftWorkload.OWN_KEYS, 17_000L),
+                    Map.entry(RaftWorkload.ORDERED_REPLIES, 4_500L),
+                    Map.entry(RaftWorkload.INCREMENTS, 3_000L),
+                    Map.entry(RaftWorkload.JOBS, 650L),
+                    Map.entry(RaftWorkload.EQUAL_ROWS, 1_400L),
+                    Map.entry(RaftWorkload.LAST_READS, 140L),
+                    Map.entry(RaftResult.MOVES, 45L)));
+
+    static final RaftSeeds ON_SHARDS = new RaftSeeds(
+            30,
+            seed -> ShardSimulation.run(seed, Safeguards.ALL),
+            4,
+            Map.ofEntries(
+                    Map.entry(RaftWorkload.LINEARIZABLE, 28_000L),
+                    Map.entry(RaftWorkload.OWN_KEYS, 10_000L),
+                    Map.entry(RaftWorkload.ORDERED_REPLIES, 2_500L),
+                    Map.entry(RaftWorkload.INCREMENTS, 2_500L),
+                    Map.entry(RaftWorkload.JOBS, 700L),
+                    Map.entry(RaftWorkload.EQUAL_ROWS, 1_700L),
+                    Map.entry(RaftWorkload.LAST_READS, 160L),
+                    Map.entry(RaftResult.MOVES, 14L),
+                    Map.entry(ShardSimulation.LIVE_WRITES, 65L),
+                    Map.entry(ShardSimulation.SHARED_SYNCS, 6_000L),
+                    Map.entry(ShardSimulation.CUT_WRITES, 25L),
+                    Map.entry(ShardSimulation.BLANK_DISKS, 1L),
+                    Map.entry(ShardSimulation.RESTORED_DISKS, 3L),
+                    Map.entry(ShardSimulation.SNAPSHOTS, 100L),
+                    Map.entry(ShardSimulation.ELECTIONS, 200L)));
+
+    /// Runs the seeds of the build, or those that `murmur.seed`, `murmur.seeds` and `murmur.from` name.
+    public void check() {
+        Long one = Long.getLong("murmur.seed");
+        long from = one != null ? one : Long.getLong("murmur.from", 0);
+        int seeds = one != null ? 1 : Integer.getInteger("murmur.seeds", count);
+        List<RaftResult> results = LongStream.range(from, from + seeds)
+                .parallel()
+                .mapToObj(simulation)
+                .toList();
+        assertEquals(
+                List.of(),
+                results.stream()
+                        .filter(result -> !result.violations().isEmpty())
+                        .map(RaftResult::report)
+                        .toList());
+
+        Verdicts total = new Verdicts();
+        results.forEach(result -> total.addAll(result.verdicts()));
+        assertTrue(total.get(RaftWorkload.UNDECIDED) <= 1 + seeds / seedsPerUndecided, total::toString);
+        Map<String, Long> scaled = new TreeMap<>(minimums);
+        scaled.replaceAll((_, least) -> least * (seeds / count));
+        assertEquals(List.of(), total.tooFew(scaled), total::toString);
+    }
+}

@@ -1,0 +1,267 @@
+package io.murmur.sim.raft;
+
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.Row;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.linear.LinearizabilityChecker;
+import io.murmur.linear.Operation;
+import io.murmur.linear.Operation.Outcome;
+import io.murmur.linear.Verdict;
+import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
+import io.murmur.machine.Message;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.sim.Verdicts;
+import io.murmur.sim.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The clients of one Raft group, and the checks of what they were told.
+final class RaftWorkload {
+
+    // What the checkers count.
+    static final String LINEARIZABLE = "replies in linearizable histories";
+    static final String UNDECIDED = "undecided histories";
+    static final String OWN_KEYS = "replies for keys of one client";
+    static final String ORDERED_REPLIES = "replies in the order of their connection";
+    static final String INCREMENTS = "increments with WATCH";
+    static final String JOBS = "pushed jobs";
+    static final String EQUAL_ROWS = "rows compared between replicas";
+    static final String LAST_READS = "reads after the faults";
+
+    private static final int ANSWER_MILLIS = 3_000;
+    private static final long RUNS_MAX = 1_000_000;
+
+    /// The nodes to which the clients connect.
+    interface Nodes {
+
+        int count();
+
+        /// Identifies the process of a node; 0 if there is none.
+        long processOf(int node);
+
+        void call(int node, GroupRequest request, int timeoutMillis);
+    }
+
+    private final World world;
+    private final Nodes nodes;
+    private final long seed;
+    private final List<String> violations;
+    private final Verdicts verdicts;
+    private final RaftQueue queue;
+    private final List<RaftClient> clients = new ArrayList<>();
+    private final List<RaftCounter> counters = new ArrayList<>();
+    private final List<RaftOrder> orders = new ArrayList<>();
+    private final List<Operation> history = new ArrayList<>();
+    private final TreeMap<Long, Operation> lastReads = new TreeMap<>();
+    private final LookupTable<Long, RaftWaiter> waiting = new LookupTable<>();
+    private long numbers;
+    private boolean isOver;
+
+    /// @param numbers its requests and connections are numbered from behind this one
+    RaftWorkload(World world, Nodes nodes, long seed, long numbers, List<String> violations, Verdicts verdicts) {
+        this.world = world;
+        this.nodes = nodes;
+        this.seed = seed;
+        this.numbers = numbers;
+        this.violations = violations;
+        this.verdicts = verdicts;
+        this.queue = new RaftQueue(this, seed);
+    }
+
+    /// Starts the clients.
+    void begin(int connections) {
+        for (int i = 0; i < connections; i++) {
+            clients.add(new RaftClient(this));
+        }
+        counters.add(new RaftCounter(this));
+        counters.add(new RaftCounter(this));
+        // Odd seeds have neither queue nor order checks, so those that once found a bug run as they did then.
+        if (seed % 2 == 0) {
+            queue.act();
+            for (int node = 0; node < nodes.count(); node++) {
+                orders.add(new RaftOrder(this, node, seed, violations::add));
+            }
+        }
+    }
+
+    /// Stops the clients, and reads through each node. After the faults all must reply, and know the same.
+    void finish() {
+        isOver = true;
+        for (int place = 0; place < nodes.count(); place++) {
+            if (nodes.processOf(place) > 0) {
+                String name = "last client of node " + place;
+                long id = nextNumber();
+                Operation read =
+                        Operation.single(name, world.nanos(), new Outcome.Unanswered(), "MGET", "key0", "key1", "key2");
+                lastReads.put(id, read);
+                call(
+                        place,
+                        new GroupRequest(
+                                id,
+                                id,
+                                0,
+                                new GroupOperation.Command(read.commands().getFirst())),
+                        ANSWER_MILLIS);
+            }
+        }
+    }
+
+    /// Judges all that the clients were told.
+    ///
+    /// @param replicas the rows of each replica at the end
+    void judge(List<NavigableMap<Key, Row>> replicas) {
+        clients.forEach(RaftClient::end);
+        lastReads.values().forEach(read -> violations.add(read.client() + " was not answered"));
+        NavigableMap<Key, Row> rows = replicas.getFirst();
+        for (NavigableMap<Key, Row> other : replicas.subList(1, replicas.size())) {
+            judged(EQUAL_ROWS, other.size());
+            if (!other.equals(rows)) {
+                violations.add("rows differ at the end: " + rows + " and " + other);
+            }
+        }
+        judgeHistory();
+        judgeCounters(rows);
+        queue.judge(rows, violations::add);
+    }
+
+    private void judgeCounters(NavigableMap<Key, Row> rows) {
+        Row row = rows.get(Key.of(RaftCounter.KEY));
+        int shown = row == null
+                ? 0
+                : Integer.parseInt(((Content.Text) row.item().content()).value().toString());
+        int counted = counters.stream().mapToInt(RaftCounter::counted).sum();
+        int unknown = counters.stream().mapToInt(RaftCounter::unknown).sum();
+        judged(INCREMENTS, counted);
+        if (shown < counted || shown > counted + unknown) {
+            violations.add("counted " + counted + ", perhaps " + unknown + " more, and the key shows " + shown);
+        }
+        if (rows.keySet().stream().anyMatch(key -> key.toString().startsWith(RaftCounter.EXPIRING))) {
+            violations.add("a key has not expired that nobody reads");
+        }
+    }
+
+    private void judgeHistory() {
+        Verdict verdict = new LinearizabilityChecker(RUNS_MAX).check(history);
+        if (verdict instanceof Verdict.Undecided) {
+            judged(UNDECIDED, 1);
+        } else if (verdict instanceof Verdict.Wrong) {
+            violations.add(verdict.toString());
+        } else {
+            judged(
+                    LINEARIZABLE,
+                    history.stream()
+                            .filter(one -> one.outcome() instanceof Outcome.Answered)
+                            .count());
+        }
+    }
+
+    /// What a client was told of keys that nobody else has used must follow from its own commands, in their order.
+    void judgeOrder(List<Operation> operations) {
+        NavigableMap<Key, Item> stored = new TreeMap<>();
+        for (Operation operation : operations) {
+            Reply told = ((Outcome.Answered) operation.outcome()).answer();
+            for (int i = 0; i < operation.commands().size(); i++) {
+                Reply one = operation.isTransaction()
+                        ? ((Reply.Listing) told).elements().get(i)
+                        : told;
+                judgeOrder(operation.commands().get(i), one, stored);
+            }
+        }
+    }
+
+    private void judgeOrder(Request command, Reply told, NavigableMap<Key, Item> stored) {
+        if (command.text(1).startsWith(RaftClient.OWN)) {
+            judged(OWN_KEYS, 1);
+            Workspace keys = new Workspace(stored::get, 0);
+            Reply expected = RaftNode.ENGINE.run(command, keys, Client.in(0));
+            keys.changes().forEach((key, item) -> put(stored, key, item));
+            if (!told.equals(expected)) {
+                violations.add("out of order: " + command.text(0) + " " + command.text(1) + " was answered with " + told
+                        + " instead of " + expected);
+            }
+        }
+    }
+
+    private static void put(NavigableMap<Key, Item> stored, Key key, @Nullable Item item) {
+        if (item == null) {
+            stored.remove(key);
+        } else {
+            stored.put(key, item);
+        }
+    }
+
+    /// A checker has given so many verdicts.
+    void judged(String what, long count) {
+        verdicts.add(what, count);
+    }
+
+    /// See [RaftOrder#intercepts].
+    boolean intercepts(Message message, Runnable send) {
+        return orders.stream().anyMatch(order -> order.intercepts(message, send));
+    }
+
+    World world() {
+        return world;
+    }
+
+    int nodes() {
+        return nodes.count();
+    }
+
+    long processOf(int node) {
+        return nodes.processOf(node);
+    }
+
+    void call(int node, GroupRequest request, int timeoutMillis) {
+        nodes.call(node, request, timeoutMillis);
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    long nextNumber() {
+        return ++numbers;
+    }
+
+    void waits(long id, RaftWaiter client) {
+        waiting.put(id, client);
+    }
+
+    void record(Operation operation) {
+        world.trace(operation.client() + " " + operation.endNanos() + " " + operation.outcome());
+        history.add(operation);
+    }
+
+    void answered(long id, Reply reply) {
+        RaftWaiter client = waiting.remove(id);
+        Operation last = lastReads.remove(id);
+        if (client != null) {
+            client.answered(id, reply);
+        } else if (last != null) {
+            judged(LAST_READS, 1);
+            record(last.with(new Outcome.Answered(world.nanos(), reply)));
+        }
+    }
+
+    void gaveUp(long id, boolean mayHaveRun) {
+        RaftWaiter client = waiting.remove(id);
+        if (client != null) {
+            client.gaveUp(id, mayHaveRun);
+        }
+    }
+
+    void heard(String process, Notice notice) {
+        queue.heard(process, notice);
+    }
+}

@@ -1,0 +1,322 @@
+package io.murmur.sim.raft;
+
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.plan.Steps;
+import io.murmur.cluster.ring.Moves;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.consensus.group.CallerSettings;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.Served;
+import io.murmur.consensus.raft.RaftSettings;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.log.LogSettings;
+import io.murmur.log.TornDisk;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Reply;
+import io.murmur.shard.NodeDisk;
+import io.murmur.shard.Shard;
+import io.murmur.shard.ShardClients;
+import io.murmur.shard.ShardContext;
+import io.murmur.shard.ShardLinks;
+import io.murmur.shard.ShardSettings;
+import io.murmur.shard.ShardSupplies;
+import io.murmur.shard.raft.RaftFigures;
+import io.murmur.shard.raft.RaftNames;
+import io.murmur.shard.raft.RaftProtocol;
+import io.murmur.shard.raft.RaftStatistics;
+import io.murmur.sim.World;
+import io.murmur.sim.epochs.SimSteward;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// A simulated node that runs the real [Shard], with its log and its checkpointer.
+final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimSteward.Shell {
+
+    /// Small, so that segments are released and used again many times in a run.
+    private static final long SEGMENT_BYTES = 32 << 10;
+
+    private static final int CHECKPOINT_MILLIS = 200;
+    private static final long BACKGROUND_NANOS_MAX = 20 * World.MILLI;
+
+    private final ShardSimulation simulation;
+    private final World world;
+    private final SplittableRandom random;
+    private final int place;
+    private final NodeId self;
+    private final RaftStatistics figures = new RaftStatistics();
+    private final @Nullable SimSteward steward;
+    private SimShardDisk disk;
+    private @Nullable SimShardDisk backup;
+    private long incarnation = 1;
+    private boolean hasLostData;
+    private long starts;
+    private @Nullable SimProcess process;
+    private @Nullable Shard shard;
+
+    ShardNode(ShardSimulation simulation, int place) {
+        this.simulation = simulation;
+        this.world = simulation.world;
+        this.random = world.stream();
+        this.place = place;
+        this.self = simulation.members.get(place);
+        this.disk = blankDisk();
+        this.steward = simulation.epochs == null ? null : simulation.epochs.add(this);
+    }
+
+    private SimShardDisk blankDisk() {
+        return new SimShardDisk(new TornDisk(), new SimRows(random.split()));
+    }
+
+    /// Identifies its process; 0 if there is none.
+    long process() {
+        return process == null ? 0 : starts;
+    }
+
+    /// Starts a process, unless there is one or the node has left the cluster.
+    void start() {
+        if (process != null || (steward != null && !steward.isMember())) {
+            return;
+        } else if (steward != null) {
+            steward.start();
+        }
+        starts++;
+        SimProcess threads = new SimProcess(world, random, failed -> stopped(failed.toString()));
+        process = threads;
+        simulation.network.started(place, starts);
+        threads.execute(() -> open(threads));
+    }
+
+    private void open(SimProcess threads) {
+        // What nodes take for the time of most clocks differs by this.
+        long clockOffMillis = random.nextLong(-200, 200);
+        var names = new RaftNames(_ -> "all", NodeId::toString);
+        var supplies = new ShardSupplies(
+                self,
+                simulation.groupsOf(steward == null ? null : steward.formed()),
+                view -> List.of(new RaftProtocol(view, _ -> true, figures, names)),
+                new NodeDisk(incarnation, incarnation == 1, lacksData()),
+                this,
+                this,
+                this,
+                threads,
+                threads.thread(BACKGROUND_NANOS_MAX),
+                threads.thread(World.MILLI),
+                () -> world.wallMillis() + clockOffMillis,
+                (groups, _, _) -> {
+                    simulation.verdicts.add(ShardSimulation.SHARED_SYNCS, groups > 1 ? 1 : 0);
+                    threads.block(simulation.options.syncNanos(random));
+                },
+                this::stopped,
+                this::stopped);
+        try {
+            Shard opened = new Shard(disk, settings(threads), supplies);
+            opened.catchUpAfterStart();
+            shard = opened;
+        } catch (IOException refused) {
+            stopped(refused.toString());
+        }
+    }
+
+    private ShardSettings settings(SimProcess threads) {
+        Safeguards safeguards = simulation.safeguards;
+        return new ShardSettings(
+                new RaftSettings(60, 150, 200, 64, 400, safeguards),
+                new CallerSettings(10, 400, safeguards),
+                new LogSettings(SEGMENT_BYTES, 1, 1, _ -> true, threads.thread(BACKGROUND_NANOS_MAX), safeguards),
+                1 << 20,
+                SEGMENT_BYTES / 2,
+                5_000,
+                CHECKPOINT_MILLIS,
+                8 << 10,
+                16 << 10,
+                1 << 20,
+                1 << 20);
+    }
+
+    /// Like a real node, it lacks data until all its replicas vote again.
+    boolean lacksData() {
+        hasLostData &= shard == null || !shard.afterStart().isRebuilt() || (steward != null && !steward.knowsEpoch());
+        return hasLostData;
+    }
+
+    /// The shard has stopped the node. Only a power cut may cause that.
+    private void stopped(String message) {
+        if (message.contains(TornDisk.PowerCut.class.getSimpleName())) {
+            simulation.verdicts.add(ShardSimulation.CUT_WRITES, 1);
+            crash(true);
+            simulation.restartLater(this);
+        } else {
+            simulation.violations.add("node " + place + " has stopped: " + message);
+            crash(false);
+        }
+    }
+
+    /// The power fails in the middle of one of the next writes or syncs of the log.
+    void cutPowerSoon() {
+        disk.log().cutAfter(random.nextInt(6));
+    }
+
+    /// Takes that back.
+    void keepPower() {
+        disk.log().heal();
+    }
+
+    /// Ends the process, if there is one.
+    ///
+    /// @param isPowerCut whether the kernel loses what was not synced
+    void crash(boolean isPowerCut) {
+        if (process == null) {
+            return;
+        }
+        count();
+        process.end();
+        process = null;
+        shard = null;
+        simulation.network.ended(place);
+        disk.rows().crash();
+        keepPower();
+        if (isPowerCut) {
+            disk.log().cut(new Random(random.nextLong()));
+        }
+    }
+
+    /// Adds what the current process has done to the verdicts.
+    void count() {
+        RaftFigures all = figures.view().namespaces().get("all");
+        if (process != null && shard != null && all != null) {
+            simulation.verdicts.add(ShardSimulation.SNAPSHOTS, all.counts().snapshots());
+            simulation.verdicts.add(ShardSimulation.ELECTIONS, all.counts().elections());
+        }
+    }
+
+    /// Copies what is durable on the disk.
+    void takeBackup() {
+        backup = disk.copy();
+        if (steward != null) {
+            steward.takeBackup();
+        }
+    }
+
+    /// The disk of the stopped node is replaced by a blank one, or by its backup.
+    void loseDisk() {
+        SimShardDisk kept = random.nextInt(4) > 0 ? backup : null;
+        disk = kept != null ? kept : blankDisk();
+        incarnation++;
+        hasLostData = true;
+        simulation.verdicts.add(kept != null ? ShardSimulation.RESTORED_DISKS : ShardSimulation.BLANK_DISKS, 1);
+        if (steward != null) {
+            steward.loseFiles(kept != null);
+        }
+    }
+
+    void pause(long nanos) {
+        if (process != null) {
+            process.pause(nanos);
+        }
+    }
+
+    /// The rows of a group as of the last checkpoint.
+    NavigableMap<Key, Row> rowsOf(GroupId group) {
+        return disk.rows().rowsOf(group);
+    }
+
+    /// Runs an action on the thread of the shard, unless the process ends before.
+    void onShard(Consumer<Shard> action) {
+        if (process != null) {
+            process.execute(() -> action.accept(Objects.requireNonNull(shard)));
+        }
+    }
+
+    @Override
+    public void send(NodeId to, byte[] frame) {
+        world.trace(frame);
+        int other = simulation.members.indexOf(to);
+        simulation.network.send(
+                place, other, true, () -> simulation.nodes.get(other).onShard(there -> there.receive(self, frame)));
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return simulation.network.isReachable(place, simulation.members.indexOf(node));
+    }
+
+    @Override
+    public void answered(long id, Reply reply, Served served) {
+        simulation.workloadOf(id).answered(id, reply);
+    }
+
+    @Override
+    public void gaveUp(long id, boolean mayHaveRun) {
+        simulation.workloadOf(id).gaveUp(id, mayHaveRun);
+    }
+
+    @Override
+    public Engine.Extension extension() {
+        return (_, _) -> {};
+    }
+
+    @Override
+    public Surroundings surroundingsOf(GroupId group) {
+        return Surroundings.ALONE;
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+        return simulation.members;
+    }
+
+    @Override
+    public void deliver(Notice notice) {
+        simulation.workloadOf(RaftQueue.requestOf(notice)).heard(place + "." + starts, notice);
+    }
+
+    @Override
+    public boolean isRunning() {
+        return process != null && shard != null && !process.isPaused();
+    }
+
+    @Override
+    public void follow(FormedCluster formed) {
+        onShard(there ->
+                there.follow(simulation.groupsOf(formed), settings(Objects.requireNonNull(process)), lacksData()));
+    }
+
+    /// A partition has caught up when all its groups have.
+    @Override
+    public Steps.Facts facts() {
+        FormedCluster formed = Objects.requireNonNull(steward).formed();
+        PartitionMap map = formed.partitionMap();
+        Map<Integer, Long> epochs = new TreeMap<>();
+        for (int home = 0; home < map.partitions().count(); home++) {
+            epochs.put(home, map.replicaSets().get(home).epoch());
+        }
+        Map<Integer, Long> caughtUp = new TreeMap<>(epochs);
+        for (GroupId group : simulation.groups) {
+            int home = group.home(map.partitions());
+            PartitionMap.ReplicaSet set = map.replicaSets().get(home);
+            if (self.equals(set.catchingUp()) && (shard == null || !shard.hasCaughtUp(group, set.epoch()))) {
+                caughtUp.remove(home);
+                onShard(there -> there.catchUp(List.of(group)));
+            }
+        }
+        return new Steps.Facts(new Moves.Done(caughtUp, epochs), formed.epoch(), Steps.Prefix.UNKNOWN);
+    }
+
+    @Override
+    public void depart() {
+        crash(false);
+    }
+}

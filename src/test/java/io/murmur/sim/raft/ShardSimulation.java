@@ -1,0 +1,328 @@
+package io.murmur.sim.raft;
+
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.shard.GroupPlan;
+import io.murmur.sim.Verdicts;
+import io.murmur.sim.World;
+import io.murmur.sim.epochs.SimEpochs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One run of real shards with three Raft groups. Only threads, clocks, the network and the disk are simulated.
+///
+/// 1. Clients work while faults happen. In every third seed an operator moves replicas, too.
+/// 2. Liveness, without moves: all nodes but one are healed, and that one stays broken. Each of the others must get a
+///    write into each group.
+/// 3. All faults end. Everything that clients were told must fit into one order, and replicas must be equal.
+final class ShardSimulation {
+
+    // The situations that a run counts.
+    static final String SHARED_SYNCS = "syncs for several groups";
+    static final String CUT_WRITES = "power cuts during a write";
+    static final String BLANK_DISKS = "blank disks";
+    static final String RESTORED_DISKS = "restored disks";
+    static final String SNAPSHOTS = "snapshots";
+    static final String ELECTIONS = "elections";
+    static final String LIVE_WRITES = "writes while a node stays broken";
+
+    private static final long FAULTS_NANOS = 4_000 * World.MILLI;
+    private static final long QUIET_NANOS = 3_000 * World.MILLI;
+
+    /// Pauses and late messages of the first phase may take up half of this time.
+    private static final long LIVENESS_NANOS = 10_000 * World.MILLI;
+
+    private static final long MOVES_NANOS = 24_000 * World.MILLI;
+    private static final long STEP_NANOS = 50 * World.MILLI;
+    private static final int WRITE_MILLIS = 2_000;
+    private static final int MOVING_NODES = 5;
+    private static final Partitions PARTITIONS = new Partitions(2);
+
+    /// Each workload has this many numbers for its requests.
+    private static final long NUMBERS = 1_000_000;
+
+    /// Two groups of a spread namespace, and one that shares its nodes with one of them.
+    private static final Namespaces NAMESPACES =
+            new Namespaces(Namespace.raft("default", 2, false), List.of(Namespace.raft("jobs", 2, true)));
+
+    final World world;
+    final RaftOptions options;
+    final Safeguards safeguards;
+    final RaftNetwork network;
+    final List<NodeId> members;
+    final List<GroupId> groups;
+    final List<ShardNode> nodes = new ArrayList<>();
+    final List<String> violations = new ArrayList<>();
+    final Verdicts verdicts = new Verdicts();
+    final @Nullable SimEpochs epochs;
+
+    private final long seed;
+    private final SplittableRandom random;
+    private final List<RaftWorkload> workloads = new ArrayList<>();
+    private boolean mayLoseDisk;
+
+    /// The node that is not started again during the liveness phase.
+    private @Nullable ShardNode broken;
+
+    private ShardSimulation(long seed, Safeguards safeguards) {
+        this.seed = seed;
+        this.safeguards = safeguards;
+        this.world = new World(seed);
+        this.random = world.stream();
+        boolean moves = seed % 3 == 2;
+        this.options = Stream.generate(() -> RaftOptions.draw(random))
+                .filter(drawn -> !moves || drawn.nodes() == MOVING_NODES)
+                .findFirst()
+                .orElseThrow();
+        this.network = new RaftNetwork(world, options);
+        this.members = IntStream.range(0, options.nodes())
+                .mapToObj(place -> new NodeId(0x100 + place))
+                .toList();
+        this.epochs = moves
+                ? new SimEpochs(
+                        world,
+                        safeguards,
+                        members,
+                        SimEpochs.termsOf(MOVING_NODES, 3, PARTITIONS.count()),
+                        network::carry,
+                        violations::add)
+                : null;
+        this.groups = List.copyOf(groupsOf(null).keySet());
+        this.mayLoseDisk = options.nodes() > 1 && (!moves || random.nextBoolean());
+    }
+
+    static RaftResult run(long seed, Safeguards safeguards) {
+        return new ShardSimulation(seed, safeguards).run();
+    }
+
+    /// The replicas of each group.
+    ///
+    /// @param formed null in a cluster without moves
+    SortedMap<GroupId, Replicas> groupsOf(@Nullable FormedCluster formed) {
+        List<PartitionMap.ReplicaSet> fixed = IntStream.range(0, PARTITIONS.count())
+                .mapToObj(home -> new PartitionMap.ReplicaSet(
+                        1,
+                        IntStream.range(home, home + Math.min(3, members.size()))
+                                .mapToObj(place -> members.get(place % members.size()))
+                                .toList()))
+                .toList();
+        return new GroupPlan(
+                        NAMESPACES, formed == null ? new PartitionMap(1, PARTITIONS, fixed) : formed.partitionMap())
+                .replicas();
+    }
+
+    private RaftResult run() {
+        try {
+            begin();
+            world.runUntil(FAULTS_NANOS);
+            nodes.forEach(ShardNode::keepPower);
+            if (epochs == null && nodes.size() > 1) {
+                requireProgressOfMajority();
+            }
+            endFaults();
+            world.runUntil(world.nanos() + QUIET_NANOS);
+            workloads.forEach(RaftWorkload::finish);
+            world.runUntil(world.nanos() + QUIET_NANOS);
+            judge();
+        } catch (InvariantViolation failed) {
+            violations.add(failed.toString());
+        }
+        return new RaftResult(seed, "ShardSimulationTest", options.toString(), world.traceHash(), violations, verdicts);
+    }
+
+    private void begin() {
+        for (int place = 0; place < options.nodes(); place++) {
+            nodes.add(new ShardNode(this, place));
+        }
+        nodes.forEach(ShardNode::start);
+        for (GroupId group : groups) {
+            long number = workloads.size();
+            workloads.add(
+                    new RaftWorkload(world, new OfGroup(group), seed + number, number * NUMBERS, violations, verdicts));
+            workloads.getLast().begin((options.connections() + 1) / 2);
+        }
+        for (int i = 0; i < options.cuts(); i++) {
+            duringFaults(_ -> network.partitionRandomly());
+            duringFaults(_ -> network.restoreAllLinks());
+        }
+        for (int i = 0; i < options.crashes(); i++) {
+            duringFaults(this::crash);
+            duringFaults(ShardNode::cutPowerSoon);
+        }
+        for (int i = 0; i < options.pauses(); i++) {
+            duringFaults(node -> node.pause(random.nextLong(3_000 * World.MILLI)));
+        }
+        nodes.forEach(node -> world.after(random.nextLong(FAULTS_NANOS), node::takeBackup));
+        if (epochs != null) {
+            // A run loses a node or a disk, not both.
+            epochs.operate(FAULTS_NANOS, new SimEpochs.Liberties(true, !mayLoseDisk));
+        }
+    }
+
+    /// Does something to a random node at a random time.
+    private void duringFaults(Consumer<ShardNode> fault) {
+        ShardNode node = nodes.get(random.nextInt(nodes.size()));
+        world.after(random.nextLong(FAULTS_NANOS), () -> fault.accept(node));
+    }
+
+    private void crash(ShardNode node) {
+        if (node.process() > 0) {
+            node.crash(random.nextInt(3) > 0);
+            if (mayLoseDisk && random.nextLong(2 * FAULTS_NANOS) < world.nanos()) {
+                mayLoseDisk = false;
+                node.loseDisk();
+            }
+            restartLater(node);
+        }
+    }
+
+    void restartLater(ShardNode node) {
+        world.after(random.nextLong((random.nextBoolean() ? 20 : 1_500) * World.MILLI), () -> {
+            if (!node.equals(broken)) {
+                node.start();
+            }
+        });
+    }
+
+    /// The broken node is down, frozen, or cut off from any of the others. A node that lacks data is no part of a
+    /// majority, so it is the broken one.
+    private void requireProgressOfMajority() {
+        ShardNode outsider = nodes.stream()
+                .filter(ShardNode::lacksData)
+                .findFirst()
+                .orElseGet(() -> nodes.get(random.nextInt(nodes.size())));
+        broken = outsider;
+        long until = world.nanos() + LIVENESS_NANOS;
+        int fault = random.nextInt(3);
+        switch (fault) {
+            case 0 -> outsider.crash(true);
+            case 1 -> network.partitionRandomly();
+            default -> outsider.pause(LIVENESS_NANOS);
+        }
+        network.healAllBut(nodes.indexOf(outsider));
+        Set<String> unserved = new TreeSet<>();
+        for (int place = 0; place < nodes.size(); place++) {
+            if (!nodes.get(place).equals(outsider)) {
+                nodes.get(place).start();
+                for (int group = 0; group < groups.size(); group++) {
+                    write(
+                            workloads.get(group),
+                            place,
+                            "group " + groups.get(group) + " through node " + place,
+                            unserved);
+                }
+            }
+        }
+        while (!unserved.isEmpty() && world.nanos() < until) {
+            world.runUntil(world.nanos() + STEP_NANOS);
+        }
+        if (!unserved.isEmpty()) {
+            violations.add("only node " + nodes.indexOf(outsider) + " is broken, and no write reaches " + unserved);
+        }
+        if (fault == 2) {
+            outsider.crash(false);
+        }
+        broken = null;
+    }
+
+    /// Writes until it is acknowledged.
+    private void write(RaftWorkload workload, int node, String name, Set<String> unserved) {
+        unserved.add(name);
+        long id = workload.nextNumber();
+        workload.waits(id, new RaftWaiter() {
+            @Override
+            public void answered(long answered, Reply reply) {
+                verdicts.add(LIVE_WRITES, 1);
+                unserved.remove(name);
+            }
+
+            @Override
+            public void gaveUp(long abandoned, boolean mayHaveRun) {
+                if (broken != null) {
+                    world.after(STEP_NANOS, () -> write(workload, node, name, unserved));
+                }
+            }
+        });
+        workload.call(
+                node,
+                new GroupRequest(id, id, 0, new GroupOperation.Command(Request.of("SET", "live", name))),
+                WRITE_MILLIS);
+    }
+
+    private void endFaults() {
+        network.endFaults();
+        if (random.nextInt(3) == 0) {
+            nodes.forEach(node -> node.crash(true));
+        }
+        nodes.forEach(ShardNode::start);
+        if (epochs != null) {
+            epochs.keepResuming();
+            long end = world.nanos() + MOVES_NANOS;
+            do {
+                world.runUntil(world.nanos() + QUIET_NANOS / 2);
+            } while (epochs.isBusy() && world.nanos() < end);
+            epochs.judge();
+            verdicts.add(RaftResult.MOVES, epochs.moves());
+        }
+    }
+
+    private void judge() {
+        nodes.forEach(ShardNode::count);
+        groupsOf(epochs == null ? null : epochs.latest())
+                .forEach((group, replicas) -> workloads
+                        .get(groups.indexOf(group))
+                        .judge(replicas.voters().stream()
+                                .map(node -> nodes.get(members.indexOf(node)).rowsOf(group))
+                                .toList()));
+    }
+
+    /// The workload that has sent a request.
+    RaftWorkload workloadOf(long id) {
+        return workloads.get((int) (id / NUMBERS));
+    }
+
+    /// The nodes as the clients of one group use them.
+    private final class OfGroup implements RaftWorkload.Nodes {
+
+        private final GroupId group;
+
+        OfGroup(GroupId group) {
+            this.group = group;
+        }
+
+        @Override
+        public int count() {
+            return nodes.size();
+        }
+
+        @Override
+        public long processOf(int node) {
+            return nodes.get(node).process();
+        }
+
+        @Override
+        public void call(int node, GroupRequest request, int timeoutMillis) {
+            nodes.get(node).onShard(shard -> shard.call(group, request, timeoutMillis));
+        }
+    }
+}

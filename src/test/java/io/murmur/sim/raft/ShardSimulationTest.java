@@ -1,0 +1,41 @@
+package io.murmur.sim.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Real shards keep the promises of Raft groups under faults, and a healthy majority makes progress.
+@Execution(ExecutionMode.CONCURRENT)
+final class ShardSimulationTest {
+
+    private static final int SEEDS_TO_NOTICE = 30;
+
+    @Test
+    void keepsItsPromisesUnderFaults() {
+        RaftSeeds.ON_SHARDS.check();
+    }
+
+    @Test
+    void runsSeedTheSameWayTwice() {
+        for (long seed = 0; seed < 3; seed++) {
+            assertEquals(ShardSimulation.run(seed, Safeguards.ALL), ShardSimulation.run(seed, Safeguards.ALL));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"APPEND_IS_SYNCED", "REMEMBER_RESULTS"})
+    void noticesWhenSafeguardIsOff(Safeguard off) {
+        assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
+                .anyMatch(seed -> !ShardSimulation.run(seed, Safeguards.without(off))
+                        .violations()
+                        .isEmpty()));
+    }
+}

@@ -1,0 +1,105 @@
+package io.murmur.sim.raft;
+
+import io.murmur.shard.ShardLoop;
+import io.murmur.sim.World;
+import java.util.ArrayDeque;
+import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/// The threads of one simulated process in virtual time. As a [ShardLoop] it is the thread of the shard.
+final class SimProcess implements ShardLoop {
+
+    private static final long WAKE_NANOS_MAX = 100_000;
+
+    private final World world;
+    private final SplittableRandom random;
+    private final Consumer<RuntimeException> failed;
+    private final ArrayDeque<Runnable> ready = new ArrayDeque<>();
+    private boolean isAwake;
+    private boolean hasEnded;
+    private long blockedUntil;
+    private long pausedUntil;
+
+    /// @param failed takes what a task throws
+    SimProcess(World world, SplittableRandom random, Consumer<RuntimeException> failed) {
+        this.world = world;
+        this.random = random;
+        this.failed = failed;
+    }
+
+    /// No task runs any more.
+    void end() {
+        hasEnded = true;
+    }
+
+    /// Stops all threads for a while.
+    void pause(long nanos) {
+        pausedUntil = Math.max(pausedUntil, world.nanos() + nanos);
+    }
+
+    boolean isPaused() {
+        return world.nanos() < pausedUntil;
+    }
+
+    /// The current task of the shard takes this long.
+    void block(long nanos) {
+        blockedUntil = world.nanos() + nanos;
+    }
+
+    @Override
+    public long nanos() {
+        return world.nanos();
+    }
+
+    @Override
+    public void schedule(Runnable task, long millis) {
+        world.after(millis * World.MILLI + random.nextLong(WAKE_NANOS_MAX), () -> execute(task));
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        ready.add(task);
+        if (!isAwake) {
+            isAwake = true;
+            world.after(random.nextLong(WAKE_NANOS_MAX), this::work);
+        }
+    }
+
+    private void work() {
+        while (!hasEnded && !ready.isEmpty()) {
+            long waits = Math.max(blockedUntil, pausedUntil) - world.nanos();
+            if (waits > 0) {
+                world.after(waits, this::work);
+                return;
+            }
+            run(ready.remove());
+        }
+        isAwake = hasEnded;
+    }
+
+    /// Another thread, which runs its tasks in order. Each takes a random time.
+    Executor thread(long nanosMax) {
+        ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+        return task -> {
+            tasks.add(task);
+            world.after(random.nextLong(nanosMax), () -> runFirstOf(tasks));
+        };
+    }
+
+    private void runFirstOf(ArrayDeque<Runnable> tasks) {
+        if (isPaused()) {
+            world.after(pausedUntil - world.nanos(), () -> runFirstOf(tasks));
+        } else if (!hasEnded) {
+            run(tasks.remove());
+        }
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException thrown) {
+            failed.accept(thrown);
+        }
+    }
+}

@@ -1,0 +1,258 @@
+package io.murmur.sim.raft;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.KeyedRow;
+import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.RowOnDisk;
+import io.murmur.consensus.group.WantedRows;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.leaderless.replica.message.Changes;
+import io.murmur.machine.Key;
+import io.murmur.storage.rows.RowFiles;
+import io.murmur.storage.rows.StoredRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The rows of a shard in memory, with the durability of RocksDB: a checkpoint is lost in a crash until it is flushed,
+/// unless the database has flushed it by itself. Everything else is synced at once.
+final class SimRows implements StoredRows {
+
+    /// One of this many looks at a row finds it on the disk only.
+    private static final int ON_DISK_EVERY = 20;
+
+    /// A flush is due after this many rows.
+    private static final int UNFLUSHED_ROWS_MAX = 30;
+
+    /// All that is stored.
+    private static final class Table {
+        final Map<GroupId, NavigableMap<Key, Row>> rows = new TreeMap<>();
+        final Map<GroupId, byte[]> states = new TreeMap<>();
+        final Map<GroupId, Long> firstRecords = new TreeMap<>();
+        long knownRecord;
+        long start;
+        long incarnation;
+        long earlierRecords;
+
+        NavigableMap<Key, Row> of(GroupId group) {
+            return rows.computeIfAbsent(group, _ -> new TreeMap<>());
+        }
+    }
+
+    private record Write(boolean isSynced, Consumer<Table> change) {}
+
+    private final SplittableRandom random;
+
+    /// Every write that has not been lost, in order.
+    private final List<Write> writes = new ArrayList<>();
+
+    private int flushed;
+    private int unflushedRows;
+    private Table table = new Table();
+
+    SimRows(SplittableRandom random) {
+        this.random = random;
+    }
+
+    /// Loses the checkpoints from a random one on that were not flushed.
+    void crash() {
+        writes.subList(random.nextInt(flushed, writes.size() + 1), writes.size())
+                .removeIf(write -> !write.isSynced());
+        flush();
+        table = new Table();
+        writes.forEach(write -> write.change().accept(table));
+    }
+
+    /// Another disk with the same content.
+    SimRows copy() {
+        SimRows copy = new SimRows(random.split());
+        writes.forEach(write -> copy.apply(true, write.change()));
+        return copy;
+    }
+
+    NavigableMap<Key, Row> rowsOf(GroupId group) {
+        return table.of(group);
+    }
+
+    private void apply(boolean isSynced, Consumer<Table> change) {
+        writes.add(new Write(isSynced, change));
+        change.accept(table);
+    }
+
+    private static byte[] bytesOf(State state) {
+        BytesWriter out = new BytesWriter(64);
+        state.writeTo(out);
+        return out.toByteArray();
+    }
+
+    @Override
+    public void write(List<Changes> changes, long record) {
+        List<byte[]> states = changes.stream().map(one -> bytesOf(one.state())).toList();
+        changes.forEach(one -> unflushedRows += one.rows().size());
+        apply(false, into -> {
+            for (int i = 0; i < changes.size(); i++) {
+                GroupId group = changes.get(i).group();
+                into.states.put(group, states.get(i));
+                changes.get(i).rows().forEach((key, row) -> into.of(group).compute(key, (_, _) -> row));
+            }
+            into.knownRecord = record;
+        });
+    }
+
+    @Override
+    public void reset(SortedMap<GroupId, @Nullable State> blank, long firstRecord) {
+        blank.forEach((group, state) -> {
+            byte[] bytes = state == null ? null : bytesOf(state);
+            apply(true, into -> {
+                into.rows.remove(group);
+                into.states.compute(group, (_, _) -> bytes);
+                into.firstRecords.put(group, firstRecord);
+            });
+        });
+    }
+
+    @Override
+    public boolean isFull() {
+        return unflushedRows >= UNFLUSHED_ROWS_MAX;
+    }
+
+    @Override
+    public void flush() {
+        flushed = writes.size();
+        unflushedRows = 0;
+    }
+
+    @Override
+    public long nextStart(long least) {
+        long next = Math.max(least, table.start + 1);
+        apply(true, into -> into.start = next);
+        return next;
+    }
+
+    @Override
+    public void belongTo(long incarnation) {
+        apply(true, into -> into.incarnation = incarnation);
+    }
+
+    @Override
+    public void followRecords(long earlier) {
+        apply(true, into -> into.earlierRecords = earlier);
+    }
+
+    @Override
+    public @Nullable Row findCached(GroupId group, Key key) {
+        if (random.nextInt(ON_DISK_EVERY) == 0) {
+            throw new RowOnDisk(WantedRows.of(key));
+        }
+        return find(group, key);
+    }
+
+    @Override
+    public List<KeyedRow> load(GroupId group, WantedRows wanted) {
+        return wanted.isPage() ? after(group, wanted.key(), wanted.limit()) : List.of();
+    }
+
+    /// Pages are short, so that a snapshot has several.
+    @Override
+    public List<KeyedRow> after(GroupId group, @Nullable Key key, int limit) {
+        NavigableMap<Key, Row> rows = table.of(group);
+        return (key == null ? rows : rows.tailMap(key, false))
+                .entrySet().stream()
+                        .limit(Math.min(limit, 1 + random.nextInt(10)))
+                        .map(row -> new KeyedRow(row.getKey(), row.getValue()))
+                        .toList();
+    }
+
+    @Override
+    public Ended endedBy(GroupId group, long fromMillis, long wallMillis, int limit, EndJudge judge) {
+        List<Key> due = new ArrayList<>();
+        long next = Item.NEVER;
+        for (Map.Entry<Key, Row> row : table.of(group).entrySet()) {
+            long end = row.getValue().item().expiresAt();
+            End meaning =
+                    end < fromMillis ? End.GONE : end > wallMillis ? End.CHANGING : judge.judge(row.getKey(), end);
+            next = meaning == End.GONE ? next : Math.min(next, end);
+            if (meaning == End.DUE) {
+                due.add(row.getKey());
+            }
+        }
+        return new Ended(due.subList(0, Math.min(limit, due.size())), next, due.size() > limit);
+    }
+
+    @Override
+    public @Nullable Row find(GroupId group, Key key) {
+        return table.of(group).get(key);
+    }
+
+    @Override
+    public byte @Nullable [] state(GroupId group) {
+        return table.states.get(group);
+    }
+
+    @Override
+    public long firstRecord(GroupId group) {
+        return table.firstRecords.getOrDefault(group, 0L);
+    }
+
+    @Override
+    public long knownRecord() {
+        return table.knownRecord;
+    }
+
+    @Override
+    public long incarnation() {
+        return table.incarnation;
+    }
+
+    @Override
+    public long earlierRecords() {
+        return table.earlierRecords;
+    }
+
+    @Override
+    public long count(GroupId group, int limit, long bytesMax) {
+        return table.of(group).size();
+    }
+
+    @Override
+    public long writes() {
+        return writes.size();
+    }
+
+    @Override
+    public <T> @Nullable T whileOpen(Supplier<? extends @Nullable T> reading) {
+        return reading.get();
+    }
+
+    @Override
+    public long bytes() {
+        return 0;
+    }
+
+    @Override
+    public long fileBytes() {
+        return 0;
+    }
+
+    @Override
+    public List<RowFiles.Table> tables() {
+        return List.of();
+    }
+
+    @Override
+    public boolean reclaim(LongPredicate fits) {
+        return false;
+    }
+
+    @Override
+    public void close() {}
+}
