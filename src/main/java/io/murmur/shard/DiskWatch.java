@@ -1,5 +1,6 @@
 package io.murmur.shard;
 
+import io.murmur.consensus.group.GroupOperation;
 import io.murmur.log.Log;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
@@ -66,10 +67,10 @@ final class DiskWatch {
         }
     }
 
-    /// Whether commands would write, though too few of the replicas have room. Removals may use the reserve.
-    boolean refuses(List<Request> commands, List<NodeId> members) {
+    /// Whether an operation would write, though too few of the replicas have room. Removals may use the reserve.
+    boolean refuses(GroupOperation operation, List<NodeId> members) {
         return states.lacksRoom(members, false)
-                && commands.stream()
+                && operation.commands().stream()
                         .filter(isWrite)
                         .anyMatch(write -> !Removals.include(write) || states.lacksRoom(members, true));
     }

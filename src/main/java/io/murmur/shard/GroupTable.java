@@ -77,9 +77,11 @@ final class GroupTable {
         return hosted;
     }
 
-    /// Starts the replicas that were found in the files.
+    /// Starts the replicas that were found in the files. A group may have been dropped while those were opened.
     void startFound() {
-        shared.files().takeFound().forEach(this::start);
+        SortedMap<GroupId, StoredGroup> found = shared.files().takeFound();
+        found.keySet().retainAll(peers.groups());
+        found.forEach(this::start);
     }
 
     /// Starts a replica whose blank checkpoint is on the disk.

@@ -118,7 +118,7 @@ public final class Shard implements AutoCloseable {
         if (called == null) {
             // Its namespace has changed its protocol since the command was read.
             supplies.clients().gaveUp(request.id(), false);
-        } else if (disk.refuses(request.commands(), called.voters())) {
+        } else if (disk.refuses(request.operation(), called.voters())) {
             supplies.clients().answered(request.id(), ShardClients.DISK_FULL, new Served(supplies.self(), 0));
         } else if (peers.reachesMajority(called.voters())) {
             thread.run(() -> {

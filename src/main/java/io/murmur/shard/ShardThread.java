@@ -81,6 +81,9 @@ final class ShardThread {
             work.run();
         } catch (RuntimeException failed) {
             interrupted("partitions stopped: " + failed, failed);
+        } catch (Error failed) {
+            // The event loop would only log it, and the node would look healthy while its batch never ends.
+            fail("partitions stopped: " + failed);
         }
     }
 

@@ -20,6 +20,18 @@ final class ShardTest {
     private Path folder = Path.of("");
 
     @Test
+    void stopsTheNodeAfterAnError() {
+        try (ThreeShards shards = new ThreeShards(folder)) {
+            shards.on(
+                    0,
+                    shard -> shard.audit(_ -> {
+                        throw new StackOverflowError("deep");
+                    }));
+            assertEquals(List.of("partitions stopped: java.lang.StackOverflowError: deep"), shards.failures);
+        }
+    }
+
+    @Test
     void everyNodeAnswersForEveryPartition() {
         try (ThreeShards shards = new ThreeShards(folder)) {
             for (int partition = 0; partition < ThreeShards.PARTITIONS; partition++) {

@@ -107,7 +107,8 @@ public final class GroupRouter implements CommandRoute {
             return isKnown ? withoutKeys(facts, request, session) : null;
         }
         GroupId group = plan.groupOf(keys.getFirst());
-        for (Key other : keys.subList(1, keys.size()).reversed()) {
+        for (int i = keys.size() - 1; i > 0; i--) {
+            Key other = keys.get(i);
             if (!Objects.equals(plan.groupOf(other), group)) {
                 return refusal(
                         facts, NamespaceErrors.apart(plan.namespaceOf(keys.getFirst()), plan.namespaceOf(other)));
