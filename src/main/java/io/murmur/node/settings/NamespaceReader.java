@@ -140,7 +140,7 @@ final class NamespaceReader {
                         ? ""
                         : ",read-repair=" + wordFor(REPAIRS, namespace.repair()))
                 + (namespace.sloppy() ? ",sloppy=on" : "")
-                + (namespace.kind().equals(new NamespaceKind.Raft(false)) ? ",together=off" : "")
+                + (!namespace.isLeaderless() && !namespace.together() ? ",together=off" : "")
                 + "}";
     }
 
