@@ -38,9 +38,10 @@ final class CommandDocument {
 
             In `raft` namespaces, these commands work as in Redis, with a few differences in
             [collections](collections.md#differences-from-redis) and [scripts](scripts.md#differences-from-redis).
-            In other namespaces, they fail with `NOTSUPPORTED` and change nothing.
+            Leaderless namespaces have no leader ("primary" below) to order commands. There, these commands fail with
+            `NOTSUPPORTED` and the message below, and change nothing.
 
-            | commands | why, and what to do in other namespaces |
+            | commands | error message in leaderless namespaces |
             |---|---|
             """);
         appendReasons(page, table, facts -> facts.state() == CommandState.RAFT);
@@ -50,7 +51,7 @@ final class CommandDocument {
 
             These commands fail with `NOTSUPPORTED` and the message below, and change nothing.
 
-            | commands | why, and what to do instead |
+            | commands | error message |
             |---|---|
             """);
         appendReasons(page, table, facts -> !facts.isServed());
