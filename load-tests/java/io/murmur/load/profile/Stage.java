@@ -33,7 +33,8 @@ enum Stage {
         return switch (this) {
             case DOOR -> List.of("io.murmur.server.", "io.murmur.resp.");
             case COORDINATOR -> List.of("io.murmur.actor.coordinator.", "io.murmur.leaderless.operation.");
-            case REPLICA -> List.of("io.murmur.actor.replica.", "io.murmur.leaderless.replica.", "io.murmur.leaderless.value.");
+            case REPLICA ->
+                List.of("io.murmur.actor.replica.", "io.murmur.leaderless.replica.", "io.murmur.leaderless.value.");
             case STORAGE -> List.of("io.murmur.storage.", "org.rocksdb.");
             case FRAMES -> List.of("io.murmur.wire.", "org.apache.pekko.remote.", "io.aeron.");
             case PEKKO -> List.of("org.apache.pekko.");

@@ -12,6 +12,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ public final class GroupPlan {
     private final SortedMap<Integer, Namespace> byGroupRange = new TreeMap<>();
     private final Partitions homes;
     private final List<NodeId> nodes;
-    private final SortedMap<GroupId, Replicas> replicas = new TreeMap<>();
+    private final NavigableMap<GroupId, Replicas> replicas = new TreeMap<>();
 
     /// For a cluster in which every node has replicas.
     public GroupPlan(Namespaces namespaces, PartitionMap map) {

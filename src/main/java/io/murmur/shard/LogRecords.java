@@ -20,7 +20,7 @@ final class LogRecords {
     @FunctionalInterface
     interface Receiver {
 
-        /// @return whether it has read the record; otherwise it must have read nothing
+        /// Returns whether it has read the record. If not, it must have read nothing.
         boolean take(GroupId group, int kind, BytesReader record);
     }
 

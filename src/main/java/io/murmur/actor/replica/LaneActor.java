@@ -67,7 +67,8 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         ///
         /// @param answer called on the lane's thread, unless something cannot be read; must neither block nor
         ///     throw
-        record Survey(io.murmur.leaderless.antientropy.answer.Survey survey, Consumer<SurveyAnswer> answer) implements Command {}
+        record Survey(io.murmur.leaderless.antientropy.answer.Survey survey, Consumer<SurveyAnswer> answer)
+                implements Command {}
 
         /// A segment of a Merkle tree may not match the table. Recompute it.
         record CorrectTree(int partition, int segment) implements Command {}

@@ -1,9 +1,9 @@
 /// Who of a formed cluster is there: heartbeats between its members, and what is made of them.
 ///
 /// Every member sends a heartbeat to every other at a steady pace (all to all: clusters are small), checks each
-/// heartbeat it hears ([io.murmur.cluster.bootstrap.heartbeat.HeartbeatCheck]), and publishes a [MembershipView] whenever
-/// what it believes has changed. Four uses: routing and hints ask who is reachable; frames are addressed to the
-/// incarnation and boot learned here; no events are created while this node's clock is off; values end by the clock
+/// heartbeat it hears ([io.murmur.cluster.bootstrap.heartbeat.HeartbeatCheck]), and publishes a [MembershipView]
+/// whenever what it believes has changed. Four uses: routing and hints ask who is reachable; frames are addressed to
+/// the incarnation and boot learned here; no events are created while this node's clock is off; values end by the clock
 /// that most members have ([TimeOfDay]).
 ///
 /// Invariants: a peer is known only by an accepted heartbeat; a process is never replaced by another on the same data

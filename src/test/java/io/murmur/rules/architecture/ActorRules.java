@@ -105,7 +105,9 @@ final class ActorRules {
     }
 
     private static boolean isRunner(Modules modules, String root, JavaClass type) {
-        return type.getPackageName().equals(root + ".actor") || type.getPackageName().equals(root + ".machine") || modules.isIn(type, "sim");
+        return type.getPackageName().equals(root + ".actor")
+                || type.getPackageName().equals(root + ".machine")
+                || modules.isIn(type, "sim");
     }
 
     private static boolean isNamed(JavaClass type, String name) {

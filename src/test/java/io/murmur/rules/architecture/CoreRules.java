@@ -16,7 +16,16 @@ import java.util.stream.Stream;
 final class CoreRules {
 
     private static final String[] PURE_MODULES = {
-        "bytes", "machine", "encoding", "resp", "cluster", "leaderless", "consensus", "engine", "access.rules", "access.exchange"
+        "bytes",
+        "machine",
+        "encoding",
+        "resp",
+        "cluster",
+        "leaderless",
+        "consensus",
+        "engine",
+        "access.rules",
+        "access.exchange"
     };
 
     private static final List<String> PURE_PACKAGES = List.of(
@@ -158,9 +167,7 @@ final class CoreRules {
         Modules modules = new Modules(root);
         return classesShould(
                 "in pure packages " + description,
-                type -> modules.isIn(type, PURE_MODULES)
-                        ? faults.apply(type)
-                        : Stream.of());
+                type -> modules.isIn(type, PURE_MODULES) ? faults.apply(type) : Stream.of());
     }
 
     private static boolean isPure(Modules modules, JavaClass type) {

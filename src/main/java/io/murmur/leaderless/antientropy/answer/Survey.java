@@ -3,8 +3,8 @@ package io.murmur.leaderless.antientropy.answer;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import java.util.List;
 
-/// A question to the lanes, needed to answer a [io.murmur.leaderless.antientropy.message.SyncRequest]. Only lanes know clocks and
-/// Merkle trees, and the two must belong to the same moment.
+/// A question to the lanes, needed to answer a [io.murmur.leaderless.antientropy.message.SyncRequest]. Only lanes know
+/// clocks and Merkle trees, and the two must belong to the same moment.
 public sealed interface Survey {
 
     /// The partitions in question. Each lane answers for those it has.

@@ -16,8 +16,8 @@
 ///
 /// Source: `src/docs/design-replication.md`, "Asynchronous namespaces"; Petersen et al., "Flexible Update Propagation
 /// for Weakly Consistent Replication" (SOSP 1997), for pulling by clocks. Invariant: an event is added to a clock only
-/// when it is stored here ([io.murmur.leaderless.antientropy.ClockCatchUp]). Entry: [PullMachine]. What is not here: the write
-/// itself (`leaderless.operation`).
+/// when it is stored here ([io.murmur.leaderless.antientropy.ClockCatchUp]). Entry: [PullMachine]. What is not here:
+/// the write itself (`leaderless.operation`).
 @NullMarked
 package io.murmur.leaderless.antientropy.pull;
 

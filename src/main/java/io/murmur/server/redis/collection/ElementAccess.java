@@ -81,7 +81,8 @@ public record ElementAccess(DataSupplies supplies, KeyType type) {
 
     /// Increments the number in an element of the collection at argument 1.
     ///
-    /// @param answer converts the new value to a reply ([io.murmur.leaderless.value.type.collection.ElementSum#shownAs])
+    /// @param answer converts the new value to a reply
+    ///     ([io.murmur.leaderless.value.type.collection.ElementSum#shownAs])
     public void add(Call call, Value name, long amount, LongFunction<Reply> answer) {
         change(call, new AddToElement(type, name, amount), answer);
     }
