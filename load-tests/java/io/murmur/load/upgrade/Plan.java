@@ -10,4 +10,12 @@ import io.murmur.load.history.Load;
 /// @param gapMillis limit of the time without acknowledged writes, for clients of any node
 /// @param copyMillis how long the copy of a running node is asked
 /// @param settings of all nodes beside the usual ones
-record Plan(Load load, long steadyMillis, long readyMillis, long gapMillis, long copyMillis, String settings) {}
+/// @param hasPlans see [Release#hasPlans]
+record Plan(
+        Load load,
+        long steadyMillis,
+        long readyMillis,
+        long gapMillis,
+        long copyMillis,
+        String settings,
+        boolean hasPlans) {}

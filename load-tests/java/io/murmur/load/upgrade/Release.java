@@ -43,6 +43,11 @@ record Release(String commit, Path folder) {
         Commands.succeed(List.of(program.toString(), "--version"));
     }
 
+    /// Whether it has plans. Numbered databases and `raft` namespaces came with the same release.
+    boolean hasPlans() throws IOException {
+        return Commands.run(List.of(program().toString(), "help", "plan")).exit() == 0;
+    }
+
     Path program() {
         return folder.resolve("bin/murmur");
     }

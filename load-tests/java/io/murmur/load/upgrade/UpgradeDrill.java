@@ -27,8 +27,9 @@ import java.util.function.Consumer;
 /// directory, under load; numbered databases switched on, under load; a fourth node and a `raft` namespace added,
 /// under load; then everything is read through every node, and the cluster is restored from [Backups].
 ///
-/// After each of these steps all nodes must be ready and hold the same, users must be the same everywhere, and numbered
-/// databases must be off until an operator switches them on.
+/// After each of these steps all nodes must be ready and hold the same, users must be the same everywhere. If the
+/// release has `raft` namespaces, one is under load throughout. Otherwise numbered databases must be off until an
+/// operator switches them on, and plans must be refused until the last node is upgraded.
 final class UpgradeDrill {
 
     /// The nodes that form the cluster with the released version.
@@ -36,6 +37,11 @@ final class UpgradeDrill {
 
     /// The node that joins after the upgrade.
     static final int NEW = 3;
+
+    private static final String OLD_RAFT = "spread";
+
+    /// The namespace with a leader that a release has from the start, if it can.
+    static final String OLD_RAFT_SETTINGS = "murmur.namespaces." + OLD_RAFT + " { protocol = raft, together = off }\n";
 
     private static final String RAFT = "led";
     private static final String OFF = "ERR DB index is out of range";
@@ -57,6 +63,7 @@ final class UpgradeDrill {
     private final Backups backups;
     private final List<Event> history = new ArrayList<>();
     private final List<Event> raftHistory = new ArrayList<>();
+    private final List<Event> oldRaftHistory = new ArrayList<>();
     private final List<Traffic> traffics = new ArrayList<>();
     private final AtomicLong values = new AtomicLong();
 
@@ -94,8 +101,10 @@ final class UpgradeDrill {
         for (int node : all) {
             String name = "node " + node + " replaced";
             stage(name, () -> replace(node, name));
-            checkDatabases(node, name);
-            checkPlansAreRefused(node, name);
+            if (!plan.hasPlans()) {
+                checkDatabases(node, name);
+                checkPlansAreRefused(node, name);
+            }
         }
         stage("databases on", this::switchDatabasesOn);
         stage("grown", this::grow);
@@ -113,8 +122,12 @@ final class UpgradeDrill {
         Traffic traffic = new Traffic(clients, plan.load(), name.replace(' ', '-'), values);
         traffics.add(traffic);
         List<Event> events;
-        try (traffic) {
+        try (traffic;
+                Workers led = new Workers(clients, loadOf(OLD_RAFT), values)) {
             traffic.start();
+            if (plan.hasPlans()) {
+                led.start();
+            }
             Pause.millis(plan.steadyMillis());
             long fromNanos = System.nanoTime();
             course.run();
@@ -122,6 +135,12 @@ final class UpgradeDrill {
             Service service = new Service(name, List.of(), fromNanos, System.nanoTime());
             events = traffic.stop();
             findings.gaps(service, clients.size(), events, plan.gapMillis());
+            if (plan.hasPlans()) {
+                List<Event> ofLed = led.stop();
+                findings.gaps(service, clients.size(), ofLed, plan.gapMillis());
+                findings.errors(name + ", keys of " + OLD_RAFT, led.errors());
+                oldRaftHistory.addAll(ofLed);
+            }
         }
         history.addAll(events);
         findings.errors(name, traffic.errors());
@@ -309,7 +328,7 @@ final class UpgradeDrill {
             String[] increment = {"INCR", RAFT + ":count"};
             expect("" + (node + 1), node, new String[] {"MULTI"}, increment, new String[] {"EXEC"});
         }
-        try (Workers workers = new Workers(clients(true), raftLoad(), values)) {
+        try (Workers workers = new Workers(clients(true), loadOf(RAFT), values)) {
             workers.start();
             Pause.millis(plan.steadyMillis());
             raftHistory.addAll(workers.stop());
@@ -317,8 +336,8 @@ final class UpgradeDrill {
         }
     }
 
-    private Load raftLoad() {
-        return plan.load().withPrefix(RAFT + ":");
+    private Load loadOf(String namespace) {
+        return plan.load().withPrefix(namespace + ":");
     }
 
     private void restoreBackups() throws IOException {
@@ -337,7 +356,10 @@ final class UpgradeDrill {
     private void readEverything() {
         progress.accept("reading");
         read("plain keys", plan.load(), history);
-        read("keys of " + RAFT, raftLoad(), raftHistory);
+        read("keys of " + RAFT, loadOf(RAFT), raftHistory);
+        if (plan.hasPlans()) {
+            read("keys of " + OLD_RAFT, loadOf(OLD_RAFT), oldRaftHistory);
+        }
         traffics.forEach(traffic -> findings.faults(traffic.faults(plan.readyMillis())));
     }
 

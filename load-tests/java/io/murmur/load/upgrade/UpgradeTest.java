@@ -35,7 +35,7 @@ public final class UpgradeTest implements Callable<Integer> {
     private static final Path RELEASES = Path.of("target/releases");
 
     @Option(names = "--from", description = "Commit of the released version (default: ${DEFAULT-VALUE}).")
-    private String from = "47c6e03a";
+    private String from = "b0c0f80f";
 
     @Option(names = "--keys", description = "Keys beside the hot one (default: ${DEFAULT-VALUE}).")
     private int keys = 2_000;
@@ -83,7 +83,7 @@ public final class UpgradeTest implements Callable<Integer> {
         lines.add("from " + release.commit());
         List<Integer> plainPorts = Ports.free(NODES);
         Findings findings;
-        Plan plan = plan();
+        Plan plan = plan(release.hasPlans());
         try (MurmurFleet fleet = new MurmurFleet(
                 Site.onLoopback(NODES),
                 release.program(),
@@ -102,7 +102,7 @@ public final class UpgradeTest implements Callable<Integer> {
         return findings.allKept() ? 0 : 1;
     }
 
-    private Plan plan() {
+    private Plan plan(boolean hasPlans) {
         return new Plan(
                 new Load("upgrade:", keys, 100, workersPerNode, thinkMicros, 5_000),
                 millis(steadySeconds),
@@ -110,7 +110,9 @@ public final class UpgradeTest implements Callable<Integer> {
                 millis(gapSeconds),
                 COPY_MILLIS,
                 BothSides.SETTINGS + "murmur.cluster.partitions = " + partitions + "\n"
-                        + "murmur.access.users.default.password = \"" + PASSWORD + "\"\n");
+                        + "murmur.access.users.default.password = \"" + PASSWORD + "\"\n"
+                        + (hasPlans ? UpgradeDrill.OLD_RAFT_SETTINGS : ""),
+                hasPlans);
     }
 
     private static long millis(double seconds) {
