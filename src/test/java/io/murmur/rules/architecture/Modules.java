@@ -122,6 +122,7 @@ final class Modules {
                 "actor.coordinator",
                 "storage",
                 "shard",
+                "shard.raft",
                 "server.redis");
         module("client", "resp", "bytes", "machine", "cluster.ring");
         module("sim", ANY_CORE);
