@@ -95,7 +95,7 @@ final class Modules {
                 "consensus",
                 "log",
                 "storage");
-        module("shard.raft", "shard", "bytes", "machine", "cluster.ring", "consensus", "storage");
+        module("shard.raft", "shard", "bytes", "machine", "cluster.ring", "engine", "consensus", "storage");
         module("access.rules", "bytes", "machine", "resp");
         module("access.exchange", "access.rules", "bytes", "machine");
         module("access", "access.rules", "bytes", "machine", "resp");
