@@ -56,8 +56,8 @@ public final class UpgradeTest implements Callable<Integer> {
 
     @Option(
             names = "--ready",
-            description = "Seconds in which a started node must serve, and replicas agree (default: ${DEFAULT-VALUE}).")
-    private double readySeconds = 120;
+            description = "Seconds for a start, an agreement of replicas or a plan (default: ${DEFAULT-VALUE}).")
+    private double readySeconds = 300;
 
     @Option(
             names = "--gap",
