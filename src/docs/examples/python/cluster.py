@@ -33,7 +33,7 @@ def patiently(command):
             db = db or connect()
             return command(db)
         except (redis.ConnectionError, redis.TimeoutError, redis.exceptions.RedisClusterException) as lost:
-            error = lost  # Perhaps it was carried out.
+            error = lost  # The command may have been executed.
             db = None
         except redis.ResponseError as refused:
             error = refused

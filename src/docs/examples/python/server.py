@@ -32,7 +32,7 @@ def patiently(command):
         try:
             return command(db)
         except (redis.ConnectionError, redis.TimeoutError) as lost:
-            error = lost  # Perhaps it was carried out.
+            error = lost  # The command may have been executed.
             NODES.append(NODES.pop(0))
             db = connect(*NODES[0])
         except redis.ResponseError as refused:

@@ -1,8 +1,8 @@
 /// Anti-entropy: how a replica finds out what it lacks of what another holds, and gets it, at a price that
 /// grows with the difference and not with the data.
 ///
-/// Each node tells one other after another, in one number, what it holds of what they share
-/// ([io.murmur.leaderless.antientropy.message.SyncMessage.Announced]). Who holds the same does nothing. Who does not
+/// Each node sends its peers, one after the other, a digest of the data that they share
+/// ([io.murmur.leaderless.antientropy.message.SyncMessage.Announced]). A peer with a different digest
 /// starts an [Exchange], in which it only *pulls*: the other does so for itself when its turn comes. So an
 /// exchange changes nothing but its own node's replicas, whoever answers keeps nothing
 /// ([io.murmur.leaderless.antientropy.answer]), and it may break off anywhere: what was stored is stored.

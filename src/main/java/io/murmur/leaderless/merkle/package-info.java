@@ -21,8 +21,8 @@
 /// Reconciliation" (SIGCOMM 2024), for the sketch.
 ///
 /// Invariants: a tree is a function of what the replica holds, whatever the order in which it came; an absent
-/// key has no item. Entry classes: [MerkleTree], [Sketch]. What is not here: who compares what with whom, and
-/// mends it (`leaderless.antientropy`).
+/// key has no item. Entry classes: [MerkleTree], [Sketch]. The comparison and repair of replicas are in
+/// `leaderless.antientropy`.
 ///
 /// Hashes here keep accidents apart, not attackers: a client does not choose the digest of an object, which
 /// covers the dot and the time its write was given, and nodes that lie are not among the faults Murmur

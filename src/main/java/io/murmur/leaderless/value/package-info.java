@@ -6,7 +6,7 @@
 /// `leaderless.value.change`, and the rules of each data type in `leaderless.value.type`.
 ///
 /// Invariants: a context covers the dot of each of its siblings; the merge is commutative, associative and idempotent.
-/// Who may write, and when, is decided in `leaderless.replica`.
+/// `leaderless.replica` decides whether a write is accepted.
 @NullMarked
 package io.murmur.leaderless.value;
 

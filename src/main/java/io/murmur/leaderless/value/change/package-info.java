@@ -1,7 +1,7 @@
 /// The changes that clients make to a key, and the rules for values, deletes and expiries.
 ///
 /// Entry class: [io.murmur.leaderless.value.change.Mutation]. The rules of all other data types are in
-/// `leaderless.value.type`. Who may write, and when, is decided in `leaderless.replica`.
+/// `leaderless.value.type`. `leaderless.replica` decides whether a write is accepted.
 @NullMarked
 package io.murmur.leaderless.value.change;
 
