@@ -29,4 +29,10 @@ public final class PeerDirectory {
     public @Nullable Entry find(NodeId node) {
         return entries.get(node);
     }
+
+    /// Whether membership has accepted this process of its node.
+    public boolean isCurrent(Peer process) {
+        Entry entry = entries.get(process.node());
+        return entry != null && entry.peer().boot() == process.boot();
+    }
 }

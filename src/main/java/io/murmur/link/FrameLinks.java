@@ -169,6 +169,12 @@ public final class FrameLinks implements AutoCloseable {
         }
     }
 
+    /// Whether there is a connection to some process of a node.
+    public boolean isOpen(String node) {
+        Link link = links.get(node);
+        return link != null && link.isOpen();
+    }
+
     /// Whether there is a connection to a node whose buffer is full.
     public boolean isFull(String node) {
         Link link = links.get(node);

@@ -335,6 +335,7 @@ final class NodeActors {
         var listeners = new MembershipActor.Listeners(
                 view -> {
                     tracker.update(view);
+                    greeter.setConfirmed(view.isConfirmed());
                     outages.update(view);
                     stuck.listenFor(portsOfSilent(view));
                 },
@@ -421,6 +422,8 @@ final class NodeActors {
             addresses
                     .current()
                     .addressOf(name)
+                    // A copy of a running node announces its port, too. It must not take over the link.
+                    .filter(configured -> peers.isCurrent(process) || !all.isOpen(configured.target()))
                     .ifPresent(configured -> all.reach(
                             configured.target(),
                             process.boot(),
