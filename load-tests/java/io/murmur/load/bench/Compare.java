@@ -61,7 +61,7 @@ public final class Compare implements Callable<Integer> {
             description = "Measures the throughput goals instead, and exits with 1 if a required ratio is missed."
                     + " ROWS is a comma-separated list of: " + Workload.NAMES + ". Needs redis-server,"
                     + " redis-benchmark and, for active, etcd. The rows choose the targets and the load. The defaults"
-                    + " become 100000 keys, 3 seconds and 40 seconds of warm-up.")
+                    + " become 100000 keys, 3 seconds and 120 seconds of warm-up.")
     private @Nullable String workloads;
 
     @Option(names = "--targets", split = ",", description = TARGETS + " (default: murmur,etcd).")
@@ -303,7 +303,7 @@ public final class Compare implements Callable<Integer> {
         return new Settings(
                 keys != null ? keys : quick ? 20_000 : workloads != null ? 100_000 : 1_000_000,
                 valueBytes,
-                warmUpSeconds != null ? warmUpSeconds : quick ? 3 : workloads != null ? 40 : 60,
+                warmUpSeconds != null ? warmUpSeconds : quick ? 3 : workloads != null ? 120 : 60,
                 rounds != null ? rounds : quick ? 2 : 3,
                 seconds != null ? seconds : quick ? 1.5 : workloads != null ? 3 : 10,
                 threads,

@@ -16,8 +16,11 @@ final class Checkpointer {
     /// Rows are flushed after this time, however few they are, since a start replays the log behind them.
     private static final int FLUSH_MILLIS = 60_000;
 
-    /// A checkpoint begins after this much of the log. Rows that stay in memory for longer outlive collections of
-    /// young objects, and fill the heap.
+    /// A checkpoint begins after this much of the log for each group, within the limits below. Rows that stay in memory
+    /// for longer are copied by every garbage collection, but each checkpoint also writes the state of its groups.
+    private static final long LOGGED_BYTES_PER_GROUP = 4 << 10;
+
+    private static final long LOGGED_BYTES_MIN = 128 << 10;
     private static final long LOGGED_BYTES_MAX = 1 << 20;
 
     private final ShardThread thread;
@@ -35,6 +38,8 @@ final class Checkpointer {
     private long dirtyBytes;
 
     private long loggedBytes;
+    /// How much of the log a start would read into memory. A few rows that change all the time never fill a buffer.
+    private long replayedBytes;
     private long flushNanos;
 
     /// The last record of the log at the previous flush.
@@ -61,6 +66,7 @@ final class Checkpointer {
     void noteLogged(long bytes) {
         noteChanged(bytes);
         loggedBytes += bytes;
+        replayedBytes += bytes;
     }
 
     /// Whether changes arrive faster than the disk takes them, so that the shard must wait.
@@ -69,7 +75,8 @@ final class Checkpointer {
     }
 
     void beginIfMuch() {
-        if (loggedBytes > LOGGED_BYTES_MAX) {
+        long groups = owner.hosted().size();
+        if (loggedBytes > Math.clamp(groups * LOGGED_BYTES_PER_GROUP, LOGGED_BYTES_MIN, LOGGED_BYTES_MAX)) {
             loggedBytes = 0;
             begin();
         } else if (dirtyBytes > dirtyBytesMax) {
@@ -93,6 +100,7 @@ final class Checkpointer {
         // When room is short, the log must reuse its files instead of growing.
         boolean isFlushDue = some.stream().anyMatch(one -> one.group().needsFlush())
                 || thread.now().hasReached(flushNanos)
+                || replayedBytes > 2 * dirtyBytesMax
                 || room != Room.ENOUGH
                 || log.shortage() != null;
         // A flush that runs out of room would stop the node.
@@ -137,6 +145,7 @@ final class Checkpointer {
         some.forEach(GroupHost::endCheckpoint);
         if (isFlushed) {
             flushNanos = thread.now().nanosAfterMillis(FLUSH_MILLIS);
+            replayedBytes = dirtyBytes;
             release(last);
         }
     }

@@ -47,13 +47,14 @@ public record Ranking(Elements elements) {
     /// Adds a member, or gives it another score.
     public void put(byte[] member, double score) {
         Double before = scoreOf(member);
+        // This leaf was just read.
+        elements.put(
+                HashedNames.of(member),
+                new BytesWriter(Long.BYTES).i64(bitsOf(score)).toByteArray());
         if (before != null) {
             elements.remove(nameOf(bitsOf(before), member));
         }
         elements.put(nameOf(bitsOf(score), member), NOTHING);
-        elements.put(
-                HashedNames.of(member),
-                new BytesWriter(Long.BYTES).i64(bitsOf(score)).toByteArray());
     }
 
     boolean remove(byte[] member) {

@@ -38,11 +38,11 @@ public final class HeapGrowth {
                 null);
     }
 
-    /// If much is really in use, the next collection waits until it has doubled: each takes time for all of it.
+    /// If much is really in use, the next collection waits until it has grown by half: each takes time for all of it.
     private static void collect(MemoryPoolMXBean pool) {
         System.gc();
         MemoryUsage left = pool.getUsage();
-        pool.setUsageThreshold(Math.min(left.getMax(), Math.max(usualBytes(left), 2 * left.getUsed())));
+        pool.setUsageThreshold(Math.min(left.getMax(), Math.max(usualBytes(left), left.getUsed() / 2 * 3)));
     }
 
     /// Pages that were never written to take no memory.
