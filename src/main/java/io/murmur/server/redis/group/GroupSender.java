@@ -157,6 +157,7 @@ public final class GroupSender {
         Span.add(path, Stage.REPLICA_QUEUE, served.leader(), served.queuedNanos());
         Span.add(path, Stage.REPLICA, served.leader(), served.ranNanos());
         Span.add(path, Stage.MAJORITY, served.leader(), served.majorityNanos());
+        path.addAll(served.rounds());
         return path;
     }
 }
