@@ -118,6 +118,12 @@ final class Codes<E extends Enum<E>> {
             case OWNER -> 10;
             case SILENCE -> 11;
             case MAJORITY -> 12;
+            case READ -> 13;
+            case LOCK -> 14;
+            case PREPARE -> 15;
+            case DECIDE -> 16;
+            case COMMIT -> 17;
+            case ACCEPT -> 18;
         };
     }
 
