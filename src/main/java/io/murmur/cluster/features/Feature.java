@@ -25,10 +25,19 @@ public enum Feature {
     SPLIT_STRINGS(5),
 
     /// A leader tells the node of a client how long its command has waited and run.
-    QUEUE_TIME(5);
+    QUEUE_TIME(5),
+
+    /// A spread `raft` namespace can have `commit = two-phase` or `commit = three-phase`.
+    TRANSACTIONS(6),
+
+    /// A namespace can have `protocol = paxos`.
+    PAXOS(6),
+
+    /// Locks with fencing tokens, and fenced commands.
+    LOCKS(6);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 5;
+    static final int OWN_LEVEL = 6;
 
     private final int level;
 

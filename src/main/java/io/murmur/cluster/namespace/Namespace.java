@@ -15,6 +15,7 @@ import io.murmur.machine.Invariant;
 /// @param together with [ReplicationProtocol#RAFT], whether one leader has all keys, so that a command or
 ///     transaction may use any of them. Else they are spread over the cluster, and those of one command must share
 ///     a slot
+/// @param commit how a spread `raft` namespace commits a transaction across groups; off for all others
 public record Namespace(
         String name,
         int writeQuorum,
@@ -24,7 +25,8 @@ public record Namespace(
         ReplicationProtocol protocol,
         ReadRepair repair,
         boolean sloppy,
-        boolean together) {
+        boolean together,
+        CommitProtocol commit) {
 
     /// A namespace in which replicas merge what they hold.
     public Namespace(
@@ -36,7 +38,7 @@ public record Namespace(
             ReplicationProtocol protocol,
             ReadRepair repair,
             boolean sloppy) {
-        this(name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy, false);
+        this(name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy, false, CommitProtocol.OFF);
         Invariant.check(isLeaderless(), "only leaderless replicas merge");
     }
 
@@ -44,16 +46,32 @@ public record Namespace(
     ///
     /// @param majority of the replicas
     public static Namespace raft(String name, int majority, boolean together) {
+        return ordered(name, majority, ReplicationProtocol.RAFT, together, CommitProtocol.OFF);
+    }
+
+    /// A namespace with `protocol = raft` and `together = off`.
+    public static Namespace spread(String name, int majority, CommitProtocol commit) {
+        return ordered(name, majority, ReplicationProtocol.RAFT, false, commit);
+    }
+
+    /// A namespace with `protocol = paxos`.
+    public static Namespace paxos(String name, int majority) {
+        return ordered(name, majority, ReplicationProtocol.PAXOS, false, CommitProtocol.OFF);
+    }
+
+    private static Namespace ordered(
+            String name, int majority, ReplicationProtocol protocol, boolean together, CommitProtocol commit) {
         return new Namespace(
                 name,
                 majority,
                 majority,
                 ConflictRule.SIBLINGS,
                 true,
-                ReplicationProtocol.RAFT,
+                protocol,
                 ReadRepair.BLOCKING,
                 false,
-                together);
+                together,
+                commit);
     }
 
     public NamespaceKind kind() {
@@ -63,6 +81,11 @@ public record Namespace(
     /// Whether the leaderless code serves its keys. That holds for no kind that is added later.
     public boolean isLeaderless() {
         return kind() instanceof NamespaceKind.Leaderless;
+    }
+
+    /// Whether each key is a Paxos register.
+    public boolean isPaxos() {
+        return protocol == ReplicationProtocol.PAXOS;
     }
 
     /// The name with the protocol, for messages.
@@ -82,7 +105,7 @@ public record Namespace(
     public boolean pushes(int replicas) {
         return switch (protocol) {
             // A write may still be under way when its namespace gets a leader. Replicas refuse it then.
-            case ACTIVE, RAFT -> true;
+            case ACTIVE, RAFT, PAXOS -> true;
             case PASSIVE -> replicas > 1;
         };
     }

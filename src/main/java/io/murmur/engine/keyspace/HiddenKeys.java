@@ -11,9 +11,14 @@ public final class HiddenKeys {
     private static final int SCRIPTS = ANSWERS + 1;
     private static final int PAGES = ANSWERS + 2;
     private static final int GARBAGE = ANSWERS + 3;
+    private static final int TOKENS = ANSWERS + 7;
+    private static final int FENCES = ANSWERS + 8;
 
     /// Holds the number of the last page that was made. It is not there before the first one.
     public static final Key LAST_PAGE = page(0);
+
+    /// Holds the last fencing token that was issued, a varint in an [Item#text]. It is not there before the first one.
+    public static final Key LAST_TOKEN = numbered(TOKENS, 0);
 
     private HiddenKeys() {}
 
@@ -29,6 +34,11 @@ public final class HiddenKeys {
     /// The source of a script.
     public static Key script(byte[] name) {
         return Key.in(SCRIPTS, name);
+    }
+
+    /// Holds the highest fencing token that a key has seen, in the format of [#LAST_TOKEN]. It outlives the key.
+    public static Key fence(Key key) {
+        return Key.in(FENCES, key.bytes());
     }
 
     static Key page(long number) {

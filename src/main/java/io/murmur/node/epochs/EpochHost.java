@@ -11,6 +11,7 @@ import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.consensus.steward.EpochAgreement;
@@ -188,9 +189,8 @@ public final class EpochHost implements EpochActor.Host {
                 : "not all members run a version whose cluster can change; upgrade all of them first";
     }
 
-    /// Whether all members can change the protocol of a namespace.
-    boolean changesProtocols() {
-        return features.has(Feature.PROTOCOL_CHANGES);
+    CommonFeatures features() {
+        return features;
     }
 
     boolean isMember() {

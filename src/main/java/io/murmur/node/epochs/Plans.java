@@ -2,6 +2,7 @@ package io.murmur.node.epochs;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.plan.Steps;
@@ -60,7 +61,10 @@ public final class Plans implements PlanService {
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> orderOf(String action, List<String> words) {
         Planning.Kind kind = Planning.Kind.of(action);
         if (kind == Planning.Kind.NAMESPACE && !words.isEmpty()) {
-            requireNoKeys(changesOf(kind, words, host.formed()).getFirst());
+            FormedCluster.Rules planned = Objects.requireNonNull(
+                    changesOf(kind, words, host.formed()).getFirst().rules());
+            ClusterRules.requireSupport(planned, host.features());
+            requireNoKeys(planned);
         }
         return switch (action) {
             case "commit" -> Orders::commit;
@@ -75,12 +79,12 @@ public final class Plans implements PlanService {
         };
     }
 
-    private void requireNoKeys(Planning.Change change) {
+    private void requireNoKeys(FormedCluster.Rules planned) {
         FormedCluster.Rules rules = host.formed().rules();
-        String name = rules.storedDifferentlyBy(Objects.requireNonNull(change.rules()));
+        String name = rules.storedDifferentlyBy(planned);
         if (name == null) {
             return;
-        } else if (rules.has(name) && !host.changesProtocols()) {
+        } else if (rules.has(name) && !host.features().has(Feature.PROTOCOL_CHANGES)) {
             throw new PlanRefused("not all members run a version that can change the protocol of a namespace to or from"
                     + " raft; upgrade all of them first");
         }

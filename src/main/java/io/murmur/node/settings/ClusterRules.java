@@ -6,6 +6,9 @@ import com.typesafe.config.ConfigUtil;
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.namespace.Namespaces;
@@ -64,7 +67,8 @@ public final class ClusterRules {
                     one.protocol(),
                     one.repair(),
                     one.sloppy(),
-                    one.together()));
+                    one.together(),
+                    one.commit()));
         }
         return new Namespaces(both.getFirst(), both.subList(1, both.size()))
                 .withGroupRanges(groupRangesOf(formed.rules()))
@@ -221,11 +225,14 @@ public final class ClusterRules {
             QUORUMS.forEach(key -> after.put(key, protocol.equals(PASSIVE) ? "1" : "majority"));
         }
         after.putAll(given);
+        if (!given.containsKey(NamespaceReader.COMMIT) && !NamespaceReader.mayCommit(protocol, after.get(TOGETHER))) {
+            after.put(NamespaceReader.COMMIT, CommitProtocol.OFF.word());
+        }
         ReplicationProtocol known = ReplicationProtocol.named(protocol);
-        if (before != null && known != null && !hasQuorums(known)) {
+        if (before != null && known != null) {
             given.forEach((key, value) -> {
-                if (!key.equals(PROTOCOL) && !key.equals(TOGETHER) && !value.equals(before.get(key))) {
-                    throw new PlanRefused(key + " has no meaning with protocol = " + protocol + ", only together has");
+                if (!key.equals(PROTOCOL) && !value.equals(before.get(key))) {
+                    requireMeaning(key, known);
                 }
             });
         }
@@ -233,12 +240,35 @@ public final class ClusterRules {
         return rulesOf(values, rules.replicas(), rules);
     }
 
-    /// Whether quorums and the other settings of leaderless replication apply.
-    private static boolean hasQuorums(ReplicationProtocol protocol) {
-        return switch (protocol.kind(true)) {
-            case NamespaceKind.Leaderless _ -> true;
-            case NamespaceKind.Raft _ -> false;
+    /// Refuses a setting that the protocol would ignore. [NamespaceReader] checks `commit`.
+    private static void requireMeaning(String key, ReplicationProtocol protocol) {
+        String ignored = switch (protocol.kind(true)) {
+            case NamespaceKind.Leaderless _ -> null;
+            case NamespaceKind.Raft _ -> key.equals(TOGETHER) ? null : "only together and commit have";
+            case NamespaceKind.Paxos _ -> "which has no settings";
         };
+        if (ignored != null && !key.equals(NamespaceReader.COMMIT)) {
+            throw new PlanRefused(key + " has no meaning with protocol = " + protocol.word() + ", " + ignored);
+        }
+    }
+
+    /// Refuses rules that some member could not read.
+    ///
+    /// @throws PlanRefused when they use a feature that the cluster lacks
+    public static void requireSupport(FormedCluster.Rules rules, CommonFeatures features) {
+        for (Map<String, String> namespace : valuesOf(rules).values()) {
+            String commit = namespace.get(NamespaceReader.COMMIT);
+            if (ReplicationProtocol.PAXOS.word().equals(namespace.get(PROTOCOL)) && !features.has(Feature.PAXOS)) {
+                throw unsupported("protocol = paxos");
+            } else if (!CommitProtocol.OFF.word().equals(commit) && !features.has(Feature.TRANSACTIONS)) {
+                throw unsupported("commit = " + commit);
+            }
+        }
+    }
+
+    private static PlanRefused unsupported(String setting) {
+        return new PlanRefused(
+                "not all members run a version that supports " + setting + "; upgrade all of them first");
     }
 
     private static Map<String, String> pairsIn(List<String> settings, Set<String> keys) {

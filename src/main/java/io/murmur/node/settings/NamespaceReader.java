@@ -2,6 +2,7 @@ package io.murmur.node.settings;
 
 import com.typesafe.config.ConfigUtil;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
+import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
@@ -15,11 +16,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Reads `murmur.namespaces`. Values that a namespace leaves out have been filled in from the default one before.
 final class NamespaceReader {
 
     static final String DEFAULT = "default";
+
+    static final String COMMIT = "commit";
 
     private static final String MAJORITY = "majority";
     private static final int NAMED_MAX = 256;
@@ -28,6 +32,7 @@ final class NamespaceReader {
     private static final Map<String, Boolean> DURABILITIES = durabilities();
     private static final Map<String, ReplicationProtocol> PROTOCOLS = protocols();
     private static final Map<String, ReadRepair> REPAIRS = repairs();
+    private static final Map<String, CommitProtocol> COMMITS = commits();
     static final Map<String, Boolean> SWITCHES = switches();
 
     /// The result.
@@ -78,12 +83,28 @@ final class NamespaceReader {
         boolean synced = one.choice("durability", DURABILITIES);
         ReplicationProtocol protocol = one.choice("protocol", PROTOCOLS);
         boolean together = one.choice("together", SWITCHES);
+        CommitProtocol commit = one.choice(COMMIT, COMMITS);
+        if (commit != CommitProtocol.OFF && !mayCommit(protocol.word(), wordFor(SWITCHES, together))) {
+            all.problems()
+                    .add(one.pathOf(COMMIT) + " is " + commit.word() + ", which needs protocol = raft and together ="
+                            + " off"
+                            + (protocol == ReplicationProtocol.RAFT
+                                    ? "; with together = on, any keys can be in one transaction already"
+                                    : ", but the protocol is " + protocol.word()));
+        }
         return switch (protocol.kind(together)) {
             // What it inherits from the default namespace has no meaning for it.
-            case NamespaceKind.Raft _ -> Namespace.raft(name, majority, together);
+            case NamespaceKind.Raft _ ->
+                together ? Namespace.raft(name, majority, true) : Namespace.spread(name, majority, commit);
+            case NamespaceKind.Paxos _ -> Namespace.paxos(name, majority);
             case NamespaceKind.Leaderless _ ->
                 leaderless(name, one, protocol, writeQuorum, readQuorum, conflict, synced);
         };
+    }
+
+    /// Whether a namespace with these values can have a commit protocol. Others do not inherit one.
+    static boolean mayCommit(@Nullable Object protocol, @Nullable Object together) {
+        return ReplicationProtocol.RAFT.word().equals(protocol) && "off".equals(together);
     }
 
     private Namespace leaderless(
@@ -140,7 +161,10 @@ final class NamespaceReader {
                         ? ""
                         : ",read-repair=" + wordFor(REPAIRS, namespace.repair()))
                 + (namespace.sloppy() ? ",sloppy=on" : "")
-                + (!namespace.isLeaderless() && !namespace.together() ? ",together=off" : "")
+                + (namespace.kind().equals(new NamespaceKind.Raft(false)) ? ",together=off" : "")
+                + (namespace.commit() == CommitProtocol.OFF
+                        ? ""
+                        : ",commit=" + namespace.commit().word())
                 + "}";
     }
 
@@ -163,6 +187,14 @@ final class NamespaceReader {
         Map<String, ReplicationProtocol> words = new LinkedHashMap<>();
         for (ReplicationProtocol protocol : ReplicationProtocol.values()) {
             words.put(protocol.word(), protocol);
+        }
+        return words;
+    }
+
+    private static Map<String, CommitProtocol> commits() {
+        Map<String, CommitProtocol> words = new LinkedHashMap<>();
+        for (CommitProtocol commit : CommitProtocol.values()) {
+            words.put(commit.word(), commit);
         }
         return words;
     }

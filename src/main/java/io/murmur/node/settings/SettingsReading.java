@@ -2,8 +2,10 @@ package io.murmur.node.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValueFactory;
 import io.murmur.access.AccessSettings;
 import io.murmur.cluster.bootstrap.BootstrapLimits;
+import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.operation.CoordinatorSettings;
@@ -23,6 +25,7 @@ import io.murmur.wire.FrameLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -56,7 +59,14 @@ final class SettingsReading {
         Config result = complete;
         for (String name : namespaces.root().keySet()) {
             String key = ConfigUtil.joinPath(name);
-            Config whole = namespaces.getConfig(key).withFallback(fallback);
+            Config own = namespaces.getConfig(key);
+            Config whole = own.withFallback(fallback);
+            Map<String, Object> values = whole.root().unwrapped();
+            if (!own.hasPathOrNull(NamespaceReader.COMMIT)
+                    && !NamespaceReader.mayCommit(values.get("protocol"), values.get("together"))) {
+                whole = whole.withValue(
+                        NamespaceReader.COMMIT, ConfigValueFactory.fromAnyRef(CommitProtocol.OFF.word()));
+            }
             result = result.withValue(NAMESPACES + "." + key, whole.root());
         }
         return result;

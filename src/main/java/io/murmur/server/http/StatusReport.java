@@ -1,5 +1,6 @@
 package io.murmur.server.http;
 
+import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.NodeId;
@@ -103,7 +104,10 @@ final class StatusReport {
                 namespace.writeQuorum(),
                 namespace.readQuorum(),
                 namespace.protocol().name().toLowerCase(Locale.ROOT),
-                namespace.sloppy());
+                namespace.sloppy(),
+                namespace.commit() == CommitProtocol.OFF
+                        ? null
+                        : namespace.commit().word());
     }
 
     private NodeStatus.Member member(NodeView.Member member) {

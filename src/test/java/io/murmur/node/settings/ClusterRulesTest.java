@@ -10,6 +10,9 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.Rules;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.ring.ClusterId;
@@ -186,11 +189,84 @@ final class ClusterRulesTest {
     }
 
     @Test
+    void switchesTheCommitProtocolWithoutTouchingKeysOrGroups() throws BadSettings {
+        Rules spread = with("bank", "protocol=raft", "together=off");
+        Rules committing = ClusterRules.withNamespace(spread, "bank", List.of("commit=three-phase"));
+        assertFalse(spread.settings().contains("commit"));
+        assertFalse(inForce(spread, committing).hasReserved());
+        assertEquals(groupRanges(spread, spread), groupRanges(committing, committing));
+        assertEquals(
+                CommitProtocol.OFF,
+                inForce(spread, committing).of(Key.of("bank:1")).commit());
+        assertEquals(
+                CommitProtocol.THREE_PHASE,
+                inForce(committing, committing).of(Key.of("bank:1")).commit());
+        assertEquals(spread, ClusterRules.withNamespace(committing, "bank", List.of("commit=off")));
+    }
+
+    @Test
+    void keepsACommitProtocolOnlyInSpreadRaftNamespaces() {
+        assertRefused("with together = on", () -> with("orders", "commit=two-phase"));
+        assertRefused("but the protocol is active", () -> with("all", "commit=two-phase"));
+        assertRefused("but the protocol is paxos", () -> with("new", "protocol=paxos", "commit=two-phase"));
+        assertRefused("one of off, two-phase, three-phase", () -> with("orders", "together=off", "commit=on"));
+        Rules committing = with("orders", "together=off", "commit=two-phase");
+        for (String change : List.of("together=on", "protocol=paxos", "protocol=active")) {
+            assertFalse(
+                    ClusterRules.withNamespace(committing, "orders", List.of(change))
+                            .settings()
+                            .contains("commit"),
+                    change);
+        }
+    }
+
+    @Test
+    void inheritsACommitProtocolOnlyWhereItApplies() throws BadSettings {
+        Namespaces read = Configurations.read("""
+            murmur.namespaces {
+              default { protocol = raft, together = off, commit = three-phase }
+              a {}
+              b.together = on
+              c.protocol = paxos
+              d.protocol = active
+              e.commit = off
+            }
+            """).namespaces();
+        assertEquals(
+                List.of("three-phase", "three-phase", "off", "off", "off", "off"),
+                read.all().stream().map(one -> one.commit().word()).toList());
+        BadSettings refused =
+                assertThrows(BadSettings.class, () -> Configurations.read("murmur.namespaces.a.commit = two-phase"));
+        assertTrue(refused.problems().toString().contains("a.commit is two-phase, which needs protocol = raft"));
+    }
+
+    @Test
+    void storesPaxosKeysInGroupsOfTheirOwn() throws BadSettings {
+        Rules paxos = with("orders", "protocol=paxos");
+        assertEquals("orders:1", reserved(paxos));
+        assertEquals(List.of(0, 1, 2, 4), groupRanges(paxos, paxos));
+        assertEquals(Namespace.paxos("orders", 2), inForce(paxos, paxos).of(Key.of("orders:1")));
+        assertRefused("no meaning with protocol = paxos", () -> with("orders", "protocol=paxos", "together=off"));
+    }
+
+    @Test
+    void refusesRulesThatAnOlderMemberCouldNotRead() {
+        CommonFeatures older = feature -> feature.isIn(5);
+        Rules paxos = with("new", "protocol=paxos");
+        Rules committing = with("orders", "together=off", "commit=two-phase");
+        assertRefused("supports protocol = paxos", () -> ClusterRules.requireSupport(paxos, older));
+        assertRefused("supports commit = two-phase", () -> ClusterRules.requireSupport(committing, older));
+        ClusterRules.requireSupport(with("orders", "together=off"), older);
+        ClusterRules.requireSupport(paxos, CommonFeatures.ALL);
+        ClusterRules.requireSupport(committing, CommonFeatures.ALL);
+    }
+
+    @Test
     void refusesWhatAConfigurationFileCouldNotSay() {
         assertRefused("KEY=VALUE", () -> with("all", "write-quorum"));
         assertRefused("its keys are", () -> with("all", "colour=red"));
         assertRefused("write-quorum", () -> with("all", "write-quorum=4"));
-        assertRefused("protocol", () -> with("new", "protocol=paxos"));
+        assertRefused("protocol", () -> with("new", "protocol=chain"));
         for (String name : List.of("", ":", "a b", "a{b", "a:b", "n".repeat(300))) {
             assertThrows(PlanRefused.class, () -> with(name), name);
         }

@@ -30,6 +30,7 @@ public final class SettingsText {
 
     private static SortedMap<String, String> leftOut() {
         SortedMap<String, String> values = new TreeMap<>();
+        values.put("commit", "off");
         values.put("protocol", "active");
         values.put("read-repair", "blocking");
         values.put("sloppy", "off");
@@ -60,8 +61,8 @@ public final class SettingsText {
                 .toList();
     }
 
-    /// The first namespace that `after` adds, or whose keys it stores in another way than `before`: with or without a
-    /// leader, together or spread. Null if there is none.
+    /// The first namespace that `after` adds, or whose keys it stores in another way than `before`: with another
+    /// [kind][ReplicationProtocol#kind]. Null if there is none.
     static @Nullable String firstStoredDifferently(String before, String after) {
         var old = parse(before);
         var next = parse(after);

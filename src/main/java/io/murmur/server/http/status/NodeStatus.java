@@ -98,8 +98,17 @@ public record NodeStatus(
     ///
     /// @param writeOwners W, the write quorum
     /// @param readOwners R, the read quorum
-    /// @param protocol active (synchronous) or passive (asynchronous)
-    public record Namespace(String name, int writeOwners, int readOwners, String protocol, boolean sloppy) {}
+    /// @param protocol active (synchronous), passive (asynchronous), raft or paxos
+    /// @param commit two-phase or three-phase; null if the namespace has no transactions across Raft groups
+    public record Namespace(
+            String name,
+            int writeOwners,
+            int readOwners,
+            String protocol,
+            boolean sloppy,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String commit) {}
 
     /// A node as the one that was asked sees it.
     ///
