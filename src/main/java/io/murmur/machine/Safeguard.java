@@ -272,6 +272,15 @@ public enum Safeguard {
     /// gone from it: keys that are written meanwhile pass as equal. Keeps: deletes stay deleted.
     AGREE_WHEN_WEEDED,
 
+    /// A fencing token exceeds the last one of its group, whatever the clock says. Keeps: no token is issued twice.
+    TOKEN_EXCEEDS_LAST,
+
+    /// A fencing token is at least the time in microseconds. Keeps: tokens grow after the counter was lost.
+    TOKEN_FOLLOWS_TIME,
+
+    /// A key refuses a fenced command whose token is below one that it has seen. Keeps: no stale write is accepted.
+    REFUSE_STALE_TOKEN,
+
     /// A replica creates no event for a key whose namespace is being added, changes its protocol, or has a leader. A
     /// late write would be hidden by the change. Keeps: acknowledged writes stay.
     REFUSE_RESERVED_KEYS,

@@ -388,6 +388,11 @@ final class ClusterTracker implements ClusterView {
     }
 
     @Override
+    public boolean hasLocks() {
+        return cluster.order().features().has(Feature.LOCKS);
+    }
+
+    @Override
     public boolean hasDatabases() {
         return cluster.order().features().has(Feature.DATABASES);
     }

@@ -8,8 +8,10 @@ import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.engine.keyspace.WorkLimits;
+import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
@@ -40,7 +42,11 @@ public record RaftContext(
         implements ShardContext {
     @Override
     public Engine.Extension extension() {
-        return new ScriptCommands(table, limits);
+        ScriptCommands scripts = new ScriptCommands(table, limits);
+        return (commands, engine) -> {
+            scripts.addTo(commands, engine);
+            new LockCommands(table, Safeguards.ALL).addTo(commands, engine);
+        };
     }
 
     @Override
@@ -106,6 +112,11 @@ public record RaftContext(
             @Override
             public boolean reportsQueueTime() {
                 return features.has(Feature.QUEUE_TIME);
+            }
+
+            @Override
+            public boolean hasLocks() {
+                return features.has(Feature.LOCKS);
             }
 
             @Override

@@ -7,6 +7,7 @@ import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.engine.lock.LockCommands;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Replies;
@@ -85,8 +86,11 @@ final class ScriptClient {
         if (!facts.isServed()) {
             return facts.refusal();
         }
-        // KV.ONCE would run another command past these checks.
-        if (facts.group().equals("scripting") || facts.name().equals("KV.ONCE") || !engine.knows(request.at(0))) {
+        // KV.ONCE and KV.FENCE would run another command past these checks.
+        if (facts.group().equals("scripting")
+                || facts.name().equals("KV.ONCE")
+                || facts.name().equals(LockCommands.FENCE)
+                || !engine.knows(request.at(0))) {
             return Reply.error("This Redis command is not allowed from script");
         }
         Reply refusal = refusal(facts, request);

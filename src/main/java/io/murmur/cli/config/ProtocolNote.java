@@ -11,7 +11,8 @@ final class ProtocolNote {
 
     private static final String KEY = "murmur.namespaces.default.protocol";
     private static final String NEEDS_RAFT =
-            " Lists, streams, scripts, transactions and conditional writes such as SET NX need protocol = raft.";
+            " Lists, streams, scripts, transactions and conditional writes such as SET NX need protocol = raft."
+                    + " Except for transactions, they also work with protocol = paxos.";
 
     private ProtocolNote() {}
 

@@ -67,6 +67,11 @@ public interface Surroundings {
         return false;
     }
 
+    /// Whether all nodes know locks and fences.
+    default boolean hasLocks() {
+        return true;
+    }
+
     /// How many subscribers a message would reach.
     default long receivers(byte[] channel, boolean isSharded) {
         return 0;

@@ -15,6 +15,7 @@ import io.murmur.server.redis.data.DataCommands;
 import io.murmur.server.redis.data.DataSupplies;
 import io.murmur.server.redis.data.ExpiryOptions;
 import io.murmur.server.redis.data.OperationIds;
+import io.murmur.server.redis.group.FencedCommands;
 import io.murmur.server.redis.group.GroupRouter;
 import io.murmur.server.redis.group.GroupSender;
 import io.murmur.server.redis.group.GroupTransactions;
@@ -96,6 +97,7 @@ final class ServerCommands {
             transactions = new GroupTransactions(sender);
             registry.route(new GroupRouter(sender, transactions, keys.arguments(), cluster));
         }
+        new FencedCommands(registry, table, raft == null ? () -> null : raft.plan()::get, keys.arguments()).register();
         new TransactionCommands(transactions).writeInto(registry);
         return registry.complete((facts, call) -> NamespaceErrors.needsLeader(facts, call, keys));
     }

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.cluster;
 
 import java.util.function.Consumer;
+
 /// Gives access to the cluster as this node knows it. Implemented by the node. Thread-safe, and cheap enough for every
 /// command.
 
@@ -17,6 +18,9 @@ public interface ClusterView {
 
     /// Whether clients can choose among numbered databases. Once true, it stays true.
     boolean hasDatabases();
+
+    /// Whether all members know locks and fences. Once true, it stays true.
+    boolean hasLocks();
 
     /// The time that decides whether values have expired, in milliseconds since 1970.
     long wallMillis();

@@ -36,6 +36,11 @@ public final class ShownClusterCache {
         return mode == ServerMode.STANDALONE && view.hasDatabases() ? Key.DATABASES : 1;
     }
 
+    /// See [ClusterView#hasLocks].
+    public boolean hasLocks() {
+        return view.hasLocks();
+    }
+
     /// The current assignment.
     @SuppressWarnings("ReferenceEquality") // The view promises the same object while nothing changes.
     public ShownCluster current() {

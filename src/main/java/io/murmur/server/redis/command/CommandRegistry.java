@@ -240,7 +240,7 @@ public final class CommandRegistry {
     }
 
     /// The error for a command that the user may not carry out; null if it may.
-    private @Nullable Reply refusal(Session session, User user, CommandFacts command, Request request) {
+    public @Nullable Reply refusal(Session session, User user, CommandFacts command, Request request) {
         if (!session.hasLoggedIn()) {
             accessLog.refused(Audit.Reason.LOGIN, session, user.name(), command.shownName());
             return NOT_LOGGED_IN;
@@ -259,12 +259,15 @@ public final class CommandRegistry {
     }
 
     private Entry entryOf(Request request) {
-        // These two are limited by the command that they run.
-        if (request.size() > argumentsMax && !request.is(0, "KV.ONCE") && !request.is(0, "KV.DELAYS")) {
+        // These are limited by the command that they run.
+        if (request.size() > argumentsMax
+                && !request.is(0, "KV.ONCE")
+                && !request.is(0, "KV.FENCE")
+                && !request.is(0, "KV.DELAYS")) {
             return refusal(
                     UNKNOWN,
                     Reply.error("a request of " + request.size() + " arguments is too large, at most " + argumentsMax
-                            + " are allowed outside namespaces with protocol = raft: send it in parts"));
+                            + " are allowed outside namespaces with protocol = raft or paxos: send it in parts"));
         }
         Served known = served.get(request.at(0));
         if (known != null && !(known.isContainer() && request.size() > 1)) {

@@ -44,7 +44,8 @@ final class PendingCommand implements Call {
     /// Estimated memory of a command and its operation, without request and reply.
     private static final int WEIGHT = 500;
 
-    private static final List<String> RUNNING_OTHERS = List.of("EXEC", "EVAL", "EVALSHA", "KV.ONCE", "KV.DELAYS");
+    private static final List<String> RUNNING_OTHERS =
+            List.of("EXEC", "EVAL", "EVALSHA", "KV.ONCE", "KV.FENCE", "KV.DELAYS");
 
     private final Connection connection;
     private final Request request;

@@ -6,6 +6,7 @@ import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupRequest;
 import io.murmur.engine.Engine;
+import io.murmur.engine.lock.LockCommands;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
@@ -38,11 +39,11 @@ public final class GroupRouter implements CommandRoute {
 
     private static final Reply NOT_ONCE = new Reply.Failure(
             "NOTSUPPORTED",
-            "KV.ONCE is for single commands on keys of namespaces with protocol = raft; not executed. Elsewhere KV.SET"
-                    + " and KV.DEL take an ID.");
+            "KV.ONCE is for single commands on keys of namespaces with protocol = raft or paxos; not executed."
+                    + " Elsewhere KV.SET and KV.DEL take an ID.");
 
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
-    private static final int ONCE_COMMAND_AT = 2;
+    static final int ONCE_COMMAND_AT = 2;
     private static final String WATCH = "WATCH";
 
     private final GroupSender sender;
@@ -74,6 +75,9 @@ public final class GroupRouter implements CommandRoute {
                         .anyMatch(at -> plan.isReserved(arguments.key(request, at, 0)))) {
             return refusal(facts, NamespaceErrors.reserved(plan.reserved()));
         }
+        if (!cluster.hasLocks() && LockCommands.NAMES.contains(facts.name())) {
+            return refusal(facts, LockCommands.NOT_YET);
+        }
         if (session.transaction() != null || facts.name().equals(WATCH)) {
             noteLeaderless(facts, request, session, plan);
         }
@@ -84,7 +88,7 @@ public final class GroupRouter implements CommandRoute {
     private void noteLeaderless(CommandFacts facts, Request request, Session session, GroupPlan plan) {
         placesOfKeys(facts, request).stream()
                 .map(at -> plan.namespaceOf(arguments.key(request, at, 0)))
-                .filter(namespace -> namespace.isLeaderless())
+                .filter(namespace -> namespace.isLeaderless() || namespace.isPaxos())
                 .findFirst()
                 .ifPresent(namespace -> session.noteLeaderless(namespace.sentenceForErrors()));
     }
@@ -105,6 +109,14 @@ public final class GroupRouter implements CommandRoute {
         placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
         if (keys.isEmpty()) {
             return isKnown ? withoutKeys(facts, request, session) : null;
+        }
+        if (facts.name().equals(WATCH)
+                && open == null
+                && plan.namespaceOf(keys.getFirst()).isPaxos()) {
+            // As for leaderless keys, EXEC fails and names the namespace.
+            return null;
+        } else if (PaxosCommands.takes(plan, keys, session)) {
+            return PaxosCommands.entryOf(facts, keys, session, plan, sender);
         }
         GroupId group = plan.groupOf(keys.getFirst());
         for (int i = keys.size() - 1; i > 0; i--) {
@@ -150,14 +162,16 @@ public final class GroupRouter implements CommandRoute {
     }
 
     private CommandRegistry.@Nullable Entry withoutKeys(CommandFacts facts, Request request, Session session) {
-        if (session.transaction() != null) {
-            return queued(facts, null);
+        GroupId group = sender.plan().groupWithoutKeys();
+        if (group == null && facts.group().equals("scripting") && facts.keys().hasAny()) {
+            return refusal(facts, NamespaceErrors.scriptWithoutKeys());
+        } else if (session.transaction() != null) {
+            return group == null ? null : queued(facts, null);
         } else if (facts.state() != CommandState.RAFT) {
             return null;
         } else if (facts.isSubcommand()) {
             return new CommandRegistry.Entry(facts, facts.shownName(), this::sendToAll, true, false);
         }
-        GroupId group = sender.plan().groupWithoutKeys();
         return facts.keys().hasAny() && group != null ? plain(facts, request, group) : null;
     }
 
@@ -210,7 +224,7 @@ public final class GroupRouter implements CommandRoute {
         return namesDatabase ? NamespaceErrors.otherDatabase(namespace) : null;
     }
 
-    private static CommandRegistry.Entry refusal(CommandFacts facts, Reply reply) {
+    static CommandRegistry.Entry refusal(CommandFacts facts, Reply reply) {
         return entry(facts, call -> call.answer(call.session().refuse(reply)));
     }
 
@@ -232,7 +246,7 @@ public final class GroupRouter implements CommandRoute {
             sender.send(
                     call,
                     group,
-                    isRead,
+                    isRead && !FencedCommands.isFenced(call.sent()),
                     mayBlock && !(call instanceof InnerCall) ? sent.blocking() : sent,
                     call::answer);
         };
@@ -245,7 +259,7 @@ public final class GroupRouter implements CommandRoute {
     }
 
     /// Marks what is handled here.
-    private record Routed(CommandHandler handler) implements CommandHandler {
+    record Routed(CommandHandler handler) implements CommandHandler {
 
         @Override
         public void handle(Call call) {

@@ -94,7 +94,7 @@ public final class GroupSender {
     void send(Call call, GroupId group, boolean isRead, GroupRequest sent, Consumer<Reply> then) {
         Session session = call.session();
         long read = System.nanoTime();
-        session.order().submit(group, isRead, () -> {
+        session.order().submit(group, isRead, !plan().namespaceOf(group).isPaxos(), () -> {
             long began = System.nanoTime();
             meter.begun();
             AtomicBoolean hasLeft = new AtomicBoolean();

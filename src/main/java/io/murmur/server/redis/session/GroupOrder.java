@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /// Keeps the order in which the commands of a connection take effect, though their groups have several leaders.
 /// For the event loop of the connection.
 ///
-/// A group keeps the order of what it is sent. So a command for another one waits until those before it are
-/// answered, unless all of them only read.
+/// A Raft group keeps the order of what it is sent. So a command for another one waits until those before it are
+/// answered, unless all of them only read. A Paxos group keeps no order, so only reads overlap there.
 public final class GroupOrder {
 
-    private record Waiting(GroupId group, boolean isRead, Runnable start) {}
+    private record Waiting(GroupId group, boolean isRead, boolean keepsOrder, Runnable start) {}
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     /// How many commands are sent and not answered.
@@ -23,9 +23,11 @@ public final class GroupOrder {
 
     /// Runs `start` when it is the turn of the command, perhaps at once. [#ended] says that the command is
     /// answered.
-    public void submit(GroupId wanted, boolean isRead, Runnable start) {
+    ///
+    /// @param keepsOrder whether the group executes commands in the order in which they are sent
+    public void submit(GroupId wanted, boolean isRead, boolean keepsOrder, Runnable start) {
         hasWritten |= !isRead;
-        Waiting one = new Waiting(wanted, isRead, start);
+        Waiting one = new Waiting(wanted, isRead, keepsOrder, start);
         if (waiting.isEmpty() && mayStart(one)) {
             start(one);
         } else {
@@ -34,7 +36,7 @@ public final class GroupOrder {
     }
 
     private boolean mayStart(Waiting one) {
-        return open == 0 || one.group().equals(group) || (areReads && one.isRead());
+        return open == 0 || (one.keepsOrder() && one.group().equals(group)) || (areReads && one.isRead());
     }
 
     private void start(Waiting one) {

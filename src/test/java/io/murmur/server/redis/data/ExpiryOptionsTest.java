@@ -33,6 +33,11 @@ class ExpiryOptionsTest {
         }
 
         @Override
+        public boolean hasLocks() {
+            return true;
+        }
+
+        @Override
         public boolean hasDatabases() {
             throw new AssertionError("only the time is asked for");
         }

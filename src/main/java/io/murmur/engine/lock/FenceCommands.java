@@ -1,0 +1,74 @@
+package io.murmur.engine.lock;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.CommandError;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Invocation;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+
+/// `KV.FENCE` and `KV.UNFENCE`. The fence of a key is the highest token with which a command has used it. It outlives
+/// the key, or a stale writer could create a deleted key again.
+record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
+
+    private static final int SHOWN_BYTES = 64;
+
+    /// `KV.FENCE token command [argument...]`. A read raises the fence too, so that an earlier holder of the lock
+    /// cannot change what the new holder has read.
+    Reply fence(Invocation call) {
+        long token = Tokens.at(call, 1);
+        Request fenced = call.request().from(LockCommands.FENCED_COMMAND_AT);
+        Workspace keys = call.keys();
+        List<Key> lower = new ArrayList<>();
+        for (int at : placesOfKeys(fenced)) {
+            Key fence = HiddenKeys.fence(call.key(call.database(), fenced.at(at)));
+            long seen = Tokens.read(keys, fence);
+            if (seen > token && safeguards.has(Safeguard.REFUSE_STALE_TOKEN)) {
+                throw new CommandError(
+                        "FENCED",
+                        "the key '" + fenced.text(at, SHOWN_BYTES) + "' has seen the token " + seen
+                                + ", which is higher than " + token + "; not executed");
+            } else if (seen < token) {
+                lower.add(fence);
+            }
+        }
+        long changedBefore = keys.changedBytes();
+        Reply reply = engine.run(fenced, keys, call.client());
+        // A script may fail after it has written.
+        if (!(reply instanceof Reply.Failure) || keys.changedBytes() != changedBefore) {
+            lower.forEach(fence -> Tokens.write(keys, fence, token));
+        }
+        return reply;
+    }
+
+    private List<Integer> placesOfKeys(Request fenced) {
+        CommandFacts facts = table.find(fenced.at(0));
+        if (facts != null && table.isContainer(facts)) {
+            facts = table.findSubcommand(fenced);
+        }
+        List<Integer> places = facts == null || !facts.accepts(fenced.size()) || !engine.knows(fenced.at(0))
+                ? List.of()
+                : facts.keys().in(fenced);
+        if (places.isEmpty()) {
+            throw new MalformedBytes("KV.FENCE needs a valid command with keys");
+        }
+        return places;
+    }
+
+    /// `KV.UNFENCE key`: returns the token of the fence that it has removed, or 0.
+    static Reply unfence(Invocation call) {
+        Key fence = HiddenKeys.fence(call.key(1));
+        long seen = Tokens.read(call.keys(), fence);
+        call.keys().delete(fence);
+        return Reply.number(seen);
+    }
+}

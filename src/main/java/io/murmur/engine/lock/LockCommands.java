@@ -1,0 +1,99 @@
+package io.murmur.engine.lock;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Expiry;
+import io.murmur.engine.keyspace.Invocation;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// `KV.LOCK`, `KV.RENEW` and `KV.UNLOCK`, and the registration of [FenceCommands]. The value of a lock is its token in
+/// decimal digits, a colon and its owner. Any other string counts as a lock that another client holds.
+///
+/// @param table tells where the keys of a fenced command are
+public record LockCommands(CommandTable table, Safeguards safeguards) implements Engine.Extension {
+
+    public static final String FENCE = "KV.FENCE";
+
+    /// The position of the command that [#FENCE] wraps.
+    public static final int FENCED_COMMAND_AT = 2;
+
+    public static final List<String> NAMES = List.of("KV.LOCK", "KV.RENEW", "KV.UNLOCK", FENCE, "KV.UNFENCE");
+
+    public static final Reply NOT_YET = new Reply.Failure(
+            "NOTSUPPORTED",
+            "not all members of the cluster run a version with locks and fencing tokens; upgrade all of them first");
+
+    private static final Reply ONE = Reply.number(1);
+    private static final Pattern LOCK = Pattern.compile("([1-9][0-9]{0,15}):(.+)", Pattern.DOTALL);
+
+    @Override
+    public void addTo(NameTable<Command> commands, Engine engine) {
+        FenceCommands fences = new FenceCommands(table, engine, safeguards);
+        List<Command> all =
+                List.of(this::lock, LockCommands::renew, LockCommands::unlock, fences::fence, FenceCommands::unfence);
+        for (int i = 0; i < NAMES.size(); i++) {
+            Command command = all.get(i);
+            commands.put(NAMES.get(i), call -> call.keys().surroundings().hasLocks() ? command.run(call) : NOT_YET);
+        }
+    }
+
+    /// `KV.LOCK key owner milliseconds`. The owner of the lock gets its token again, so that a retry is safe.
+    private Reply lock(Invocation call) {
+        Key key = call.key(1);
+        String owner = new String(call.request().at(2), StandardCharsets.ISO_8859_1);
+        long end = Expiry.PX.endOfValueAt(call, 3);
+        if (owner.isEmpty()) {
+            throw new MalformedBytes("the owner of a lock must not be empty");
+        }
+        Matcher held = lockAt(call, key);
+        if (held == null) {
+            long token = Tokens.issue(call.keys(), safeguards);
+            call.set(key, (token + ":" + owner).getBytes(StandardCharsets.ISO_8859_1), end);
+            return Reply.number(token);
+        } else if (!held.matches() || !held.group(2).equals(owner)) {
+            return Replies.NULL;
+        }
+        call.setEnd(key, end);
+        return Reply.number(Long.parseLong(held.group(1)));
+    }
+
+    /// `KV.RENEW key token milliseconds`.
+    private static Reply renew(Invocation call) {
+        long end = Expiry.PX.endOfValueAt(call, 3);
+        if (!isHeld(call)) {
+            return Replies.ZERO;
+        }
+        call.setEnd(call.key(1), end);
+        return ONE;
+    }
+
+    /// `KV.UNLOCK key token`.
+    private static Reply unlock(Invocation call) {
+        return isHeld(call) && call.delete(call.key(1)) ? ONE : Replies.ZERO;
+    }
+
+    /// Whether the lock of the first argument has the token of the second.
+    private static boolean isHeld(Invocation call) {
+        long token = Tokens.at(call, 2);
+        Matcher held = lockAt(call, call.key(1));
+        return held != null && held.matches() && Long.parseLong(held.group(1)) == token;
+    }
+
+    /// Null if the key does not exist.
+    private static @Nullable Matcher lockAt(Invocation call, Key key) {
+        Value value = call.text(key);
+        return value == null ? null : LOCK.matcher(new String(value.bytes(), StandardCharsets.ISO_8859_1));
+    }
+}

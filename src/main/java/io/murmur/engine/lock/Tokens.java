@@ -1,0 +1,60 @@
+package io.murmur.engine.lock;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Invocation;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+
+/// Issues fencing tokens, and stores them in hidden rows.
+final class Tokens {
+
+    /// Lua, JavaScript and JSON parsers represent every token exactly.
+    private static final long MAX = (1L << 53) - 1;
+
+    private static final long PER_MILLI = 1_000;
+
+    /// A clock that is centuries ahead leaves room for a trillion more tokens.
+    private static final long MILLIS_MAX = (MAX - (1L << 40)) / PER_MILLI;
+
+    private static final String NO_TOKEN = "a fencing token is an integer from 1 to " + MAX;
+
+    private Tokens() {}
+
+    /// A new token. The counter makes it exceed all earlier ones, whatever the clocks say. The time matters only when
+    /// the counter was lost.
+    static long issue(Workspace keys, Safeguards safeguards) {
+        long last = safeguards.has(Safeguard.TOKEN_EXCEEDS_LAST) ? read(keys, HiddenKeys.LAST_TOKEN) : 0;
+        long millis = safeguards.has(Safeguard.TOKEN_FOLLOWS_TIME) ? Math.min(keys.wallMillis(), MILLIS_MAX) : 0;
+        if (last >= MAX) {
+            throw new MalformedBytes("all fencing tokens are used up");
+        }
+        long token = Math.max(last + 1, millis * PER_MILLI);
+        write(keys, HiddenKeys.LAST_TOKEN, token);
+        return token;
+    }
+
+    /// The token at argument `index`.
+    static long at(Invocation call, int index) {
+        long token = call.atLeast(1, index, NO_TOKEN);
+        if (token > MAX) {
+            throw new MalformedBytes(NO_TOKEN);
+        }
+        return token;
+    }
+
+    /// The token in a hidden row; 0 if there is none.
+    static long read(Workspace keys, Key row) {
+        Item item = keys.find(row);
+        return item == null ? 0 : new BytesReader(item.content().value().bytes()).varint();
+    }
+
+    static void write(Workspace keys, Key row, long token) {
+        keys.put(row, Item.text(new BytesWriter(Long.BYTES).varint(token).toByteArray()));
+    }
+}

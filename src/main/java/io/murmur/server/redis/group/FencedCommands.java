@@ -1,0 +1,117 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.access.rules.User;
+import io.murmur.engine.lock.LockCommands;
+import io.murmur.machine.Key;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.KeyPositions;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.InnerCall;
+import io.murmur.server.redis.data.Arguments;
+import io.murmur.server.redis.session.Session;
+import io.murmur.shard.GroupPlan;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The server's part of `KV.FENCE`. It routes the wrapped command like any other, and its group gets the whole
+/// request.
+public final class FencedCommands {
+
+    private static final Reply NOT_FENCED = new Reply.Failure(
+            "NOTSUPPORTED",
+            "KV.FENCE wraps one command on keys of a namespace with protocol = raft or paxos, outside of a transaction;"
+                    + " not executed. Use a script for several commands, and put KV.ONCE before KV.FENCE.");
+    private static final Reply APART = new Reply.Failure(
+            "CROSSSLOT", "the keys of a fenced command must share a slot, unless their namespace has together = on");
+
+    private final CommandRegistry registry;
+    private final Supplier<@Nullable GroupPlan> plans;
+    private final Arguments arguments;
+
+    /// `KV.FENCE` as a command that writes each of its arguments as a key.
+    private final CommandFacts raising;
+
+    /// @param plans gives null if the server has no groups
+    public FencedCommands(
+            CommandRegistry registry, CommandTable table, Supplier<@Nullable GroupPlan> plans, Arguments arguments) {
+        this.registry = registry;
+        this.plans = plans;
+        this.arguments = arguments;
+        CommandFacts fence = Objects.requireNonNull(table.find(LockCommands.FENCE));
+        this.raising = new CommandFacts(
+                fence.name(),
+                fence.arity(),
+                fence.flags(),
+                fence.categories(),
+                new KeyPositions(1, -1, 1, KeyPositions.Further.NONE, 0, List.of(KeyPositions.Use.WRITE)),
+                fence.group(),
+                fence.state(),
+                fence.summary(),
+                fence.meaning());
+    }
+
+    /// Registers the command.
+    public void register() {
+        registry.serveInTransaction(LockCommands.FENCE, new GroupRouter.Routed(this::fence));
+    }
+
+    /// Whether a request is fenced, perhaps within `KV.ONCE`. It then writes, whatever the wrapped command does.
+    static boolean isFenced(Request sent) {
+        return sent.is(sent.is(0, GroupRouter.ONCE) ? GroupRouter.ONCE_COMMAND_AT : 0, LockCommands.FENCE);
+    }
+
+    private void fence(Call call) {
+        Session session = call.session();
+        GroupPlan plan = plans.get();
+        if (session.transaction() != null || plan == null) {
+            call.answer(session.refuse(NOT_FENCED));
+            return;
+        }
+        Request fenced = call.request().from(LockCommands.FENCED_COMMAND_AT);
+        CommandRegistry.Entry entry = registry.entryOf(fenced, session);
+        CommandFacts facts = entry.facts();
+        // An entry without facts answers with an error of its own.
+        Reply fault =
+                facts == null ? null : faultOf(entry, GroupRouter.placesOfKeys(facts, fenced), fenced, session, plan);
+        if (fault == null) {
+            entry.handler().handle(new InnerCall(call, fenced, call.sent(), (reply, _) -> reply));
+        } else {
+            call.answer(fault);
+        }
+    }
+
+    private @Nullable Reply faultOf(
+            CommandRegistry.Entry entry, List<Integer> places, Request fenced, Session session, GroupPlan plan) {
+        if (places.isEmpty()) {
+            return NOT_FENCED;
+        }
+        List<Key> keys = places.stream()
+                .map(at -> arguments.key(fenced, at, session.database()))
+                .toList();
+        Key first = keys.getFirst();
+        if (!plan.namespaceOf(first).together() && keys.stream().anyMatch(key -> key.slot() != first.slot())) {
+            return plan.namespaceOf(first).isLeaderless() ? NOT_FENCED : APART;
+        } else if (!(entry.handler() instanceof GroupRouter.Routed)) {
+            return NOT_FENCED;
+        }
+        // Raising a fence locks out writers, so a user who may only read a key must not do it.
+        User user = session.checked();
+        return user == null
+                ? null
+                : registry.refusal(
+                        session,
+                        user,
+                        raising,
+                        Request.ofBytes(IntStream.concat(
+                                        IntStream.of(0), places.stream().mapToInt(at -> at))
+                                .mapToObj(fenced::at)
+                                .toArray(byte[][]::new)));
+    }
+}
