@@ -1,5 +1,7 @@
 package io.murmur.engine;
 
+import io.murmur.resp.Reply;
+
 /// A command has failed in a way that nobody foresaw. It may have changed a part of what it should; nothing of that
 /// may be kept.
 public final class CommandDefect extends RuntimeException {
@@ -8,5 +10,9 @@ public final class CommandDefect extends RuntimeException {
 
     CommandDefect(String command, RuntimeException cause) {
         super("could not carry out a " + command + ": " + cause, cause);
+    }
+
+    public Reply reply() {
+        return Reply.error("internal error, nothing was done: " + getMessage());
     }
 }

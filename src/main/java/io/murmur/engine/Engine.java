@@ -18,8 +18,11 @@ import io.murmur.engine.stream.StreamCommands;
 import io.murmur.engine.text.HyperLogLogCommands;
 import io.murmur.engine.text.TextCommands;
 import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NoSuchElementException;
 
 /// Finds and runs commands. Thread-safe if its extension is.
@@ -94,5 +97,28 @@ public final class Engine {
         } finally {
             keys.lookups().end();
         }
+    }
+
+    /// Like [#run] for a command of another node, whose version may be later.
+    public Reply runKnown(Request command, Workspace keys, Client client) {
+        if (!knows(command.at(0))) {
+            throw new Aborted("NOTSUPPORTED", "the leader does not know " + command.text(0) + "; nothing was done");
+        }
+        return run(command, keys, client);
+    }
+
+    /// Runs the commands of a transaction, and lists their replies.
+    public Reply runAll(List<Request> commands, Workspace keys, Client first) {
+        List<Reply> results = new ArrayList<>(commands.size());
+        long bytes = 0;
+        Client client = first;
+        for (Request command : commands) {
+            keys.checkTime();
+            results.add(runKnown(command, keys, client));
+            client = client.after(command, results.getLast());
+            bytes += Replies.weightOf(results.getLast());
+            keys.requireRoom(bytes);
+        }
+        return new Reply.Listing(results);
     }
 }

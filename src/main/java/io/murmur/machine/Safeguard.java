@@ -296,5 +296,39 @@ public enum Safeguard {
     END_BATCH_BEFORE_EPOCH,
 
     /// A replica that has asked for a further page of rows takes none once its log has gone on: it may be older.
-    REFUSE_PAGE_BEHIND_LOG
+    REFUSE_PAGE_BEHIND_LOG,
+
+    /// A command that changes a locked key waits, even if it has not read the key. Keeps: serializability.
+    WRITE_WAITS_FOR_LOCK,
+
+    /// A command that reads a prepared key waits, since the writer may have its reply already. Keeps: real-time order.
+    READ_WAITS_FOR_PREPARED,
+
+    /// A listing waits for the prepared transactions that add or remove keys. Keeps: real-time order.
+    LIST_WAITS_FOR_PREPARED,
+
+    /// A transaction also locks the keys that it only reads. Keeps: serializability.
+    LOCK_READ_KEYS,
+
+    /// A transaction that reads without locks checks that no key has changed since it began. Keeps: serializability.
+    VALIDATE_READS,
+
+    /// A participant that says that it has not prepared a transaction never prepares it later. Keeps: atomicity.
+    REFUSE_LATE_PREPARE,
+
+    /// A node finishes the transaction of another one only as its home group has decided. Without this rule it goes by
+    /// its timeout, as in Skeen's three-phase commit. Keeps: atomicity.
+    DECIDE_AT_HOME,
+
+    /// The home group keeps a decision until all participants have applied it. Keeps: atomicity.
+    KEEP_DECISION,
+
+    /// The coordinator of a two-phase commit replies only when the decision is on its disk. Keeps: durability.
+    DECISION_IS_SYNCED,
+
+    /// A coordinator presumes an abort only if it has lost no data since it began the transaction. Keeps: durability.
+    PRESUME_ABORT_IN_OWN_LINEAGE,
+
+    /// A transaction takes its page numbers when it prepares, not when it commits. Keeps: collections stay intact.
+    TAKE_PAGE_NUMBERS_AT_PREPARE
 }

@@ -120,6 +120,11 @@ public record RaftContext(
             }
 
             @Override
+            public boolean mayShareTransactions() {
+                return !plan.get().isTogether(group);
+            }
+
+            @Override
             public long receivers(byte[] channel, boolean isSharded) {
                 return broker.receivers(channel, isSharded);
             }

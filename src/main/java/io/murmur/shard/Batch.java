@@ -76,8 +76,13 @@ final class Batch {
     }
 
     void write(GroupHost host, int kind, Consumer<BytesWriter> written) {
-        LogRecords.write(host.id(), kind, written, record);
+        write(host.id(), kind, written);
         writing.add(host);
+    }
+
+    /// Adds a record that belongs to no replica.
+    void write(GroupId owner, int kind, Consumer<BytesWriter> written) {
+        LogRecords.write(owner, kind, written, record);
     }
 
     boolean hasRecord() {

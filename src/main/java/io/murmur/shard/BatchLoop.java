@@ -142,8 +142,10 @@ final class BatchLoop {
     private void deliverArrived() {
         while (batch.isShort()) {
             Arrivals.Addressed one = batch.arrived.poll(!isLate);
-            if (one == null) {
+            if (one == null && !groups.transactions.proceed()) {
                 return;
+            } else if (one == null) {
+                continue;
             }
             batch.grew(one.bytes());
             if (one.message() instanceof GroupMessage.Page) {
@@ -163,10 +165,13 @@ final class BatchLoop {
     /// The replicas of this node are paused or stopped. Other nodes serve its clients.
     private void runWithoutReplicas() {
         for (Arrivals.Addressed one = batch.arrived.poll(true); one != null; one = batch.arrived.poll(true)) {
-            if (one.message() instanceof GroupMessage.ToCaller || one.message() instanceof GroupMessage.ToAuditor) {
+            if (one.message() instanceof GroupMessage.ToCaller
+                    || one.message() instanceof GroupMessage.ToAuditor
+                    || one.message() instanceof GroupMessage.InDoubt) {
                 groups.deliver(one);
             }
         }
+        groups.transactions.proceed();
         batch.sendAll();
         groups.tickLater();
     }

@@ -20,7 +20,8 @@ final class CalledGroup implements CallerStep, Ticking {
     private final GroupCaller caller;
     private final ShardView view;
     private final Batch batch;
-    private final ShardSupplies supplies;
+    private final ShardClients clients;
+    private final ShardContext context;
     private List<NodeId> voters;
 
     CalledGroup(
@@ -29,13 +30,15 @@ final class CalledGroup implements CallerStep, Ticking {
             GroupCaller caller,
             ShardView view,
             Batch batch,
-            ShardSupplies supplies) {
+            ShardClients clients,
+            ShardContext context) {
         this.group = group;
         this.voters = voters;
         this.caller = caller;
         this.view = view;
         this.batch = batch;
-        this.supplies = supplies;
+        this.clients = clients;
+        this.context = context;
     }
 
     List<NodeId> voters() {
@@ -92,21 +95,21 @@ final class CalledGroup implements CallerStep, Ticking {
 
     @Override
     public void answer(long id, Reply reply, Served served) {
-        supplies.clients().answered(id, reply, served);
+        clients.answered(id, reply, served);
     }
 
     @Override
     public void giveUp(long id, boolean mayHaveRun) {
-        supplies.clients().gaveUp(id, mayHaveRun);
+        clients.gaveUp(id, mayHaveRun);
     }
 
     @Override
     public boolean isAwaited(long id) {
-        return supplies.clients().isAwaited(id);
+        return clients.isAwaited(id);
     }
 
     @Override
     public void deliver(Notice notice) {
-        supplies.context().deliver(notice);
+        context.deliver(notice);
     }
 }

@@ -7,6 +7,7 @@ import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 
 /// Writes changed rows to RocksDB in the background, each group's together with the state of its protocol. When a flush
@@ -93,7 +94,8 @@ final class Checkpointer {
         }
         List<GroupHost> some =
                 owner.hosted().stream().filter(GroupHost::needsCheckpoint).toList();
-        if (some.isEmpty() && !isUnflushed) {
+        boolean hasChanges = !some.isEmpty() || files.decisions().needsCheckpoint();
+        if (!hasChanges && !isUnflushed) {
             return;
         }
         Room room = files.room();
@@ -104,7 +106,7 @@ final class Checkpointer {
                 || room != Room.ENOUGH
                 || log.shortage() != null;
         // A flush that runs out of room would stop the node.
-        if (room != Room.NONE && (!some.isEmpty() || isFlushDue)) {
+        if (room != Room.NONE && (hasChanges || isFlushDue)) {
             write(some, isFlushDue);
         }
     }
@@ -115,6 +117,10 @@ final class Checkpointer {
         long last = log.last();
         List<StoredRows.Changes> changes = new ArrayList<>();
         some.forEach(one -> changes.add(one.beginCheckpoint()));
+        if (files.decisions().needsCheckpoint()) {
+            changes.add(new StoredRows.Changes(
+                    HostedCoordinator.DECISIONS, Map.of(), files.decisions().beginCheckpoint()::accept));
+        }
         background.execute(() -> {
             try {
                 stored.write(changes, last);

@@ -14,7 +14,7 @@ public interface GroupProtocol {
     /// The kind of Raft. Its log records are older than kinds, see [LogRecords].
     int RAFT = 0;
 
-    /// The least kind of any other protocol. The greatest is 255.
+    /// The least kind of any other protocol. The greatest is 254.
     int KIND_MIN = 128;
 
     /// Marks the log records and messages of this protocol. It is stored, so it must never change. On any thread.

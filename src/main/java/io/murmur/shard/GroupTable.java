@@ -1,6 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.commit.CommitCounts;
 import io.murmur.consensus.group.Caller;
 import io.murmur.consensus.group.GroupCaller;
 import io.murmur.consensus.group.GroupId;
@@ -30,6 +31,7 @@ final class GroupTable {
     private static final int REPLICA_TICKS = 4;
 
     final Audits audits;
+    final HostedCoordinator transactions;
 
     private final ShardSupplies supplies;
     private final GroupHost.Shared shared;
@@ -62,7 +64,8 @@ final class GroupTable {
             GroupHost.Shared shared,
             Protocols protocols,
             long start,
-            BooleanSupplier isDamaged) {
+            BooleanSupplier isDamaged,
+            CommitCounts counts) {
         this.supplies = supplies;
         this.shared = shared;
         this.peers = shared.peers();
@@ -70,6 +73,8 @@ final class GroupTable {
         this.caller = new Caller(supplies.self(), start);
         this.isDamaged = isDamaged;
         this.audits = new Audits(peers, shared.batch(), shared.thread().nanos());
+        this.transactions = new HostedCoordinator(supplies, shared, this, caller, counts);
+        ticking.add(transactions);
         peers.replicas().forEach(this::updateCaller);
     }
 
@@ -105,6 +110,7 @@ final class GroupTable {
         ticking.clear();
         ticking.addAll(called.values());
         ticking.add(audits);
+        ticking.add(transactions);
         tickLater();
     }
 
@@ -130,7 +136,7 @@ final class GroupTable {
         if (known == null) {
             var fresh = new GroupCaller(
                     caller, replicas.voters(), shared.files().settings().caller());
-            called.put(group, new CalledGroup(group, replicas.voters(), fresh, peers, shared.batch(), supplies));
+            called.put(group, new CalledGroup(group, replicas.voters(), fresh, peers, shared.batch(), transactions, supplies.context()));
         } else {
             known.follow(replicas.voters());
         }
@@ -199,6 +205,7 @@ final class GroupTable {
                 }
             }
             case GroupMessage.ToAuditor reply -> audits.receive(one.group(), one.from(), reply);
+            case GroupMessage.InDoubt doubt -> transactions.touch().receive(doubt);
             case Message other -> {
                 GroupHost host = hosted.get(one.group());
                 if (host != null) {

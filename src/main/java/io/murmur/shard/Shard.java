@@ -2,10 +2,15 @@ package io.murmur.shard;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.commit.CommitCounts;
+import io.murmur.consensus.commit.Coordinator;
+import io.murmur.consensus.commit.Resolution;
 import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Served;
+import io.murmur.consensus.group.TransactionId;
 import io.murmur.engine.Engine;
 import io.murmur.machine.Budget;
 import io.murmur.machine.NodeId;
@@ -20,6 +25,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -45,6 +51,7 @@ public final class Shard implements AutoCloseable {
     private final GroupTable groups;
     private final BatchLoop batches;
     private final CatchUp afterStart;
+    private final CommitCounts commitCounts = new CommitCounts();
 
     /// The start number of this process, see [Caller].
     private final long start;
@@ -77,7 +84,7 @@ public final class Shard implements AutoCloseable {
                 new Engine(settings.valueBytesMax(), supplies.context().extension()),
                 new Budget(settings.copyBytesPerSecond()),
                 new SplittableRandom(start ^ supplies.self().bits() ^ thread.nanos()));
-        this.groups = new GroupTable(supplies, shared, protocols, start, disk::isDamaged);
+        this.groups = new GroupTable(supplies, shared, protocols, start, disk::isDamaged, commitCounts);
         this.batches = new BatchLoop(supplies.loop(), thread, peers, batch, files, groups);
         this.afterStart = new CatchUp(peers, groups.hosted(), this::refreshStatistics);
         groups.startFound();
@@ -114,20 +121,37 @@ public final class Shard implements AutoCloseable {
 
     /// Sends a request of a client to a group. The reply goes to [ShardClients].
     public void call(GroupId group, GroupRequest request, int timeoutMillis) {
-        CalledGroup called = groups.called(group);
-        if (called == null) {
-            // Its namespace has changed its protocol since the command was read.
-            supplies.clients().gaveUp(request.id(), false);
-        } else if (disk.refuses(request.operation(), called.voters())) {
-            supplies.clients().answered(request.id(), ShardClients.DISK_FULL, new Served(supplies.self(), 0));
-        } else if (peers.reachesMajority(called.voters())) {
-            thread.run(() -> {
-                called.call(request, timeoutMillis);
-                groups.keepTicking(called);
-            });
-        } else {
-            supplies.clients().gaveUp(request.id(), false);
+        if (request.operation() instanceof CrossGroup across) {
+            if (across.groups().stream().allMatch(one -> admits(one, request))) {
+                thread.run(() -> groups.transactions.touch().submit(request, across, timeoutMillis));
+            }
+        } else if (admits(group, request)) {
+            thread.run(() -> groups.transactions.call(group, request, timeoutMillis));
         }
+    }
+
+    /// Whether a group can take a request. If not, the client is told why.
+    private boolean admits(GroupId group, GroupRequest request) {
+        // A group is gone if its namespace has changed its protocol since the command was read.
+        CalledGroup called = groups.called(group);
+        if (called != null && disk.refuses(request.operation(), called.voters())) {
+            supplies.clients().answered(request.id(), ShardClients.DISK_FULL, new Served(supplies.self(), 0));
+            return false;
+        } else if (called == null || !peers.reachesMajority(called.voters())) {
+            supplies.clients().gaveUp(request.id(), false);
+            return false;
+        }
+        return true;
+    }
+
+    /// What the coordinator of this node has done and heard. On any thread.
+    public CommitCounts commitCounts() {
+        return commitCounts;
+    }
+
+    /// See [Coordinator#resolve].
+    public void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> then) {
+        thread.run(() -> groups.transactions.touch().resolve(coordinator, then));
     }
 
     /// Takes a frame that the shard of another node has sent with [ShardLinks].
@@ -271,6 +295,7 @@ public final class Shard implements AutoCloseable {
         stopReplicas();
         files.replace(start, () -> {
             groups.startFound();
+            groups.transactions.touch().continueWith(files.decisions());
             // The map may have changed in the meantime.
             peers.replicas().forEach((group, replicas) -> groups.updateReplica(group, replicas, true));
             afterStart.noteVoters();

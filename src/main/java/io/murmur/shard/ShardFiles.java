@@ -1,6 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.commit.Decisions;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.log.Log;
 import io.murmur.log.LogSettings;
@@ -51,6 +52,7 @@ final class ShardFiles {
     private volatile ShardStatistics statistics;
     private RowCache cache;
     private Log log;
+    private Decisions decisions;
     private Checkpointer checkpointer;
     private Hosting hosting;
 
@@ -106,6 +108,7 @@ final class ShardFiles {
     private void use(StoredShard found) {
         stored = found.rows;
         log = found.log;
+        decisions = found.decisions;
         cache = new RowCache(settings.rowCacheBytes());
         progress.continueIn(stored, log);
         checkpointer = new Checkpointer(thread, this, batch, owner, supplies.background());
@@ -142,6 +145,10 @@ final class ShardFiles {
 
     Log log() {
         return log;
+    }
+
+    Decisions decisions() {
+        return decisions;
     }
 
     RowCache cache() {
@@ -206,6 +213,7 @@ final class ShardFiles {
         try {
             ByteBuffer record = batch.takeRecord();
             batch.writing.forEach(one -> one.group().appended());
+            decisions.appended();
             checkpointer.noteLogged(record.remaining());
             syncingBytes = record.remaining();
             syncingSinceNanos = thread.nanos();
@@ -222,6 +230,7 @@ final class ShardFiles {
             supplies.syncs().synced(batch.writing.size(), syncingBytes, thread.nanos() - syncingSinceNanos);
             progress.noteSynced(number);
             batch.writing.clear().forEach(one -> one.touch().synced());
+            decisions.synced();
         }
     }
 

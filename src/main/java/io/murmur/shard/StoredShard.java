@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.commit.Decisions;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.log.Log;
 import io.murmur.machine.NodeId;
@@ -26,6 +27,7 @@ final class StoredShard {
 
     final StoredRows rows;
     final Log log;
+    final Decisions decisions;
     final SortedMap<GroupId, StoredGroup> groups = new TreeMap<>();
 
     private final Protocols protocols;
@@ -65,6 +67,7 @@ final class StoredShard {
                     firstRecords.put(group, rows.firstRecord(group));
                 }
             });
+            decisions = new Decisions(whose.incarnation(), rows.state(HostedCoordinator.DECISIONS));
             log = disk.openLog(settings.log(), rows.knownRecord(), this::replay, listener);
             if (groups.values().stream().anyMatch(StoredGroup::hasGap)) {
                 log.close();
@@ -111,7 +114,10 @@ final class StoredShard {
         bytes.get(copy);
         LogRecords.read(copy, (group, kind, record) -> {
             StoredGroup stored = groups.get(group);
-            if (stored == null || number < firstRecords.getOrDefault(group, 0L)) {
+            if (kind == HostedCoordinator.KIND) {
+                decisions.replay(record);
+                return true;
+            } else if (stored == null || number < firstRecords.getOrDefault(group, 0L)) {
                 return false;
             } else if (kind != protocols.of(group).kind()) {
                 throw new MalformedBytes("group " + group + " has a log record of kind " + kind);

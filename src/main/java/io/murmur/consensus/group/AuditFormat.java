@@ -16,9 +16,6 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Messages between replicas that are compared, as bytes.
@@ -87,20 +84,11 @@ final class AuditFormat {
         return switch (kind) {
             case ASK_DIGESTS -> new AskDigests(question, GroupFormat.readKey(in));
             case DIGESTS ->
-                new Digests(question, readStanding(in), list(in, AuditFormat::readDigest), GroupFormat.readKey(in));
-            case ASK_HELD -> new AskHeld(question, list(in, one -> Key.ofOwned(one.bytes())));
-            case HELD -> new Held(question, readStanding(in), list(in, AuditFormat::readHeld));
+                new Digests(question, readStanding(in), StepFormat.readList(in, AuditFormat::readDigest), GroupFormat.readKey(in));
+            case ASK_HELD -> new AskHeld(question, StepFormat.readList(in, one -> Key.ofOwned(one.bytes())));
+            case HELD -> new Held(question, readStanding(in), StepFormat.readList(in, AuditFormat::readHeld));
             default -> throw new MalformedBytes("no message about the rows of a replica has the number " + kind);
         };
-    }
-
-    private static <T> List<T> list(BytesReader in, Function<BytesReader, T> one) {
-        int count = in.count(in.remaining());
-        List<T> all = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            all.add(one.apply(in));
-        }
-        return all;
     }
 
     private static Standing readStanding(BytesReader in) {

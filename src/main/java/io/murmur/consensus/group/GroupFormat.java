@@ -43,12 +43,14 @@ public final class GroupFormat {
     private static final int WOKEN = 9;
     private static final int ANNOUNCED = 10;
     private static final int ANSWERED_IN_DETAIL = 11;
+    private static final int IN_DOUBT = 20;
 
     private static final int MAY_HAVE_RUN = 1;
     private static final int IS_TRANSACTION = 2;
     private static final int IS_RESP3 = 4;
     private static final int HAS_USER = 8;
     private static final int HAS_WAITER = 16;
+    private static final int IS_STEP = 32;
     private static final int HAS_LEADER = 2;
 
     private GroupFormat() {}
@@ -89,6 +91,10 @@ public final class GroupFormat {
                         .varint(since)
                         .varint(taken);
             case Page page -> writePage(page, out);
+            case GroupMessage.InDoubt(var header, var isBlocked) -> {
+                header.writeTo(out.u8(IN_DOUBT));
+                out.u8(isBlocked ? 1 : 0);
+            }
             case Seek() -> out.u8(SEEK);
             case Found(var leader) -> out.u8(FOUND).i64(leader.bits());
             case GroupMessage.OfAudit audit -> AuditFormat.write(audit, out.u8(OF_AUDIT));
@@ -103,6 +109,7 @@ public final class GroupFormat {
         out.varint(submit.name().number() - submit.floor()).varint(submit.after());
         out.u8((submit.mayHaveRun() ? MAY_HAVE_RUN : 0)
                 | (submit.operation() instanceof GroupOperation.Transaction ? IS_TRANSACTION : 0)
+                | (submit.operation() instanceof TransactionStep ? IS_STEP : 0)
                 | (client.isResp3() ? IS_RESP3 : 0)
                 | (hasUser ? HAS_USER : 0)
                 | (waiter != null ? HAS_WAITER : 0));
@@ -113,6 +120,10 @@ public final class GroupFormat {
         }
         if (waiter != null) {
             out.varint(waiter.id()).varint(waiter.waitedMillis());
+        }
+        if (submit.operation() instanceof TransactionStep step) {
+            StepFormat.write(step, out);
+            return;
         }
         List<Request> commands = submit.operation().commands();
         List<Watched> watched =
@@ -208,7 +219,7 @@ public final class GroupFormat {
         out.varint(name.number()).varint(name.attempt());
     }
 
-    private static void write(Request command, BytesWriter out) {
+    static void write(Request command, BytesWriter out) {
         out.varint(command.size());
         for (int i = 0; i < command.size(); i++) {
             out.shared(command.at(i));
@@ -222,6 +233,7 @@ public final class GroupFormat {
             case PAGE -> readPage(in);
             case WOKEN -> new GroupMessage.Woken(in.varint());
             case ANNOUNCED -> new GroupMessage.Announced(in.varint(), in.varint(), Notice.read(in));
+            case IN_DOUBT -> new GroupMessage.InDoubt(TransactionHeader.readFrom(in), in.u8() != 0);
             case SEEK -> new Seek();
             case FOUND -> new Found(new NodeId(in.i64()));
             case OF_AUDIT -> AuditFormat.read(in);
@@ -264,19 +276,6 @@ public final class GroupFormat {
                 (flags & HAS_USER) == 0 ? "" : Value.ofOwned(in.bytes()).toString();
         GroupMessage.Waiter waiter =
                 (flags & HAS_WAITER) == 0 ? null : new GroupMessage.Waiter(in.varint(), in.varint());
-        int count = in.count(in.remaining());
-        List<Request> commands = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            commands.add(readRequest(in));
-        }
-        if (commands.isEmpty() && (flags & IS_TRANSACTION) == 0) {
-            throw new MalformedBytes("a message to a partition has no command");
-        }
-        int watches = in.count(in.remaining());
-        List<Watched> watched = new ArrayList<>(watches);
-        for (int i = 0; i < watches; i++) {
-            watched.add(new Watched(Key.ofOwned(in.bytes()), in.varint()));
-        }
         return new Submit(
                 name,
                 floor,
@@ -284,10 +283,15 @@ public final class GroupFormat {
                 (flags & MAY_HAVE_RUN) != 0,
                 new Client(database, (flags & IS_RESP3) != 0, userName, userRules),
                 waiter,
-                GroupOperation.of((flags & IS_TRANSACTION) != 0, watched, commands));
+                (flags & IS_STEP) != 0 ? StepFormat.read(in) : readOperation((flags & IS_TRANSACTION) != 0, in));
     }
 
-    private static Request readRequest(BytesReader in) {
+    private static GroupOperation readOperation(boolean isTransaction, BytesReader in) {
+        List<Request> commands = StepFormat.readList(in, GroupFormat::readRequest);
+        return GroupOperation.of(isTransaction, StepFormat.readWatched(in), commands);
+    }
+
+    static Request readRequest(BytesReader in) {
         byte[][] arguments = new byte[in.count(in.remaining())][];
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = in.bytes();

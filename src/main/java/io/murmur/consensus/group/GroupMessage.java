@@ -85,6 +85,11 @@ public sealed interface GroupMessage extends Message {
         }
     }
 
+    /// A transaction across groups has not ended in time. A leader tells its coordinator, or else its own node.
+    ///
+    /// @param isBlocked whether only the coordinator or an operator can end it. All nodes are told that
+    record InDoubt(TransactionHeader header, boolean isBlocked) implements GroupMessage {}
+
     /// Asks a replica who leads, since the leader leaves commands unanswered.
     record Seek() implements GroupMessage {}
 

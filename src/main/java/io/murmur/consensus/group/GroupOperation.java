@@ -2,11 +2,19 @@ package io.murmur.consensus.group;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Request;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What a client asks of a group. Between nodes each kind is sent as commands, as released versions expect.
-public sealed interface GroupOperation {
+public sealed interface GroupOperation
+        permits GroupOperation.Command,
+                GroupOperation.Transaction,
+                GroupOperation.Watch,
+                GroupOperation.Walk,
+                TransactionStep,
+                CrossGroup {
 
     /// One command for the engine, perhaps a script.
     record Command(Request command) implements GroupOperation {}
@@ -24,7 +32,14 @@ public sealed interface GroupOperation {
     }
 
     /// A `WATCH` command. The reply has the version of each of its keys.
-    record Watch(Request command) implements GroupOperation {}
+    record Watch(Request command) implements GroupOperation {
+
+        /// For keys of one database.
+        public static Watch of(List<Key> keys) {
+            Stream<byte[]> words = Stream.concat(Stream.of(Value.of("WATCH").bytes()), keys.stream().map(Key::name));
+            return new Watch(Request.ofBytes(words.toArray(byte[][]::new)));
+        }
+    }
 
     /// Goes through the keys of the group in the order of their hashes, see [KeyPages]. Clients cannot send it.
     sealed interface Walk extends GroupOperation {
@@ -43,12 +58,15 @@ public sealed interface GroupOperation {
         }
     }
 
-    /// The operation as it is sent between nodes.
+    /// The commands of the operation. Except for steps of transactions, it is sent between nodes in this form.
     default List<Request> commands() {
         return switch (this) {
             case Command(var command) -> List.of(command);
             case Transaction(var commands, _) -> commands;
             case Watch(var command) -> List.of(command);
+            case TransactionStep.Prepare prepare -> prepare.part().commands();
+            case TransactionStep _ -> List.of();
+            case CrossGroup across -> across.keyed().stream().map(CrossGroup.Keyed::command).toList();
             case ListKeys(var from, var limit, var database) ->
                 List.of(Request.of("KV.LIST", Long.toString(from), Long.toString(limit), Long.toString(database)));
             case CountKeys(var from, var rows, var databases) ->

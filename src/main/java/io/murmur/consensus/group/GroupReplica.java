@@ -290,12 +290,25 @@ public final class GroupReplica {
                 raft.want(false, step);
             }
             react(step);
+        } else if (hasOrphanedLocks(step)) {
+            raft.want(false, step);
+            react(step);
         }
+    }
+
+    /// Only a leader sees to it that a transaction ends whose coordinator has failed.
+    private boolean hasOrphanedLocks(GroupStep step) {
+        NodeId leader = raft.leader();
+        return (leader == null || !step.isReachable(leader))
+                && !raft.isLeader()
+                && settings.surroundings().mayShareTransactions()
+                && LockTable.hasOpen(rows);
     }
 
     /// Appends and sends what the commands since the last call have changed.
     public void endBatch(GroupStep step) {
         if (leaderTerm != null) {
+            leaderTerm.watchLocks(step);
             leaderTerm.endBatch(step);
             react(step);
         }
@@ -308,7 +321,7 @@ public final class GroupReplica {
             leaderTerm = null;
         }
         if (leaderTerm == null && raft.isLeader()) {
-            leaderTerm = new LeaderTerm(raft, engine, rows, state(), settings, seen, random);
+            leaderTerm = new LeaderTerm(raft, engine, rows, state(), settings, seen, random, step.now());
         }
         // Fetched rows may be those of an earlier entry than the log here knows to be committed.
         while (!hasSnapshot() && applied < raft.commitIndex()) {

@@ -5,29 +5,40 @@ import io.murmur.consensus.group.GroupMessage.Submit;
 import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The commands that wait for rows from disk, and those that follow them on their connections. Other connections do not
+/// The commands that wait for rows from disk or for a lock, and those that follow them on their connections. Other connections do not
 /// wait. Belongs to a leader for one term. Mutable.
 final class HeldCommands {
 
     /// A command, and when it arrived at this node.
-    record Arrived(Submit submit, long nanos) {}
+    ///
+    /// @param sequence see [LockTable#sequence]
+    record Arrived(Submit submit, long nanos, long sequence) {}
+
+    /// What a command waits for.
+    sealed interface Obstacle {}
+
+    record OnDisk(WantedRows rows) implements Obstacle {}
+
+    /// @param untilNanos when the command stops waiting
+    record Locked(TransactionId holder, long untilNanos) implements Obstacle {}
 
     @FunctionalInterface
     interface Runner {
-        /// Runs a command, or returns the rows that it has to wait for.
+        /// Runs a command, or returns what it has to wait for.
         ///
         /// @param loads for how many different rows the command has waited
         @Nullable
-        WantedRows run(Arrived command, int loads);
+        Obstacle run(Arrived command, int loads);
     }
 
-    /// The commands of one connection. The first one waits for rows.
+    /// The commands of one connection. The first one waits.
     private static final class Line {
         private final ArrayDeque<Arrived> commands = new ArrayDeque<>();
         /// Null if the first command has not run yet.
-        private @Nullable WantedRows wanted;
+        private @Nullable Obstacle obstacle;
 
         private int loads;
     }
@@ -42,13 +53,13 @@ final class HeldCommands {
     }
 
     boolean waitsForPage() {
-        return lines.stream().anyMatch(line -> line.wanted != null && line.wanted.isPage());
+        return lines.stream().anyMatch(line -> line.obstacle instanceof OnDisk(var rows) && rows.isPage());
     }
 
-    /// Holds a command that has to wait for rows.
-    void add(Arrived command, WantedRows wanted) {
+    /// Holds a command that has to wait.
+    void add(Arrived command, Obstacle obstacle) {
         Line line = new Line();
-        line.wanted = wanted;
+        line.obstacle = obstacle;
         line.loads = 1;
         lines.add(line);
         join(line, command);
@@ -74,12 +85,12 @@ final class HeldCommands {
         return new Place(name.caller(), name.number());
     }
 
-    /// Runs the commands whose rows are not being read any more, while the step has room. The next call begins with the
+    /// Runs the commands whose obstacles are gone, while the step has room. The next call begins with the
     /// connections that had no turn.
-    void resume(GroupStep step, Runner runner) {
+    void resume(GroupStep step, Predicate<Obstacle> lasts, Runner runner) {
         for (int left = lines.size(); left > 0 && step.hasRoom(); left--) {
             Line line = lines.remove();
-            if (line.wanted == null || !step.isLoading(line.wanted)) {
+            if (line.obstacle == null || !lasts.test(line.obstacle)) {
                 resume(line, step, runner);
             }
             if (!line.commands.isEmpty()) {
@@ -90,14 +101,14 @@ final class HeldCommands {
 
     private void resume(Line line, GroupStep step, Runner runner) {
         while (!line.commands.isEmpty() && step.hasRoom()) {
-            WantedRows missing = runner.run(line.commands.getFirst(), line.loads);
+            Obstacle missing = runner.run(line.commands.getFirst(), line.loads);
             if (missing != null) {
-                line.loads += missing.equals(line.wanted) ? 0 : 1;
-                line.wanted = missing;
+                line.loads += missing.equals(line.obstacle) ? 0 : 1;
+                line.obstacle = missing;
                 return;
             }
             lineOf.remove(placeOf(line.commands.remove()));
-            line.wanted = null;
+            line.obstacle = null;
             line.loads = 0;
         }
     }

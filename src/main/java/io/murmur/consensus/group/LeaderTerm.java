@@ -20,9 +20,11 @@ import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Invariant;
+import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
@@ -33,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +63,9 @@ final class LeaderTerm {
     /// Older notices are dropped. After a start, entries are committed again that were announced long ago.
     private static final long NOTICE_MILLIS = 10_000;
 
+    /// The longest wait for a lock. Soon afterwards the caller would take the command for lost.
+    private static final long LOCK_WAIT_NANOS = 2_500_000_000L;
+
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// The newest state, for one command.
@@ -70,10 +76,16 @@ final class LeaderTerm {
         private boolean isTimed;
 
         private long sinceNanos;
+        /// The rows that were read, and whether each existed. Null while no key is locked.
+        private @Nullable Map<Key, Boolean> read;
+
+        private boolean mayList = true;
+        private boolean hasListed;
 
         private NewestKeys(boolean readsDisk, GroupStep step) {
             this.readsDisk = readsDisk;
             this.step = step;
+            this.read = locks.isIdle() ? null : new LinkedHashMap<>();
         }
 
         @Override
@@ -84,15 +96,20 @@ final class LeaderTerm {
             long millis = (nanos - sinceNanos) / NANOS_PER_MILLI;
             readsDisk |= millis >= REPEATED_MILLIS_MAX;
             if (millis > settings.runMillisMax()) {
-                throw new Aborted(
-                        "TOOLARGE",
-                        "the command has passed its limit of " + settings.runMillisMax()
-                                + " ms (murmur.commands.time-max); nothing was done");
+                throw Aborted.afterMillis(settings.runMillisMax());
             }
         }
 
         @Override
         public @Nullable Item find(Key key) {
+            Item item = newestOf(key);
+            if (read != null) {
+                read.put(key, item != null);
+            }
+            return item;
+        }
+
+        private @Nullable Item newestOf(Key key) {
             Newest changed = newest.get(key);
             if (changed != null) {
                 seenIndex = Math.max(seenIndex, changed.index());
@@ -104,6 +121,10 @@ final class LeaderTerm {
 
         @Override
         public NavigableMap<Key, @Nullable Item> pageAfter(int databases, Key key, int limit) {
+            if (!mayList) {
+                return StoredKeys.super.pageAfter(databases, key, limit);
+            }
+            hasListed = true;
             NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
             // Read at once: the command would begin anew after each page that it has waited for.
             for (KeyedRow one : rows.after(new WantedRows(key, limit, databases))) {
@@ -114,7 +135,7 @@ final class LeaderTerm {
                 if (changed.isIn(databases)
                         && changed.compareTo(key) > 0
                         && (last == null || changed.compareTo(last) <= 0)) {
-                    page.put(changed, find(changed));
+                    page.put(changed, newestOf(changed));
                 }
             }
             return page;
@@ -150,6 +171,8 @@ final class LeaderTerm {
     private final ResultMemory newestResults;
     private final DeletedKeys deleted;
     private final PendingReplies replies;
+    private final LockTable locks;
+    private final Participant participant;
 
     // The open batch.
     private Map<Key, @Nullable Item> changes = new LinkedHashMap<>();
@@ -166,6 +189,8 @@ final class LeaderTerm {
     private long expiryIndex;
 
     private final HeldCommands held = new HeldCommands();
+    /// Whether commands that may have waited for a lock were left for the next batch.
+    private boolean isResumeDue;
 
     /// @param rows the committed rows
     /// @param state what belongs to them
@@ -177,7 +202,8 @@ final class LeaderTerm {
             Checkpoint state,
             GroupSettings settings,
             SeenCommands seen,
-            RandomGenerator random) {
+            RandomGenerator random,
+            Now now) {
         this.random = random;
         this.lines = new WaitingLines(engine);
         this.raft = raft;
@@ -192,6 +218,11 @@ final class LeaderTerm {
         this.newestResults = state.results();
         this.deleted = new DeletedKeys(raft.lastIndex());
         this.replies = new PendingReplies(raft, settings);
+        this.locks = new LockTable(safeguards, now);
+        this.participant = new Participant(locks, safeguards);
+        if (settings.surroundings().mayShareTransactions()) {
+            locks.load(rows);
+        }
         layLogOverRows(state.index());
     }
 
@@ -201,15 +232,41 @@ final class LeaderTerm {
 
     /// The commands of a node's clients.
     void submit(Submit submit, GroupStep step) {
-        Arrived command = new Arrived(submit, step.arrivedNanos());
+        Arrived command = new Arrived(submit, step.arrivedNanos(), locks.sequence());
         if (held.addIfBehind(command)) {
             readAhead(submit, step);
             return;
         }
-        WantedRows missing = attempt(command, 0, step);
-        if (missing != null) {
-            held.add(command, missing);
+        HeldCommands.Obstacle obstacle = attempt(command, 0, step);
+        if (obstacle != null) {
+            held.add(command, obstacle);
         }
+        // Commands that have waited for a lock come before those that arrive next.
+        resumeUnlocked(step);
+    }
+
+    private void resumeUnlocked(GroupStep step) {
+        if ((locks.takeNews() || isResumeDue) && !held.isEmpty()) {
+            resume(step);
+            isResumeDue = !step.hasRoom();
+        }
+    }
+
+    private void resume(GroupStep step) {
+        held.resume(
+                step,
+                obstacle -> switch (obstacle) {
+                    case HeldCommands.OnDisk(var wanted) -> step.isLoading(wanted);
+                    case HeldCommands.Locked(var holder, var until) ->
+                        locks.holdsLocks(holder) && !step.now().hasReached(until);
+                },
+                (command, loads) -> attempt(command, loads, step));
+    }
+
+    /// Continues commands whose locks are free or whose time is over, and reports transactions that do not end.
+    void watchLocks(GroupStep step) {
+        locks.report(Objects.requireNonNull(raft.leader()), step);
+        resumeUnlocked(step);
     }
 
     /// Begins to load the row that a held command probably needs, so that a pipeline waits for the disk only once.
@@ -223,8 +280,8 @@ final class LeaderTerm {
         }
     }
 
-    /// Runs a command, or begins to load the rows that it needs and returns them.
-    private @Nullable WantedRows attempt(Arrived command, int loads, GroupStep step) {
+    /// Runs a command, or returns what it waits for. Rows that it needs are being loaded then.
+    private HeldCommands.@Nullable Obstacle attempt(Arrived command, int loads, GroupStep step) {
         boolean isWatch = command.submit().operation() instanceof GroupOperation.Watch;
         if (isWatch) {
             // A later change of the key needs another version than what the open batch has put there.
@@ -234,7 +291,9 @@ final class LeaderTerm {
             run(command, loads >= LOADS_MAX, step);
         } catch (RowOnDisk missing) {
             step.load(missing.wanted());
-            return missing.wanted();
+            return new HeldCommands.OnDisk(missing.wanted());
+        } catch (KeyLocked locked) {
+            return new HeldCommands.Locked(locked.holder(), command.nanos() + LOCK_WAIT_NANOS);
         }
         if (isWatch) {
             endBatch(step);
@@ -255,7 +314,7 @@ final class LeaderTerm {
     /// Rows are there that commands have waited for. Commands for which the step has no room wait for the next call.
     void loaded(GroupStep step) {
         supply.loaded();
-        held.resume(step, (command, loads) -> attempt(command, loads, step));
+        resume(step);
     }
 
     private void run(Arrived command, boolean readsDisk, GroupStep step) {
@@ -284,16 +343,24 @@ final class LeaderTerm {
             return;
         }
         seenIndex = 0;
-        Workspace keys = open(readsDisk, settings.changeBytesMax(), step);
+        NewestKeys stored = new NewestKeys(readsDisk, step);
+        Workspace keys = open(stored, settings.changeBytesMax());
         // Later commands of the connection may have run since an earlier attempt, so its reply stands.
         Reply earlier = safeguards.has(Safeguard.RUN_ONCE_PER_TERM) ? seen.unloggedReply(name, term) : null;
         Reply reply;
         try {
-            reply = earlier != null ? earlier : answer(submit, keys);
+            reply = earlier != null ? earlier : answer(submit, stored, keys);
+            checkLocks(command, stored, keys);
             keys.requireRoom(Replies.weightOf(reply));
+        } catch (KeyLocked locked) {
+            if (!step.now().hasReached(command.nanos() + LOCK_WAIT_NANOS)) {
+                throw locked;
+            }
+            keys = open(false, 0, step);
+            reply = locked.reply();
         } catch (CommandDefect defect) {
             keys = open(false, 0, step);
-            reply = Reply.error("internal error, nothing was done: " + defect.getMessage());
+            reply = defect.reply();
         } catch (Aborted aborted) {
             keys = open(false, 0, step);
             reply = aborted.reply();
@@ -318,6 +385,21 @@ final class LeaderTerm {
             batchBytes += bytes;
             if (batchBytes > BATCH_BYTES) {
                 endBatch(step);
+            }
+        }
+    }
+
+    /// A command runs before it is checked, since only then are its keys known.
+    ///
+    /// @throws KeyLocked if it has to wait
+    private void checkLocks(Arrived command, NewestKeys stored, Workspace keys) {
+        GroupOperation operation = command.submit().operation();
+        if (operation instanceof TransactionStep) {
+            seenIndex = Math.max(seenIndex, locks.lastIndex());
+        } else if (stored.read != null) {
+            locks.check(stored.read.keySet(), keys.changes().keySet());
+            if (stored.hasListed || operation instanceof GroupOperation.Walk) {
+                locks.checkListing(command.sequence());
             }
         }
     }
@@ -352,10 +434,14 @@ final class LeaderTerm {
     }
 
     private Workspace open(boolean readsDisk, long bytesMax, GroupStep step) {
-        return new Workspace(new NewestKeys(readsDisk, step), now(step), settings.surroundings(), random, bytesMax);
+        return open(new NewestKeys(readsDisk, step), bytesMax);
     }
 
-    private Reply answer(Submit submit, Workspace keys) {
+    private Workspace open(NewestKeys stored, long bytesMax) {
+        return new Workspace(stored, now(stored.step), settings.surroundings(), random, bytesMax);
+    }
+
+    private Reply answer(Submit submit, NewestKeys stored, Workspace keys) {
         Blocked behind = submit.waiter() == null
                 ? null
                 : lines.behindOthers(submit.name().caller().node(), submit.waiter());
@@ -365,12 +451,34 @@ final class LeaderTerm {
         }
         Client client = submit.client();
         return switch (submit.operation()) {
-            case GroupOperation.Command(var command) -> execute(command, keys, client);
+            case GroupOperation.Command(var command) -> engine.runKnown(command, keys, client);
             case GroupOperation.Transaction transaction -> execute(transaction, keys, client);
             case GroupOperation.Watch(var command) -> versions(command, client.database(), keys);
+            case TransactionStep step -> participant.answer(step, keys, leaderFor(stored, client));
+            case CrossGroup _ -> throw new InvariantViolation("only a coordinator takes commands for several groups");
             case GroupOperation.Walk walk -> {
                 awaitReservedKeys(keys);
                 yield KeyPages.answer(walk, rows, keys);
+            }
+        };
+    }
+
+    private Participant.Leader leaderFor(NewestKeys logged, Client client) {
+        return new Participant.Leader() {
+            @Override
+            public Participant.Trial open() {
+                NewestKeys stored = new NewestKeys(logged.readsDisk, logged.step);
+                Map<Key, Boolean> read = new LinkedHashMap<>();
+                stored.read = read;
+                stored.mayList = false;
+                // The entry of a vote has the changes, the keys and the reply.
+                long bytesMax = Math.min(StagedChanges.BYTES_MAX, settings.changeBytesMax() / 3);
+                return new Participant.Trial(LeaderTerm.this.open(stored, bytesMax), read);
+            }
+
+            @Override
+            public Reply execute(GroupOperation.Transaction commands, Workspace keys) {
+                return LeaderTerm.this.execute(commands, keys, client);
             }
         };
     }
@@ -381,17 +489,7 @@ final class LeaderTerm {
                 return Replies.NO_LISTING;
             }
         }
-        List<Reply> results = new ArrayList<>(transaction.commands().size());
-        long bytes = 0;
-        Client client = first;
-        for (Request command : transaction.commands()) {
-            keys.checkTime();
-            results.add(execute(command, keys, client));
-            client = client.after(command, results.getLast());
-            bytes += Replies.weightOf(results.getLast());
-            keys.requireRoom(bytes);
-        }
-        return new Reply.Listing(results);
+        return engine.runAll(transaction.commands(), keys, first);
     }
 
     /// Pages show committed rows. The search before a change of protocol must not overlook a write that commits later.
@@ -400,14 +498,6 @@ final class LeaderTerm {
                 && newest.keySet().stream().anyMatch(keys.surroundings()::isReserved)) {
             throw new Aborted("TRYAGAIN", "writes to a namespace that is being changed are not committed yet");
         }
-    }
-
-    /// A node of a later version may send a command that this one does not know.
-    private Reply execute(Request command, Workspace keys, Client client) {
-        if (!engine.knows(command.at(0))) {
-            throw new Aborted("NOTSUPPORTED", "the leader does not know " + command.text(0) + "; nothing was done");
-        }
-        return engine.run(command, keys, client);
     }
 
     private Reply versions(Request command, int database, Workspace keys) {
@@ -455,7 +545,9 @@ final class LeaderTerm {
         for (int i = 0;
                 i < ended.size() && keys.changes().size() < EXPIRED_ROWS_MAX && keys.changedBytes() < BATCH_BYTES;
                 i++) {
-            keys.has(ended.get(i));
+            if (locks.holderOf(List.of(ended.get(i))) == null) {
+                keys.has(ended.get(i));
+            }
         }
         change(keys, raft.lastIndex() + 1);
         endBatch(step);
@@ -468,6 +560,7 @@ final class LeaderTerm {
             changes.put(key, item);
             newest.put(key, new Newest(item, index));
             lines.note(key);
+            locks.note(key, item, index);
             if (item == null && !HiddenKeys.isHidden(key)) {
                 deleted.add(key, index);
             }
@@ -515,7 +608,7 @@ final class LeaderTerm {
 
     /// Whether [#endBatch] has something to do when time has passed.
     boolean needsTicks() {
-        return lines.needsTicks();
+        return lines.needsTicks() || locks.needsTicks() || (isResumeDue && !held.isEmpty());
     }
 
     /// Another replica asks for rows.
@@ -551,6 +644,7 @@ final class LeaderTerm {
     /// @param committedMillis its time
     /// @param results as of this entry
     void answer(long applied, long committedMillis, ResultMemory results, GroupStep step) {
+        locks.applied(applied);
         replies.answer(step);
         supply.sendPages(applied, committedMillis, results, step);
     }
@@ -568,7 +662,10 @@ final class LeaderTerm {
             long at = index;
             Change change = Change.of(raft.entry(index).payload());
             uncommitted.put(index, change);
-            change.items().forEach((key, item) -> newest.put(key, new Newest(item, at)));
+            change.items().forEach((key, item) -> {
+                newest.put(key, new Newest(item, at));
+                locks.note(key, item, at);
+            });
             change.results().forEach(result -> newestResults.add(result, at));
             wallMillis = change.timeAfter(wallMillis);
         }

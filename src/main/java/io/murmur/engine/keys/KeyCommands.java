@@ -42,6 +42,7 @@ public final class KeyCommands {
         commands.put("RESTORE-ASKING", PayloadCommands::restore);
         ExpiryCommands.addTo(commands);
         ListingCommands.addTo(commands);
+        commands.put(AwaitCommand.NAME, AwaitCommand::run);
     }
 
     private static Reply delete(Invocation call) {
@@ -103,7 +104,7 @@ public final class KeyCommands {
         if (item == null || (!replaces && call.keys().has(to))) {
             return Replies.ZERO;
         }
-        call.keys().putCopy(to, item);
+        call.keys().putCopy(from, to, item);
         call.keys().tell(Notice.GENERIC, "copy_to", to);
         return ONE;
     }

@@ -13,6 +13,13 @@ public final class Aborted extends RuntimeException {
         this.code = code;
     }
 
+    /// The command has run for longer than it may.
+    public static Aborted afterMillis(int limit) {
+        return new Aborted(
+                "TOOLARGE",
+                "the command has passed its limit of " + limit + " ms (murmur.commands.time-max); nothing was done");
+    }
+
     public Reply reply() {
         return new Reply.Failure(code, String.valueOf(getMessage()));
     }

@@ -29,6 +29,7 @@ public final class Elements {
 
     private final Workspace keys;
     private final Key key;
+    private final Pages pages;
     private final CollectionType type;
     private final List<Freed> freed = new ArrayList<>();
 
@@ -45,6 +46,7 @@ public final class Elements {
     private Elements(Workspace keys, Key key, CollectionType type) {
         this.keys = keys;
         this.key = key;
+        this.pages = new Pages(keys, key);
         this.type = type;
     }
 
@@ -193,7 +195,7 @@ public final class Elements {
         if (child.page != null) {
             return child.page;
         }
-        Page page = Pages.read(child.number, keys);
+        Page page = pages.read(child.number);
         child.page = page;
         if (page.isLeaf()) {
             if (lastRead != null && !lastRead.isChanged) {
@@ -417,14 +419,14 @@ public final class Elements {
     public void save(String... events) {
         for (Freed page : freed) {
             if (page.number() != 0) {
-                Pages.free(page.number(), page.withChildren(), keys);
+                pages.free(page.number(), page.withChildren());
             }
         }
         freed.clear();
         unsavedBytes = 0;
         boolean stays = size() > 0 || type == CollectionType.STREAM || type == CollectionType.STRING;
         if (stays || exists) {
-            Pages.writeBelow(root, keys);
+            pages.writeBelow(root);
             Item item = new Item(new Content.Head(type, Value.ofOwned(root.encoded(attributes))), expiresAt);
             if (exists) {
                 keys.write(key, item);

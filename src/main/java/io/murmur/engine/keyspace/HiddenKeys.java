@@ -13,6 +13,12 @@ public final class HiddenKeys {
     private static final int GARBAGE = ANSWERS + 3;
     private static final int TOKENS = ANSWERS + 7;
     private static final int FENCES = ANSWERS + 8;
+    private static final int TRANSACTIONS = ANSWERS + 4;
+    private static final int REFUSED_TRANSACTIONS = ANSWERS + 5;
+    private static final int FOREIGN = ANSWERS + 6;
+
+    /// The set of databases with the rows of [#transaction] and [#refusedTransactions].
+    public static final int OF_TRANSACTIONS = (1 << TRANSACTIONS) | (1 << REFUSED_TRANSACTIONS);
 
     /// Holds the number of the last page that was made. It is not there before the first one.
     public static final Key LAST_PAGE = page(0);
@@ -39,6 +45,41 @@ public final class HiddenKeys {
     /// Holds the highest fencing token that a key has seen, in the format of [#LAST_TOKEN]. It outlives the key.
     public static Key fence(Key key) {
         return Key.in(FENCES, key.bytes());
+    }
+
+    /// A transaction across groups in which this group takes part. Slots are used again, so that a search for these
+    /// rows does not step over many deleted ones.
+    public static Key transaction(int slot) {
+        return numbered(TRANSACTIONS, slot);
+    }
+
+    /// The slot of a key of [#transaction]; -1 for any other key.
+    public static int slotOf(Key key) {
+        return key.database() == TRANSACTIONS ? new BytesReader(key.name()).count(Integer.MAX_VALUE) : -1;
+    }
+
+    /// Holds the number up to which this group refuses the transactions of a process.
+    public static Key refusedTransactions(byte[] process) {
+        return Key.in(REFUSED_TRANSACTIONS, process);
+    }
+
+    /// A name for a hidden row of one of several groups. It exists only in the memory of a coordinator.
+    public static Key foreign(int group, Key hidden) {
+        return Key.in(FOREIGN, new BytesWriter(0).varint(group).raw(hidden.bytes()).toByteArray());
+    }
+
+    /// Whether a row belongs to a collection, so that the lock on the key of that collection covers it.
+    public static boolean isPage(Key key) {
+        return (key.database() == PAGES && !key.equals(LAST_PAGE)) || key.database() == GARBAGE;
+    }
+
+    /// Whether all keys of a group share a row. A transaction does not lock it, and its changes stay after an abort.
+    public static boolean isShared(Key key) {
+        return isScript(key) || key.equals(LAST_PAGE) || key.equals(LAST_TOKEN);
+    }
+
+    public static boolean isScript(Key key) {
+        return key.database() == SCRIPTS;
     }
 
     static Key page(long number) {

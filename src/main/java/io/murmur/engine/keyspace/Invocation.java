@@ -39,7 +39,7 @@ public record Invocation(Request request, Workspace keys, Client client, int val
             throw new MalformedBytes("the key begins with bytes that are reserved");
         }
         Key key = Key.in(database, name);
-        if (!keys.surroundings().holds(key)) {
+        if (!keys.holds(key)) {
             if (keys.surroundings().isReserved(key)) {
                 throw new Aborted(
                         "TRYAGAIN",

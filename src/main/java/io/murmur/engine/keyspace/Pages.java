@@ -5,37 +5,49 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// The rows that hold the pages of large collections.
 ///
 /// Deleting a million elements must not stop a partition. So a page with others below it is only marked, by a row
 /// that has expired already. When the leader comes to that row it deletes the page, and marks the next level.
-final class Pages {
+///
+/// @param owner the key of the collection
+public record Pages(Workspace keys, Key owner) {
+
     private static final Item GARBAGE = Item.text(Value.EMPTY.bytes()).until(0);
 
-    private Pages() {}
+    private Key rowOf(long number) {
+        return keys.beside(owner, HiddenKeys.page(number));
+    }
 
-    static Page read(long number, Workspace keys) {
-        Item row = keys.find(HiddenKeys.page(number));
+    Page read(long number) {
+        return Page.of(itemOf(number).content().value());
+    }
+
+    private Item itemOf(long number) {
+        Item row = keys.find(rowOf(number));
         if (row == null) {
             throw new IllegalArgumentException("page " + number + " of a collection is missing");
         }
-        return Page.of(row.content().value());
+        return row;
     }
 
     /// Writes the pages below `parent` that have changed.
-    static void writeBelow(Page parent, Workspace keys) {
+    void writeBelow(Page parent) {
         for (int at = 0; at < parent.children.size(); at++) {
             if (parent.children.isChanged(at)) {
                 Page.Child child = parent.children.get(at);
                 Page page = Objects.requireNonNull(child.page);
-                writeBelow(page, keys);
+                writeBelow(page);
                 byte[] bytes = page.encoded(Value.EMPTY.bytes());
                 // The pages above an element that was only replaced stay as they are.
                 if (child.number == 0 || !Arrays.equals(bytes, page.stored)) {
-                    child.number = child.number == 0 ? nextNumber(keys) : child.number;
-                    keys.write(HiddenKeys.page(child.number), Item.text(bytes));
+                    child.number = child.number == 0 ? takeNumbers(1) + 1 : child.number;
+                    keys.write(rowOf(child.number), Item.text(bytes));
                     page.stored = bytes;
                 }
                 child.isChanged = false;
@@ -43,72 +55,108 @@ final class Pages {
         }
     }
 
-    private static void write(long number, Page page, Workspace keys) {
-        keys.write(HiddenKeys.page(number), Item.text(page.encoded(Value.EMPTY.bytes())));
+    /// Takes numbers for new pages, and returns the number before the first of them.
+    public long takeNumbers(long count) {
+        Key counter = keys.beside(owner, HiddenKeys.LAST_PAGE);
+        long last = numberIn(keys.find(counter));
+        keys.write(counter, counterAt(last + count));
+        return last;
     }
 
-    private static long nextNumber(Workspace keys) {
-        Item last = keys.find(HiddenKeys.LAST_PAGE);
-        long next =
-                1 + (last == null ? 0 : new BytesReader(last.content().value().bytes()).varint());
-        keys.write(
-                HiddenKeys.LAST_PAGE,
-                Item.text(new BytesWriter(Long.BYTES).varint(next).toByteArray()));
-        return next;
+    /// The number in a row such as [HiddenKeys#LAST_PAGE].
+    public static long numberIn(@Nullable Item counter) {
+        return counter == null ? 0 : new BytesReader(counter.content().value().bytes()).varint();
+    }
+
+    /// The inverse of [#numberIn].
+    public static Item counterAt(long number) {
+        return Item.text(new BytesWriter(Long.BYTES).varint(number).toByteArray());
     }
 
     /// Frees the pages of an item that no key holds any more.
-    static void free(Item item, Workspace keys) {
+    void free(Item item) {
         if (item.content().hasPages()) {
-            freeBelow(Page.of(item.content().value()), keys);
+            freeBelow(Page.of(item.content().value()));
         }
     }
 
     /// Frees a page.
     ///
     /// @param withChildren whether the pages that its row names go with it
-    static void free(long number, boolean withChildren, Workspace keys) {
+    void free(long number, boolean withChildren) {
         if (!withChildren) {
-            keys.write(HiddenKeys.page(number), null);
-        } else if (keys.hasChanged(HiddenKeys.page(number))) {
+            keys.write(rowOf(number), null);
+        } else if (keys.hasChanged(rowOf(number))) {
             // A script that replaces a large value again and again would otherwise log every version of it.
-            freeBelow(read(number, keys), keys);
-            free(number, false, keys);
+            freeBelow(read(number));
+            free(number, false);
         } else {
-            keys.write(HiddenKeys.garbage(number), GARBAGE);
+            keys.write(keys.beside(owner, HiddenKeys.garbage(number)), GARBAGE);
         }
     }
 
-    private static void freeBelow(Page parent, Workspace keys) {
-        parent.children.all().forEach(child -> free(child.number, parent.height > 1, keys));
+    private void freeBelow(Page parent) {
+        parent.children.all().forEach(child -> free(child.number, parent.height > 1));
     }
 
-    /// Deletes the page that an expired row marks, if it is such a row.
-    static void collect(Key expired, Workspace keys) {
-        long number = HiddenKeys.pageOfGarbage(expired);
-        if (number != 0 && keys.has(HiddenKeys.page(number))) {
-            freeBelow(read(number, keys), keys);
-            free(number, false, keys);
+    /// Deletes the page that the owner marks, if that is an expired row of [HiddenKeys#garbage].
+    void collect() {
+        long number = HiddenKeys.pageOfGarbage(owner);
+        if (number != 0 && keys.has(rowOf(number))) {
+            freeBelow(read(number));
+            free(number, false);
         }
     }
 
-    /// The same content in pages of its own.
-    static Item copy(Item item, Workspace keys) {
+    /// Whether the pages of both collections are in the same group.
+    boolean isBeside(Pages other) {
+        return rowOf(0).equals(other.rowOf(0));
+    }
+
+    /// The same content in pages of its own, which belong to `target`.
+    Item copy(Item item, Pages target) {
         if (!(item.content() instanceof Content.Head(var type, var head))) {
             return item;
         }
         BytesReader in = new BytesReader(head.bytes());
         Page root = Page.readFrom(in, head.bytes());
-        copyBelow(root, keys);
+        copyBelow(root, target);
         return new Item(new Content.Head(type, Value.ofOwned(root.encoded(in.raw(in.remaining())))), item.expiresAt());
     }
 
-    private static void copyBelow(Page parent, Workspace keys) {
+    private void copyBelow(Page parent, Pages target) {
         for (Page.Child child : parent.children.all()) {
-            Page page = read(child.number, keys);
-            copyBelow(page, keys);
-            child.number = nextNumber(keys);
-            write(child.number, page, keys);
+            Page page = read(child.number);
+            copyBelow(page, target);
+            child.number = target.takeNumbers(1) + 1;
+            keys.write(target.rowOf(child.number), Item.text(page.encoded(Value.EMPTY.bytes())));
         }
+    }
+
+    /// All rows of the pages of an item; none if they exceed a limit.
+    ///
+    /// @param levelsMax how many levels of pages there may be
+    public Map<Key, Item> all(Item item, int levelsMax, long bytesMax) {
+        Map<Key, Item> rows = new LinkedHashMap<>();
+        if (item.content().hasPages()) {
+            Page root = Page.of(item.content().value());
+            if (root.height > levelsMax || gatherBelow(root, bytesMax, rows) < 0) {
+                rows.clear();
+            }
+        }
+        return rows;
+    }
+
+    /// Returns how much of `room` is left, which is negative if it was too little.
+    private long gatherBelow(Page parent, long room, Map<Key, Item> rows) {
+        long left = room;
+        for (int at = 0; at < parent.children.size() && left >= 0; at++) {
+            long number = parent.children.get(at).number;
+            Item row = itemOf(number);
+            rows.put(rowOf(number), row);
+            left -= row.weight();
+            left = parent.height > 1 ? gatherBelow(Page.of(row.content().value()), left, rows) : left;
+        }
+        return left;
     }
 }

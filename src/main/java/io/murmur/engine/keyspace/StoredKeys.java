@@ -31,4 +31,15 @@ public interface StoredKeys {
     default boolean mayHavePages(Key key) {
         return true;
     }
+
+    /// Whether a command may use a key.
+    default boolean holds(Key key, Surroundings surroundings) {
+        return surroundings.holds(key);
+    }
+
+    /// The key under which a hidden row is found that is in the same group as `owner`. Each group numbers its pages,
+    /// so this matters to a command whose keys are in several groups.
+    default Key beside(Key owner, Key hidden) {
+        return hidden;
+    }
 }

@@ -72,6 +72,11 @@ public interface Surroundings {
         return true;
     }
 
+    /// Whether the group may have rows of transactions across groups, even if its namespace allows no new ones.
+    default boolean mayShareTransactions() {
+        return false;
+    }
+
     /// How many subscribers a message would reach.
     default long receivers(byte[] channel, boolean isSharded) {
         return 0;

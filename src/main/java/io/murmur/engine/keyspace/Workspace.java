@@ -4,6 +4,7 @@ import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -59,6 +60,11 @@ public final class Workspace {
         this.lookups = new Lookups(surroundings);
     }
 
+    /// A workspace on the same stored keys in which nothing has expired.
+    public Workspace timeless() {
+        return new Workspace(stored, Long.MIN_VALUE, surroundings, random, bytesMax);
+    }
+
     public long wallMillis() {
         return wallMillis;
     }
@@ -86,7 +92,7 @@ public final class Workspace {
         }
         lookups.expired(key);
         discard(key, found);
-        Pages.collect(key, this);
+        new Pages(this, key).collect();
         tell(Notice.EXPIRED, "expired", key);
         return null;
     }
@@ -154,15 +160,20 @@ public final class Workspace {
     /// Gives a key that exists another name, and replaces what had that one.
     public void move(Key from, Key to) {
         Item item = Objects.requireNonNull(find(from));
-        write(from, null);
-        delete(to);
-        put(to, item);
+        if (new Pages(this, from).isBeside(new Pages(this, to))) {
+            write(from, null);
+            delete(to);
+            put(to, item);
+        } else {
+            putCopy(from, to, item);
+            discard(from, item);
+        }
     }
 
-    /// Replaces a key with a copy of `item`, which another key holds.
-    public void putCopy(Key key, Item item) {
-        delete(key);
-        put(key, Pages.copy(item, this));
+    /// Replaces a key with a copy of `item`, which the key `from` holds.
+    public void putCopy(Key from, Key to, Item item) {
+        delete(to);
+        put(to, new Pages(this, from).copy(item, new Pages(this, to)));
     }
 
     /// Deletes a key.
@@ -184,11 +195,28 @@ public final class Workspace {
     /// Deletes a key whose current item is known.
     public void discard(Key key, Item item) {
         write(key, null);
-        Pages.free(item, this);
+        new Pages(this, key).free(item);
+    }
+
+    /// See [StoredKeys#holds].
+    boolean holds(Key key) {
+        return stored.holds(key, surroundings);
+    }
+
+    /// See [StoredKeys#beside].
+    Key beside(Key owner, Key hidden) {
+        return stored.beside(owner, hidden);
+    }
+
+    /// Adds what another workspace has changed and noted, without reading anything.
+    public void adopt(Map<Key, @Nullable Item> rows, List<Notice> told) {
+        rows.forEach(this::write);
+        notices.addAll(told);
+        changedBytes += (long) OVERHEAD_BYTES * told.size();
     }
 
     /// Changes a row and nothing else.
-    void write(Key key, @Nullable Item item) {
+    public void write(Key key, @Nullable Item item) {
         int count = changes.size();
         Item before = changes.put(key, item);
         changedBytes += (changes.size() == count ? 0 : 1 + key.length())

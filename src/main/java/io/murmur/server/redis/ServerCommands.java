@@ -94,7 +94,7 @@ final class ServerCommands {
         if (raft != null) {
             var sender = new GroupSender(
                     raft.plan(), raft.commands(), raft.meter(), cluster, (int) settings.commandTimeoutMillis());
-            transactions = new GroupTransactions(sender);
+            transactions = new GroupTransactions(sender, keys.arguments());
             registry.route(new GroupRouter(sender, transactions, keys.arguments(), cluster));
         }
         new FencedCommands(registry, table, raft == null ? () -> null : raft.plan()::get, keys.arguments()).register();

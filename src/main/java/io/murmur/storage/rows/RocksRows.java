@@ -8,7 +8,9 @@ import io.murmur.consensus.group.Row;
 import io.murmur.consensus.group.RowOnDisk;
 import io.murmur.consensus.group.Rows;
 import io.murmur.consensus.group.WantedRows;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.leaderless.replica.message.Changes;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.storage.rocks.Compactions;
@@ -328,7 +330,8 @@ public final class RocksRows implements StoredRows {
         byte[] place = RowKeys.row(group.number(), key);
         if (row == null) {
             long before = unflushedDeletions;
-            unflushedDeletions = before + 1;
+            // The rows of transactions come and go under the same few keys.
+            unflushedDeletions = before + (key.isIn(HiddenKeys.OF_TRANSACTIONS) ? 0 : 1);
             checkpoint.delete(place);
             return;
         }

@@ -79,7 +79,9 @@ final class Modules {
                 "bytes",
                 "machine",
                 "machine.dialogue",
+                "machine.trace",
                 "cluster.ring",
+                "cluster.namespace",
                 "cluster.bootstrap",
                 "resp",
                 "engine");

@@ -2,6 +2,7 @@ package io.murmur.server.redis.group;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupRequest;
@@ -32,7 +33,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the group of a command's keys, and takes over the command if there is one. It refuses commands whose keys are
-/// in several groups, and queues those of a transaction.
+/// in several groups unless their namespace commits across groups, and queues those of a transaction.
 public final class GroupRouter implements CommandRoute {
 
     static final String ONCE = "KV.ONCE";
@@ -50,6 +51,7 @@ public final class GroupRouter implements CommandRoute {
     private final GroupTransactions transactions;
     private final Engine engine = new Engine(0);
     private final Arguments arguments;
+    private final CrossGroupCommands crossGroup;
     private final ShownClusterCache cluster;
 
     /// @param cluster as clients of this port see it
@@ -58,6 +60,7 @@ public final class GroupRouter implements CommandRoute {
         this.sender = sender;
         this.transactions = transactions;
         this.arguments = arguments;
+        this.crossGroup = new CrossGroupCommands(arguments);
         this.cluster = cluster;
     }
 
@@ -119,6 +122,11 @@ public final class GroupRouter implements CommandRoute {
             return PaxosCommands.entryOf(facts, keys, session, plan, sender);
         }
         GroupId group = plan.groupOf(keys.getFirst());
+        if (group != null
+                && (isKnown || facts.name().equals(WATCH))
+                && keys.stream().allMatch(key -> CrossGroupCommands.joins(plan, group, plan.groupOf(key)))) {
+            return anySlots(facts, request, group, crossGroup.keysOf(facts, request, database), open, plan);
+        }
         for (int i = keys.size() - 1; i > 0; i--) {
             Key other = keys.get(i);
             if (!Objects.equals(plan.groupOf(other), group)) {
@@ -145,6 +153,36 @@ public final class GroupRouter implements CommandRoute {
             return facts.isServed() ? refusal(facts, NamespaceErrors.notServed(facts, plan.namespaceOf(group))) : null;
         }
         return open != null ? queued(facts, group) : plain(facts, request, group);
+    }
+
+    /// A command of a namespace that commits across groups.
+    private CommandRegistry.Entry anySlots(
+            CommandFacts facts,
+            Request request,
+            GroupId group,
+            List<Key> keys,
+            @Nullable Transaction open,
+            GroupPlan plan) {
+        GroupId earlier = open == null ? null : open.group();
+        if (earlier != null && !CrossGroupCommands.joins(plan, group, earlier)) {
+            return refusal(facts, NamespaceErrors.apart(plan, earlier, group));
+        } else if (facts.name().equals(WATCH)) {
+            return new CommandRegistry.Entry(
+                    facts, facts.shownName(), call -> transactions.watch(call, group, keys), true, false);
+        } else if (open != null) {
+            // The first group stands for the namespace. EXEC finds the groups of all keys.
+            return queued(facts, earlier == null ? group : earlier);
+        } else if (keys.stream().allMatch(key -> group.equals(plan.groupOf(key)))) {
+            return plain(facts, request, group);
+        }
+        boolean mayBlock = facts.flags().contains("blocking");
+        CommandHandler handler = call -> {
+            CrossGroup operation = CrossGroupCommands.of(call, facts, keys, plan);
+            GroupRequest sent = GroupSender.requestOf(call, operation);
+            boolean blocks = mayBlock && !(call instanceof InnerCall);
+            sender.send(call, group, operation.isRead(), blocks ? sent.blocking() : sent, call::answer);
+        };
+        return new CommandRegistry.Entry(facts, facts.shownName(), new Routed(handler), mayBlock, false);
     }
 
     private boolean exists(long database) {

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.group;
 
 import io.murmur.access.rules.User;
+import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupRequest;
@@ -94,7 +95,8 @@ public final class GroupSender {
     void send(Call call, GroupId group, boolean isRead, GroupRequest sent, Consumer<Reply> then) {
         Session session = call.session();
         long read = System.nanoTime();
-        session.order().submit(group, isRead, !plan().namespaceOf(group).isPaxos(), () -> {
+        boolean keepsOrder = !plan().namespaceOf(group).isPaxos() && !(sent.operation() instanceof CrossGroup);
+        session.order().submit(group, isRead, keepsOrder, () -> {
             long began = System.nanoTime();
             meter.begun();
             AtomicBoolean hasLeft = new AtomicBoolean();

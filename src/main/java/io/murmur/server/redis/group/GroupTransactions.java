@@ -2,6 +2,8 @@ package io.murmur.server.redis.group;
 
 import io.murmur.access.rules.Refusal;
 import io.murmur.access.rules.User;
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.Watched;
 import io.murmur.consensus.group.GroupOperation;
@@ -10,15 +12,20 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.data.Arguments;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.server.redis.session.WatchedKeys;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// `WATCH` and `EXEC` on keys of a group. All commands of a transaction, and all watched keys, must be in one group.
+/// `WATCH` and `EXEC` on keys of groups. All keys of a transaction, watched ones included, must be in one group, or in
+/// one namespace that commits across groups.
 public final class GroupTransactions {
 
     static final Reply WATCH_INSIDE = Reply.error("WATCH inside MULTI is not allowed");
@@ -35,7 +42,10 @@ public final class GroupTransactions {
 
     private final GroupSender sender;
 
-    public GroupTransactions(GroupSender sender) {
+    private final CrossGroupCommands crossGroup;
+
+    public GroupTransactions(GroupSender sender, Arguments arguments) {
+        this.crossGroup = new CrossGroupCommands(arguments);
         this.sender = sender;
     }
 
@@ -55,7 +65,7 @@ public final class GroupTransactions {
             call.answer(new Reply.Failure(
                     "CROSSSLOT", "a key without a leader is watched already." + session.unwatchable()));
             return;
-        } else if (before.group() != null && !before.group().equals(group)) {
+        } else if (before.group() != null && isApart(before.group(), group)) {
             call.answer(NamespaceErrors.apart(sender.plan(), before.group(), group));
             return;
         }
@@ -67,18 +77,33 @@ public final class GroupTransactions {
             call.answer(WATCHES_TOO_MUCH);
             return;
         }
-        sender.send(call, group, true, GroupSender.requestOf(call, new GroupOperation.Watch(call.request())), reply -> {
-            if (reply instanceof Reply.Listing(var versions)) {
-                List<Watched> watched = new ArrayList<>();
-                for (int i = 0; i < keys.size(); i++) {
-                    watched.add(new Watched(keys.get(i), ((Reply.Whole) versions.get(i)).value()));
-                }
-                session.watch(before.with(group, watched));
-                call.answer(Replies.OK);
-            } else {
-                call.answer(reply);
-            }
-        });
+        SortedMap<GroupId, List<Key>> byGroup = new TreeMap<>();
+        for (Key key : keys) {
+            GroupId own = Objects.requireNonNullElse(sender.plan().groupOf(key), group);
+            byGroup.computeIfAbsent(own, _ -> new ArrayList<>()).add(key);
+        }
+        List<Reply> replies = new ArrayList<>();
+        List<Watched> watched = new ArrayList<>();
+        byGroup.forEach((own, some) -> sender.send(
+                call, own, true, GroupSender.requestOf(call, GroupOperation.Watch.of(some)), reply -> {
+                    for (int i = 0; reply instanceof Reply.Listing(var versions) && i < some.size(); i++) {
+                        watched.add(new Watched(some.get(i), ((Reply.Whole) versions.get(i)).value()));
+                    }
+                    replies.add(reply);
+                    if (replies.size() < byGroup.size()) {
+                        return;
+                    } else if (watched.size() == keys.size()) {
+                        session.watch(before.with(group, watched));
+                    }
+                    call.answer(replies.stream()
+                            .filter(one -> !(one instanceof Reply.Listing))
+                            .findFirst()
+                            .orElse(Replies.OK));
+                }));
+    }
+
+    private boolean isApart(GroupId one, GroupId other) {
+        return !one.equals(other) && !CrossGroupCommands.joins(sender.plan(), one, other);
     }
 
     /// The answer to `EXEC` after a `WATCH` of keys without a leader.
@@ -106,7 +131,7 @@ public final class GroupTransactions {
         }
         GroupPlan plan = sender.plan();
         GroupId group = transaction.group() == null ? watched.group() : transaction.group();
-        if (group != null && watched.group() != null && !watched.group().equals(group)) {
+        if (group != null && watched.group() != null && isApart(watched.group(), group)) {
             call.answer(NamespaceErrors.apart(plan, watched.group(), group));
             return;
         }
@@ -118,19 +143,28 @@ public final class GroupTransactions {
         List<Request> requests =
                 transaction.commands().stream().map(Transaction.Queued::request).toList();
         boolean selects = transaction.database() != call.session().database();
+        Consumer<Reply> answered = reply -> {
+            if (selects && reply instanceof Reply.Listing) {
+                call.session().select(transaction.database());
+            }
+            then.accept(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
+        };
+        if (!plan.isTogether(group)) {
+            // The setting may have changed since the commands were queued.
+            CommitProtocol protocol = plan.namespaceOf(group).commit();
+            CrossGroup across =
+                    crossGroup.of(transaction.commands(), watched.keys(), call.session().database(), protocol, plan);
+            if (across.groups().size() > 1 && protocol == CommitProtocol.OFF) {
+                call.answer(PROTOCOL_CHANGED);
+                return;
+            } else if (across.groups().size() > 1) {
+                sender.send(call, group, across.isRead(), GroupSender.requestOf(call, across), answered);
+                return;
+            }
+        }
         // An empty transaction still tells whether watched keys have changed.
-        sender.sendGuarded(
-                call,
-                group,
-                GroupSender.requestOf(
-                        call,
-                        new GroupOperation.Transaction(
-                                requests.isEmpty() ? List.of(Request.of("PING")) : requests, watched.keys())),
-                reply -> {
-                    if (selects && reply instanceof Reply.Listing) {
-                        call.session().select(transaction.database());
-                    }
-                    then.accept(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
-                });
+        var operation = new GroupOperation.Transaction(
+                requests.isEmpty() ? List.of(Request.of("PING")) : requests, watched.keys());
+        sender.sendGuarded(call, group, GroupSender.requestOf(call, operation), answered);
     }
 }

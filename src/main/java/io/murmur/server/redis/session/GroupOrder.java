@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// For the event loop of the connection.
 ///
 /// A Raft group keeps the order of what it is sent. So a command for another one waits until those before it are
-/// answered, unless all of them only read. A Paxos group keeps no order, so only reads overlap there.
+/// answered, unless all of them only read. A Paxos group keeps no order, nor does a transaction across groups, so
+/// only reads overlap there.
 public final class GroupOrder {
 
     private record Waiting(GroupId group, boolean isRead, boolean keepsOrder, Runnable start) {}
@@ -16,7 +17,7 @@ public final class GroupOrder {
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     /// How many commands are sent and not answered.
     private int open;
-    /// Where they are, or null if in several groups.
+    /// Where they are, or null if in several groups or in one that keeps no order.
     private @Nullable GroupId group;
     private boolean areReads;
     private boolean hasWritten;
@@ -40,7 +41,7 @@ public final class GroupOrder {
     }
 
     private void start(Waiting one) {
-        group = open == 0 || one.group().equals(group) ? one.group() : null;
+        group = one.keepsOrder() && (open == 0 || one.group().equals(group)) ? one.group() : null;
         areReads = one.isRead() && (open == 0 || areReads);
         open++;
         one.start().run();

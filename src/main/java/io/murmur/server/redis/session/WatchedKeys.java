@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The keys that a connection watches, all of one group.
+/// The keys that a connection watches, all of one group, or of one namespace that commits across groups.
 ///
-/// @param group null if there are no such keys
+/// @param group of one of them; null if there are no such keys
 /// @param isUnwatchable whether it watches keys of a leaderless namespace, whose changes cannot be detected. No
 ///     transaction may rely on them
 public record WatchedKeys(@Nullable GroupId group, List<Watched> keys, boolean isUnwatchable) {
@@ -20,7 +20,7 @@ public record WatchedKeys(@Nullable GroupId group, List<Watched> keys, boolean i
         keys = List.copyOf(keys);
     }
 
-    /// With more keys of the same group.
+    /// With more keys.
     public WatchedKeys with(GroupId theirs, List<Watched> others) {
         List<Watched> all = new ArrayList<>(keys);
         all.addAll(others);

@@ -1,0 +1,300 @@
+package io.murmur.consensus.commit;
+
+import io.murmur.consensus.group.CrossGroup;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.LockedRows;
+import io.murmur.consensus.group.StagedChanges;
+import io.murmur.consensus.group.TransactionHeader;
+import io.murmur.consensus.group.TransactionStep;
+import io.murmur.engine.CommandDefect;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Blocked;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.trace.Stage;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// One attempt to commit a [ClientTransaction]. Not thread-safe.
+///
+/// | commands | rounds before the decision |
+/// |---|---|
+/// | each group can execute its own ([Split]) | prepare |
+/// | others | lock, then any fetches while they run here, then prepare |
+///
+/// A participant waits for a lock only if the attempt can hold none in a higher group, so there are no deadlocks. The
+/// first attempt asks all groups at once, and only the last one may wait. Later attempts ask one after the other.
+final class Attempt {
+
+    private static final Reply NO_ROOM = new Reply.Failure(
+            "DISKFULL", "this node cannot store the decision of a two-phase commit; not executed. Use another node");
+
+    private final ClientTransaction request;
+    private final Supplies supplies;
+    private final CrossGroup operation;
+    private final TransactionHeader header;
+    private final @Nullable Split split;
+    private final boolean isInOrder;
+    private final RemoteRows rows;
+    /// The last reply of each group that was asked.
+    private final SortedMap<GroupId, Rounds.Vote> votes = new TreeMap<>();
+
+    /// @param split null if the commands run here
+    Attempt(ClientTransaction request, List<GroupId> groups, @Nullable Split split, boolean isInOrder) {
+        this.request = request;
+        this.supplies = request.supplies;
+        this.operation = request.operation();
+        this.header = supplies.headers().apply(operation.protocol(), groups);
+        this.split = split;
+        this.isInOrder = isInOrder;
+        this.rows = new RemoteRows(operation, header.home(), supplies.host()::runningNanos, supplies.runMillisMax());
+    }
+
+    void begin() {
+        supplies.recovery().begun(header.id());
+        if (split == null) {
+            lock();
+        } else {
+            prepare(split);
+        }
+    }
+
+    private void prepare(Split parts) {
+        Function<GroupId, GroupOperation> steps = group -> new TransactionStep.Prepare(
+                header,
+                mayWaitIn(group),
+                new GroupOperation.Transaction(parts.commandsOf(group), operation.watchedIn(group)));
+        acquire(0, Stage.PREPARE, steps, () -> decide(parts.merge(group -> ((Reply.Listing) replyOf(group)).elements())));
+    }
+
+    private boolean mayWaitIn(GroupId group) {
+        return isInOrder || group.equals(header.groups().getLast());
+    }
+
+    private Reply replyOf(GroupId group) {
+        return Objects.requireNonNull(Objects.requireNonNull(votes.get(group)).reply());
+    }
+
+    /// Takes the locks in the groups from a place on.
+    private void acquire(int from, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
+        int count = header.groups().size();
+        int to = isInOrder ? from + 1 : count;
+        ask(header.groups().subList(from, to), stage, steps, to == count ? then : () -> acquire(to, stage, steps, then));
+    }
+
+    /// Runs a round, and aborts unless all agree.
+    private void ask(List<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
+        request.send(groups, stage, steps, round -> {
+            votes.putAll(round.votes());
+            if (round.all(Attempt::agrees)) {
+                then.run();
+            } else {
+                abort(stage == Stage.PREPARE && groups.contains(header.groups().getLast()), round);
+            }
+        });
+    }
+
+    private static boolean agrees(Rounds.Vote vote) {
+        return vote.reply() instanceof Reply.Listing
+                || vote.reply() instanceof Reply.Bulk
+                || vote.is(TransactionStep.PREPARED);
+    }
+
+    // Commands that run here.
+
+    private void lock() {
+        SortedMap<GroupId, List<Key>> keys = operation.keysByGroup();
+        Key hidden = firstHiddenRow();
+        if (hidden != null) {
+            Objects.requireNonNull(keys.get(header.home())).add(hidden);
+        }
+        Function<GroupId, GroupOperation> steps = group -> new TransactionStep.Lock(
+                header,
+                mayWaitIn(group),
+                operation.watchedIn(group),
+                Objects.requireNonNull(keys.get(group)),
+                !operation.isRead());
+        acquire(0, Stage.LOCK, steps, () -> runWith(header.groups()));
+    }
+
+    /// The source of a script, or the stored reply of `KV.ONCE`, which such a command reads before its keys.
+    private @Nullable Key firstHiddenRow() {
+        try {
+            var _ = execute(open());
+            return null;
+        } catch (RemoteRows.Missing missing) {
+            return HiddenKeys.isHidden(missing.key()) ? missing.key() : null;
+        } catch (Aborted | CommandDefect _) {
+            // It happens again in the real run.
+            return null;
+        }
+    }
+
+    private Workspace open() {
+        rows.beginRun();
+        Surroundings surroundings = supplies.host().surroundingsOf(header.home());
+        return new Workspace(rows, rows.wallMillis(), surroundings, supplies.random(), supplies.changeBytesMax());
+    }
+
+    private Reply execute(Workspace keys) {
+        return operation.isExec()
+                ? supplies.engine().runAll(operation.commands(), keys, request.client)
+                : supplies.engine().runKnown(operation.commands().getFirst(), keys, request.client);
+    }
+
+    /// Runs the commands with the rows that these groups have just sent.
+    private void runWith(List<GroupId> senders) {
+        senders.forEach(group -> rows.add(group, LockedRows.of((Reply.Bulk) replyOf(group))));
+        try {
+            runOrFetch();
+        } catch (Aborted aborted) {
+            release();
+            request.answer(CommitCounts.Event.FAILED, aborted.reply());
+        } catch (CommandDefect defect) {
+            release();
+            request.answer(CommitCounts.Event.FAILED, defect.reply());
+        }
+    }
+
+    private void runOrFetch() {
+        Workspace keys = open();
+        Reply reply;
+        try {
+            reply = execute(keys);
+        } catch (RemoteRows.Missing missing) {
+            TransactionStep fetch = rows.fetchOf(header.id(), missing.key());
+            List<GroupId> group = List.of(rows.groupOf(missing.key()));
+            request.timeline().add(Stage.COORDINATOR);
+            ask(group, Stage.READ, _ -> fetch, () -> runWith(group));
+            return;
+        }
+        keys.requireRoom(Replies.weightOf(reply));
+        Blocked blocked = keys.takeBlocked();
+        request.timeline().add(Stage.COORDINATOR);
+        if (blocked != null && request.mayBlock()) {
+            release();
+            request.await(blocked, rows);
+            return;
+        }
+        Function<GroupId, StagedChanges> changes = rows.divide(keys);
+        // Groups without changes vote, too. That shows that no lock was lost while the commands ran.
+        ask(header.groups(), Stage.PREPARE, group -> new TransactionStep.Stage(header.id(), changes.apply(group)), () -> {
+            keys.lookups().report();
+            decide(reply);
+        });
+    }
+
+    // The end.
+
+    /// @param wasLastRound whether every group has been asked to prepare
+    private void abort(boolean wasLastRound, Rounds.Round round) {
+        if (header.isTwoPhase() && wasLastRound && round.all(vote -> agrees(vote) || vote.isUnknown())) {
+            // All may have prepared, and then an operator may commit. So the home group decides.
+            endAtHome(false, (resolution, _) -> request.giveUp(resolution != Resolution.ABORTED), _ -> {});
+            return;
+        }
+        release();
+        if (round.any(vote -> vote.is(Replies.NO_LISTING))) {
+            request.answer(CommitCounts.Event.DISCARDED, Replies.NO_LISTING);
+        } else if (round.all(vote -> agrees(vote) || vote.is(TransactionStep.CONFLICT))) {
+            request.retry(header.groups(), split);
+        } else {
+            request.fail(round);
+        }
+    }
+
+    private void release() {
+        // A group that has refused to prepare has nothing, unless the keys were locked before.
+        List<GroupId> holders = votes.entrySet().stream()
+                .filter(one -> split == null || agrees(one.getValue()) || one.getValue().isUnknown())
+                .map(Map.Entry::getKey)
+                .toList();
+        supplies.termination().release(header.id(), holders);
+        supplies.recovery().ended(header.id(), false);
+    }
+
+    private void decide(Reply reply) {
+        if (!header.isTwoPhase()) {
+            commitAtHome(reply);
+        } else if (!supplies.host().mayLog()) {
+            endAtHome(false, (resolution, _) -> refuseForLackOfRoom(resolution), _ -> {});
+        } else if (supplies.safeguards().has(Safeguard.DECISION_IS_SYNCED)) {
+            supplies.decisions().get().commit(header, supplies.host(), () -> commitLogged(reply));
+        } else {
+            commitLogged(reply);
+        }
+    }
+
+    private void refuseForLackOfRoom(Resolution resolution) {
+        if (resolution == Resolution.ABORTED) {
+            request.answer(CommitCounts.Event.FAILED, NO_ROOM);
+        } else {
+            request.giveUp(true);
+        }
+    }
+
+    /// Two phases: the decision is on this node's disk.
+    private void commitLogged(Reply reply) {
+        request.timeline().add(Stage.DECIDE);
+        endAtHome(true, (_, round) -> request.timeline().add(Stage.COMMIT, round), round -> answerLate(reply, round));
+        if (!operation.awaitsCommit()) {
+            request.answer(CommitCounts.Event.COMMITTED, reply);
+        }
+    }
+
+    /// Three phases: the home group stores the decision, unless another node has had it abort.
+    private void commitAtHome(Reply reply) {
+        List<Reply> committed = new ArrayList<>(1);
+        BiConsumer<Resolution, Rounds.Round> decided = (resolution, round) -> {
+            request.timeline().add(Stage.DECIDE, round);
+            switch (resolution) {
+                case COMMITTED -> {
+                    committed.add(reply);
+                    if (!operation.awaitsCommit()) {
+                        request.answer(CommitCounts.Event.COMMITTED, reply);
+                    }
+                }
+                case ABORTED -> request.retry(header.groups(), split);
+                case UNDECIDED -> request.giveUp(true);
+            }
+        };
+        endAtHome(true, decided, round -> committed.forEach(same -> answerLate(same, round)));
+    }
+
+    private void answerLate(Reply reply, Rounds.Round round) {
+        if (operation.awaitsCommit()) {
+            request.timeline().add(Stage.COMMIT, round);
+            request.answer(CommitCounts.Event.COMMITTED, reply);
+        }
+    }
+
+    private void endAtHome(
+            boolean commits, BiConsumer<Resolution, Rounds.Round> decided, Consumer<Rounds.Round> finished) {
+        supplies.termination().decide(header, commits, new Termination.Listener() {
+            @Override
+            public void decided(Resolution resolution, Rounds.Round round) {
+                decided.accept(resolution, round);
+            }
+
+            @Override
+            public void finished(boolean isComplete, Rounds.Round round) {
+                supplies.recovery().ended(header.id(), isComplete);
+                finished.accept(round);
+            }
+        });
+    }
+}

@@ -1,0 +1,202 @@
+package io.murmur.consensus.commit;
+
+import io.murmur.consensus.group.CrossGroup;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.engine.keys.AwaitCommand;
+import io.murmur.engine.keyspace.Blocked;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.trace.Stage;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The request of a client whose keys are in several groups, from its first attempt to its reply. Not thread-safe.
+///
+/// A request that only reads first tries without locks. Otherwise each attempt is an [Attempt]. A blocking command that
+/// finds nothing waits without locks until one of its keys changes, and then begins again.
+final class ClientTransaction {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    /// Even at the end of the time that a request has, a round gets this much.
+    private static final int ROUND_MILLIS_MIN = 500;
+    private static final Reply CONTENDED =
+            new Reply.Failure("TRYAGAIN", "other transactions kept the keys locked for too long; not executed");
+
+    final Supplies supplies;
+    final Client client;
+    private final GroupRequest call;
+    private final int timeoutMillis;
+    private final long beganNanos;
+    private CrossGroup operation;
+    private Timeline timeline;
+    private long untilNanos;
+
+    ClientTransaction(GroupRequest call, CrossGroup operation, int timeoutMillis, Supplies supplies) {
+        this.supplies = supplies;
+        this.client = call.client();
+        this.call = call;
+        this.operation = operation;
+        this.timeoutMillis = timeoutMillis;
+        this.beganNanos = supplies.host().now().nanos();
+        this.timeline = new Timeline(supplies.self(), supplies.host());
+    }
+
+    CrossGroup operation() {
+        return operation;
+    }
+
+    Timeline timeline() {
+        return timeline;
+    }
+
+    boolean mayBlock() {
+        return call.mayBlock();
+    }
+
+    void begin() {
+        untilNanos = supplies.host().now().nanosAfterMillis(timeoutMillis);
+        List<GroupId> groups = operation.groups();
+        Split split = Split.of(operation, groups.getFirst());
+        if (split != null && operation.isRead()) {
+            readVersions(groups, split);
+        } else {
+            new Attempt(this, groups, split, false).begin();
+        }
+    }
+
+    /// Sends an operation to each of some groups, within the time that is left.
+    void send(Collection<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> steps, Consumer<Rounds.Round> then) {
+        long leftMillis = (untilNanos - supplies.host().now().nanos()) / NANOS_PER_MILLI;
+        supplies.rounds().send(groups, steps, client, (int) Math.max(leftMillis, ROUND_MILLIS_MIN), round -> {
+            timeline.add(stage, round);
+            then.accept(round);
+        });
+    }
+
+    /// If no key changes between two rounds, all had their values at the moment between them.
+    private void readVersions(List<GroupId> groups, Split split) {
+        SortedMap<GroupId, List<Key>> keys = new TreeMap<>();
+        operation.keysByGroup().forEach((group, all) -> keys.put(
+                group, all.stream().filter(key -> key.database() == client.database()).toList()));
+        send(groups, Stage.READ, group -> GroupOperation.Watch.of(Objects.requireNonNull(keys.get(group))), round -> {
+            if (!round.all(vote -> vote.reply() instanceof Reply.Listing)) {
+                fail(round);
+                return;
+            }
+            read(groups, split, group -> {
+                List<GroupMessage.Watched> watched = new ArrayList<>(operation.watchedIn(group));
+                List<Reply> versions = resultsIn(round, group);
+                for (int i = 0; i < versions.size() && supplies.safeguards().has(Safeguard.VALIDATE_READS); i++) {
+                    Key key = Objects.requireNonNull(keys.get(group)).get(i);
+                    watched.add(new GroupMessage.Watched(key, ((Reply.Whole) versions.get(i)).value()));
+                }
+                return new GroupOperation.Transaction(split.commandsOf(group), watched);
+            });
+        });
+    }
+
+    private void read(List<GroupId> groups, Split split, Function<GroupId, GroupOperation> checked) {
+        send(groups, Stage.READ, checked, round -> {
+            if (round.all(vote -> vote.reply() instanceof Reply.Listing)) {
+                answer(CommitCounts.Event.READ, split.merge(group -> resultsIn(round, group)));
+            } else if (round.any(vote -> vote.is(Replies.NO_LISTING))) {
+                supplies.counts().count(CommitCounts.Event.RETRIED);
+                new Attempt(this, groups, split, false).begin();
+            } else {
+                fail(round);
+            }
+        });
+    }
+
+    private static List<Reply> resultsIn(Rounds.Round round, GroupId group) {
+        return ((Reply.Listing) Objects.requireNonNull(Objects.requireNonNull(round.votes().get(group)).reply())).elements();
+    }
+
+    /// An attempt has aborted because of another transaction. The next one waits for its locks.
+    void retry(List<GroupId> groups, @Nullable Split split) {
+        if (supplies.host().now().hasReached(untilNanos)) {
+            answer(CommitCounts.Event.FAILED, CONTENDED);
+        } else {
+            supplies.counts().count(CommitCounts.Event.RETRIED);
+            new Attempt(this, groups, split, true).begin();
+        }
+    }
+
+    /// Waits until a key of a blocking command holds something else than it did in the last attempt.
+    void await(Blocked blocked, StoredKeys seen) {
+        operation = operation.with(blocked.again());
+        long waitedMillis = (supplies.host().now().nanos() - beganNanos) / NANOS_PER_MILLI;
+        if (blocked.timeoutMillis() > 0 && waitedMillis >= blocked.timeoutMillis()) {
+            answer(CommitCounts.Event.READ, Replies.NO_LISTING);
+            return;
+        }
+        SortedMap<GroupId, Map<Key, @Nullable Item>> items = new TreeMap<>();
+        for (Key key : blocked.keys()) {
+            items.computeIfAbsent(operation.groupOf(key), _ -> new LinkedHashMap<>()).put(key, seen.find(key));
+        }
+        long leftMillis = blocked.timeoutMillis() == 0 ? 0 : blocked.timeoutMillis() - waitedMillis;
+        Set<GroupId> waiting = new TreeSet<>(items.keySet());
+        items.forEach((group, own) -> supplies.rounds()
+                .await(
+                        group,
+                        AwaitCommand.of(own, leftMillis),
+                        client,
+                        timeoutMillis,
+                        () -> !waiting.isEmpty() && supplies.host().isAwaited(call.id()),
+                        vote -> {
+                            if (!waiting.isEmpty()) {
+                                waiting.clear();
+                                woken(vote);
+                            }
+                        }));
+    }
+
+    private void woken(Rounds.Vote vote) {
+        timeline = new Timeline(supplies.self(), supplies.host());
+        if (vote.is(Replies.NO_LISTING) || !supplies.host().isAwaited(call.id())) {
+            answer(CommitCounts.Event.READ, Replies.NO_LISTING);
+        } else {
+            begin();
+        }
+    }
+
+    void answer(CommitCounts.Event event, Reply reply) {
+        supplies.counts().count(event);
+        supplies.host().answer(call.id(), reply, timeline.served());
+    }
+
+    /// Ends the request after a round that had an error or a missing reply. Nothing of it takes effect.
+    void fail(Rounds.Round round) {
+        for (Rounds.Vote vote : round.votes().values()) {
+            if (vote.reply() instanceof Reply.Failure failure) {
+                answer(CommitCounts.Event.FAILED, failure);
+                return;
+            }
+        }
+        giveUp(false);
+    }
+
+    void giveUp(boolean mayHaveRun) {
+        supplies.counts().count(CommitCounts.Event.FAILED);
+        supplies.host().giveUp(call.id(), mayHaveRun);
+    }
+}

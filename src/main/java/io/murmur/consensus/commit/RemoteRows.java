@@ -1,0 +1,196 @@
+package io.murmur.consensus.commit;
+
+import io.murmur.consensus.group.CrossGroup;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.LockedRows;
+import io.murmur.consensus.group.StagedChanges;
+import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.TransactionStep;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.Pages;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// The rows of several groups that a coordinator has locked and fetched for one attempt. Mutable.
+///
+/// Each group has its own pages, so those have [names][HiddenKeys#foreign] that include the group. Other hidden rows,
+/// such as scripts, are those of the home group.
+final class RemoteRows implements StoredKeys {
+
+    /// After so many single pages of a collection, all its pages are requested.
+    private static final int PAGES_BEFORE_ALL = 32;
+    /// Each fetch makes the commands run again.
+    private static final int FETCHES_MAX = 512;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /// A row has to be fetched first. The commands have changed nothing, and run again when it is there.
+    static final class Missing extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        private final transient Key key;
+
+        private Missing(Key key) {
+            super("a row is at its leader", null, false, false);
+            this.key = key;
+        }
+
+        Key key() {
+            return key;
+        }
+    }
+
+    /// @param owner the last collection for which the row was wanted
+    private record Place(GroupId group, Key row, Key owner) {}
+
+    private final CrossGroup request;
+    private final GroupId home;
+    private final LongSupplier nanos;
+    private final int runMillisMax;
+    private final Map<Key, @Nullable Item> rows = new LinkedHashMap<>();
+    private final LookupTable<Key, Place> places = new LookupTable<>();
+    private final LookupTable<Key, Integer> fetchesOf = new LookupTable<>();
+    private final SortedMap<GroupId, Long> lastPages = new TreeMap<>();
+    private long wallMillis;
+    private long bytes;
+    private int fetches;
+    private long runNanos;
+
+    RemoteRows(CrossGroup request, GroupId home, LongSupplier nanos, int runMillisMax) {
+        this.request = request;
+        this.home = home;
+        this.nanos = nanos;
+        this.runMillisMax = runMillisMax;
+    }
+
+    /// The latest time of the groups.
+    long wallMillis() {
+        return wallMillis;
+    }
+
+    /// Starts the time that one run of the commands may take.
+    void beginRun() {
+        runNanos = nanos.getAsLong();
+    }
+
+    @Override
+    public void checkTime() {
+        if (nanos.getAsLong() - runNanos > runMillisMax * NANOS_PER_MILLI) {
+            throw Aborted.afterMillis(runMillisMax);
+        }
+    }
+
+    @Override
+    public boolean holds(Key key, Surroundings surroundings) {
+        return request.places().containsKey(key);
+    }
+
+    @Override
+    public Key beside(Key owner, Key hidden) {
+        GroupId group = request.places().getOrDefault(owner, home);
+        Key name = HiddenKeys.foreign(group.number(), hidden);
+        places.put(name, new Place(group, hidden, owner));
+        return name;
+    }
+
+    @Override
+    public @Nullable Item find(Key key) {
+        if (!rows.containsKey(key)) {
+            throw new Missing(key);
+        }
+        return rows.get(key);
+    }
+
+    /// Adds the reply of a group.
+    void add(GroupId group, LockedRows locked) {
+        wallMillis = Math.max(wallMillis, locked.wallMillis());
+        locked.rows().forEach((key, item) -> {
+            boolean isCounter = key.equals(HiddenKeys.LAST_PAGE);
+            if (isCounter) {
+                lastPages.put(group, Pages.numberIn(item));
+            }
+            rows.put(isCounter || HiddenKeys.isPage(key) ? HiddenKeys.foreign(group.number(), key) : key, item);
+            bytes += item == null ? 0 : item.weight();
+        });
+    }
+
+    GroupId groupOf(Key key) {
+        Place place = places.get(key);
+        return place != null ? place.group() : request.places().getOrDefault(key, home);
+    }
+
+    /// The step that fetches a missing row from [#groupOf] its key.
+    ///
+    /// @throws Aborted if the transaction may not read it
+    TransactionStep.Fetch fetchOf(TransactionId id, Key key) {
+        Place place = places.get(key);
+        if (place == null ? !HiddenKeys.isScript(key) : !HiddenKeys.isPage(place.row())) {
+            throw notSupported();
+        } else if (++fetches > FETCHES_MAX || bytes > 2 * StagedChanges.BYTES_MAX) {
+            throw tooLarge();
+        } else if (place == null) {
+            return new TransactionStep.Fetch(id, key, null);
+        }
+        int count = Objects.requireNonNullElse(fetchesOf.get(place.owner()), 0) + 1;
+        fetchesOf.put(place.owner(), count);
+        return new TransactionStep.Fetch(id, place.row(), count == PAGES_BEFORE_ALL ? place.owner() : null);
+    }
+
+    private static Aborted notSupported() {
+        return new Aborted(
+                "NOTSUPPORTED",
+                "locks and fences cannot be in a script or transaction in which a command has keys of several slots;"
+                        + " nothing was done");
+    }
+
+    private static Aborted tooLarge() {
+        return new Aborted(
+                "TOOLARGE",
+                "a command whose keys are in several slots may read and change " + (StagedChanges.BYTES_MAX >> 20)
+                        + " MiB; nothing was done. Give the keys the same {tag}");
+    }
+
+    /// Divides the changes of a run among the groups.
+    ///
+    /// @throws Aborted if a group cannot take its part
+    Function<GroupId, StagedChanges> divide(Workspace keys) {
+        SortedMap<GroupId, Map<Key, @Nullable Item>> changes = new TreeMap<>();
+        keys.changes().forEach((key, item) -> {
+            Place place = places.get(key);
+            GroupId group = groupOf(key);
+            if (place == null && !rows.containsKey(key) && !HiddenKeys.isScript(key)) {
+                throw notSupported();
+            } else if (place == null || HiddenKeys.isPage(place.row())) {
+                changes.computeIfAbsent(group, _ -> new LinkedHashMap<>()).put(place == null ? key : place.row(), item);
+            } else if (Pages.numberIn(item) - lastPages.getOrDefault(group, 0L) > TransactionStep.PAGE_NUMBERS) {
+                throw tooLarge();
+            }
+        });
+        SortedMap<GroupId, List<Notice>> notices = new TreeMap<>();
+        for (Notice notice : keys.notices()) {
+            GroupId group = notice instanceof Notice.KeyEvent event ? groupOf(event.key()) : home;
+            notices.computeIfAbsent(group, _ -> new ArrayList<>()).add(notice);
+        }
+        return group -> StagedChanges.of(
+                changes.getOrDefault(group, Collections.emptyMap()),
+                notices.getOrDefault(group, List.of()),
+                key -> rows.get(key) != null);
+    }
+}

@@ -1,0 +1,121 @@
+package io.murmur.consensus.commit;
+
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.Served;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.machine.LookupTable;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Sends steps to participants, and collects their replies. Not thread-safe.
+final class Rounds {
+
+    /// Numbers of requests and connections begin here, far from those of clients.
+    private static final long FIRST_NUMBER = Long.MIN_VALUE / 2;
+
+    /// How a request has ended.
+    ///
+    /// @param reply null if there was none in time
+    /// @param mayHaveRun without a reply, whether the request may still take effect
+    record Vote(@Nullable Reply reply, boolean mayHaveRun, @Nullable Served served) {
+
+        boolean is(Reply wanted) {
+            return wanted.equals(reply);
+        }
+
+        boolean isUnknown() {
+            return reply == null && mayHaveRun;
+        }
+    }
+
+    /// The replies of one round, by group.
+    ///
+    /// @param last the one that ended the round
+    record Round(SortedMap<GroupId, Vote> votes, @Nullable Vote last) {
+
+        boolean all(Predicate<Vote> holds) {
+            return votes.values().stream().allMatch(holds);
+        }
+
+        boolean any(Predicate<Vote> holds) {
+            return votes.values().stream().anyMatch(holds);
+        }
+    }
+
+    private record Open(Consumer<Vote> then, BooleanSupplier isAwaited) {}
+
+    private final CoordinatorHost host;
+    private final LookupTable<Long, Open> open = new LookupTable<>();
+    private long lastNumber = FIRST_NUMBER;
+
+    Rounds(CoordinatorHost host) {
+        this.host = host;
+    }
+
+    /// Whether a request was sent by this class.
+    static boolean isOwn(long id) {
+        return id < 0;
+    }
+
+    /// Sends an operation to each of some groups, and continues when all have ended.
+    void send(
+            Collection<GroupId> groups,
+            Function<GroupId, GroupOperation> operations,
+            Client client,
+            int timeoutMillis,
+            Consumer<Round> then) {
+        SortedMap<GroupId, Vote> votes = new TreeMap<>();
+        if (groups.isEmpty()) {
+            then.accept(new Round(votes, null));
+        }
+        int count = groups.size();
+        for (GroupId group : groups) {
+            Consumer<Vote> take = vote -> {
+                votes.put(group, vote);
+                if (votes.size() == count) {
+                    then.accept(new Round(votes, vote));
+                }
+            };
+            send(group, operations.apply(group), client, false, timeoutMillis, new Open(take, () -> true));
+        }
+    }
+
+    /// Sends a blocking command, which waits for as long as `isAwaited` holds.
+    void await(
+            GroupId group,
+            Request command,
+            Client client,
+            int timeoutMillis,
+            BooleanSupplier isAwaited,
+            Consumer<Vote> then) {
+        send(group, new GroupOperation.Command(command), client, true, timeoutMillis, new Open(then, isAwaited));
+    }
+
+    /// Each request has a connection of its own, so that none waits behind another one.
+    private void send(
+            GroupId group, GroupOperation operation, Client client, boolean blocks, int timeoutMillis, Open waiting) {
+        long number = ++lastNumber;
+        open.put(number, waiting);
+        host.call(group, new GroupRequest(number, number, client, blocks, operation), timeoutMillis);
+    }
+
+    void ended(long id, Vote vote) {
+        Objects.requireNonNull(open.remove(id)).then().accept(vote);
+    }
+
+    boolean isAwaited(long id) {
+        Open waiting = open.get(id);
+        return waiting != null && waiting.isAwaited().getAsBoolean();
+    }
+}

@@ -1,0 +1,131 @@
+package io.murmur.consensus.commit;
+
+import io.murmur.consensus.group.CrossGroup;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The commands of a transaction, divided among its groups so that each leader executes its own. That is possible if no
+/// command needs the keys of two groups together.
+final class Split {
+
+    /// How the replies of the groups make up that of a command.
+    private enum Merge {
+        /// All are the same, or there is only one.
+        FIRST,
+        SUM,
+        /// Each has one element for each of its keys.
+        ELEMENTS
+    }
+
+    /// @param groups the group of each key of the command
+    /// @param places where each group has the reply to its part
+    private record Merged(Merge merge, List<GroupId> groups, SortedMap<GroupId, Integer> places) {}
+
+    private static final List<String> SUMMED = List.of("DEL", "UNLINK", "EXISTS", "TOUCH");
+
+    private final CrossGroup whole;
+    private final SortedMap<GroupId, List<Request>> parts = new TreeMap<>();
+    private final List<Merged> merges = new ArrayList<>();
+
+    private Split(CrossGroup whole) {
+        this.whole = whole;
+    }
+
+    /// Null if the commands have to run in one place.
+    static @Nullable Split of(CrossGroup whole, GroupId home) {
+        Split split = new Split(whole);
+        for (CrossGroup.Keyed one : whole.keyed()) {
+            if (!split.add(one, home)) {
+                return null;
+            }
+        }
+        return split;
+    }
+
+    private boolean add(CrossGroup.Keyed one, GroupId home) {
+        Request command = one.command();
+        List<GroupId> groups = one.keys().stream().map(whole::groupOf).toList();
+        SortedMap<GroupId, Integer> places = new TreeMap<>();
+        Merge merge = Merge.FIRST;
+        if (command.is(0, "SELECT") || command.is(0, "KV.ONCE")) {
+            return false;
+        } else if (groups.isEmpty() || Collections.frequency(groups, groups.getFirst()) == groups.size()) {
+            GroupId only = groups.isEmpty() ? home : groups.getFirst();
+            places.put(only, append(only, command));
+        } else if (command.is(0, "MSET") && command.size() == 1 + 2 * groups.size()) {
+            divide(command, groups, 2, places);
+        } else if (command.is(0, "MGET") || SUMMED.stream().anyMatch(name -> command.is(0, name))) {
+            merge = command.is(0, "MGET") ? Merge.ELEMENTS : Merge.SUM;
+            divide(command, groups, 1, places);
+        } else {
+            return false;
+        }
+        return merges.add(new Merged(merge, groups, places));
+    }
+
+    private void divide(Request command, List<GroupId> groups, int wordsPerKey, Map<GroupId, Integer> places) {
+        SortedMap<GroupId, List<byte[]>> words = new TreeMap<>();
+        for (int at = 1; at < command.size(); at++) {
+            words.computeIfAbsent(groups.get((at - 1) / wordsPerKey), _ -> new ArrayList<>(List.of(command.at(0))))
+                    .add(command.at(at));
+        }
+        words.forEach((group, own) -> places.put(group, append(group, Request.ofBytes(own.toArray(byte[][]::new)))));
+    }
+
+    private int append(GroupId group, Request command) {
+        List<Request> part = parts.computeIfAbsent(group, _ -> new ArrayList<>());
+        part.add(command);
+        return part.size() - 1;
+    }
+
+    /// The commands of a group, which may be none.
+    List<Request> commandsOf(GroupId group) {
+        return parts.getOrDefault(group, List.of());
+    }
+
+    /// The reply for the client.
+    ///
+    /// @param results of the commands of each group
+    Reply merge(Function<GroupId, List<Reply>> results) {
+        List<Reply> replies = new ArrayList<>();
+        for (Merged command : merges) {
+            SortedMap<GroupId, Reply> pieces = new TreeMap<>();
+            command.places().forEach((group, place) -> pieces.put(group, results.apply(group).get(place)));
+            replies.add(merge(command, pieces));
+        }
+        return whole.isExec() ? new Reply.Listing(replies) : replies.getFirst();
+    }
+
+    private static Reply merge(Merged command, SortedMap<GroupId, Reply> pieces) {
+        for (Reply piece : pieces.values()) {
+            if (piece instanceof Reply.Failure) {
+                return piece;
+            }
+        }
+        return switch (command.merge()) {
+            case FIRST -> pieces.firstEntry().getValue();
+            case SUM ->
+                Reply.number(pieces.values().stream()
+                        .mapToLong(piece -> ((Reply.Whole) piece).value())
+                        .sum());
+            case ELEMENTS -> {
+                SortedMap<GroupId, Iterator<Reply>> elements = new TreeMap<>();
+                pieces.forEach((group, piece) -> elements.put(group, ((Reply.Listing) piece).elements().iterator()));
+                List<Reply> all = new ArrayList<>();
+                command.groups().forEach(group -> all.add(Objects.requireNonNull(elements.get(group)).next()));
+                yield new Reply.Listing(all);
+            }
+        };
+    }
+}

@@ -1,0 +1,108 @@
+package io.murmur.consensus.commit;
+
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.TransactionHeader;
+import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.TransactionStep;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Replies;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Ends transactions: first in the home group, whose answer is final, and then in the other groups. Any node may do that
+/// at any time. Nothing is retried here, because leaders report what stays open. Not thread-safe.
+final class Termination {
+
+    private static final int TIMEOUT_MILLIS = 3_000;
+    /// Decisions that may be forgotten wait so long for another step to their group, which takes them along.
+    private static final int FORGET_MILLIS = 1_000;
+    private static final Client NOBODY = Client.in(0);
+
+    /// Is told how a transaction ends.
+    interface Listener {
+
+        /// The home group has answered, or has not in time.
+        void decided(Resolution resolution, Rounds.Round round);
+
+        /// Follows [#decided].
+        ///
+        /// @param isComplete whether all participants have confirmed the outcome
+        void finished(boolean isComplete, Rounds.Round round);
+    }
+
+    private record Forgettable(long dueNanos, List<TransactionId> ids) {}
+
+    private final CoordinatorHost host;
+    private final Rounds rounds;
+    private final Safeguards safeguards;
+    /// The oldest first.
+    private final LinkedHashMap<GroupId, Forgettable> forgettable = new LinkedHashMap<>();
+
+    Termination(CoordinatorHost host, Rounds rounds, Safeguards safeguards) {
+        this.host = host;
+        this.rounds = rounds;
+        this.safeguards = safeguards;
+    }
+
+    /// Proposes an outcome to the home group, and brings what that answers to the others.
+    void decide(TransactionHeader header, boolean commits, Listener listener) {
+        Forgettable old = forgettable.remove(header.home());
+        var step = new TransactionStep.Decide(header.id(), commits, old == null ? List.of() : old.ids());
+        send(List.of(header.home()), step, round -> {
+            Resolution resolution = round.all(vote -> vote.is(TransactionStep.COMMITTED))
+                    ? Resolution.COMMITTED
+                    : round.all(vote -> vote.is(TransactionStep.ABSENT)) ? Resolution.ABORTED : Resolution.UNDECIDED;
+            // The other groups get their step before any that the listener causes.
+            if (resolution != Resolution.UNDECIDED) {
+                finish(header, resolution == Resolution.COMMITTED, listener);
+            }
+            listener.decided(resolution, round);
+            if (resolution == Resolution.UNDECIDED) {
+                listener.finished(false, round);
+            }
+        });
+    }
+
+    private void finish(TransactionHeader header, boolean commits, Listener listener) {
+        List<GroupId> others = header.groups().subList(1, header.groups().size());
+        send(others, new TransactionStep.Finish(header.id(), commits), round -> {
+            boolean isComplete = round.all(vote -> vote.is(Replies.OK));
+            if (commits && (isComplete || !safeguards.has(Safeguard.KEEP_DECISION))) {
+                forgettable
+                        .computeIfAbsent(
+                                header.home(),
+                                _ -> new Forgettable(host.now().nanosAfterMillis(FORGET_MILLIS), new ArrayList<>()))
+                        .ids()
+                        .add(header.id());
+            }
+            listener.finished(isComplete, round);
+        });
+    }
+
+    /// Releases the locks of a transaction that can never commit.
+    void release(TransactionId id, Collection<GroupId> groups) {
+        send(groups, new TransactionStep.Finish(id, false), _ -> {});
+    }
+
+    void send(Collection<GroupId> groups, TransactionStep step, Consumer<Rounds.Round> then) {
+        rounds.send(groups, _ -> step, NOBODY, TIMEOUT_MILLIS, then);
+    }
+
+    boolean needsTicks() {
+        return !forgettable.isEmpty();
+    }
+
+    void tick() {
+        while (!forgettable.isEmpty()
+                && host.now().hasReached(forgettable.firstEntry().getValue().dueNanos())) {
+            Map.Entry<GroupId, Forgettable> oldest = forgettable.pollFirstEntry();
+            send(List.of(oldest.getKey()), new TransactionStep.Forget(oldest.getValue().ids()), _ -> {});
+        }
+    }
+}

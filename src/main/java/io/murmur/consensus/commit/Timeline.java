@@ -1,0 +1,56 @@
+package io.murmur.consensus.commit;
+
+import io.murmur.consensus.group.Served;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.Span;
+import io.murmur.machine.trace.Stage;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Where the time of one transaction goes. Mutable.
+final class Timeline {
+
+    private final NodeId self;
+    private final CoordinatorHost host;
+    private final List<Span> spans = new ArrayList<>();
+    private long lastNanos;
+    private long nanos;
+
+    Timeline(NodeId self, CoordinatorHost host) {
+        this.self = self;
+        this.host = host;
+        this.lastNanos = host.runningNanos();
+    }
+
+    /// A round has ended. What its last reply has spent waiting or running at the leader is shown as that.
+    void add(Stage stage, Rounds.Round round) {
+        Rounds.Vote last = round.last();
+        Served served = last == null ? null : last.served();
+        long passed = take();
+        if (served == null) {
+            Span.add(spans, last == null ? stage : Stage.SILENCE, self, passed);
+            return;
+        }
+        long queued = Math.min(passed, served.queuedNanos());
+        long ran = Math.min(passed - queued, served.ranNanos());
+        Span.add(spans, Stage.REPLICA_QUEUE, served.leader(), queued);
+        Span.add(spans, Stage.REPLICA, served.leader(), ran);
+        Span.add(spans, stage, served.leader(), passed - queued - ran);
+    }
+
+    /// The time since the last call was spent on this node.
+    void add(Stage stage) {
+        Span.add(spans, stage, self, take());
+    }
+
+    private long take() {
+        long passed = host.runningNanos() - lastNanos;
+        lastNanos += passed;
+        nanos += passed;
+        return passed;
+    }
+
+    Served served() {
+        return new Served(self, nanos, 0, 0, 0, spans);
+    }
+}

@@ -1,0 +1,25 @@
+package io.murmur.consensus.group;
+
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The reply to [TransactionStep.Lock] and [TransactionStep.Fetch]. Nobody changes the map.
+///
+/// @param wallMillis the time of the group
+/// @param rows null for those that do not exist
+public record LockedRows(long wallMillis, Map<Key, @Nullable Item> rows) {
+
+    Reply asReply() {
+        return Reply.bulk(new Change(wallMillis, rows, List.of(), List.of()).encoded().bytes());
+    }
+
+    public static LockedRows of(Reply.Bulk reply) {
+        Change change = Change.of(Value.ofOwned(reply.bytes()));
+        return new LockedRows(change.wallMillis(), change.items());
+    }
+}

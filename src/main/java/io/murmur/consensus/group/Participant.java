@@ -1,0 +1,228 @@
+package io.murmur.consensus.group;
+
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Pages;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Executes the steps of transactions across groups at a leader. Each step is an ordinary command of the group: it takes
+/// effect once, and its reply waits until all that it has seen is committed.
+final class Participant {
+
+    /// A lock also returns the pages of a collection up to this size, which saves a round trip.
+    private static final long SMALL_COLLECTION_BYTES = 32 << 10;
+
+    /// A workspace whose changes are not logged by themselves.
+    ///
+    /// @param read the rows that were read so far, and whether each existed
+    record Trial(Workspace keys, Map<Key, Boolean> read) {}
+
+    /// What a step needs of the leader.
+    interface Leader {
+
+        /// Opens a workspace that cannot list keys.
+        Trial open();
+
+        /// Returns the results of commands; nil if a watched key has changed.
+        Reply execute(GroupOperation.Transaction commands, Workspace keys);
+    }
+
+    private final LockTable locks;
+    private final Safeguards safeguards;
+
+    Participant(LockTable locks, Safeguards safeguards) {
+        this.locks = locks;
+        this.safeguards = safeguards;
+    }
+
+    /// @param logged takes the changes
+    /// @throws KeyLocked if the step has to wait
+    Reply answer(TransactionStep step, Workspace logged, Leader leader) {
+        return switch (step) {
+            case TransactionStep.Prepare prepare -> prepare(prepare, logged, leader);
+            case TransactionStep.Lock lock -> lock(lock, logged, leader);
+            case TransactionStep.Fetch fetch -> fetch(fetch, logged);
+            case TransactionStep.Stage(var id, var changes) -> stage(id, changes, logged);
+            case TransactionStep.Decide(var id, var commits, var forgotten) -> {
+                forget(forgotten, logged);
+                yield decide(id, commits, logged);
+            }
+            case TransactionStep.Finish(var id, var commits) -> finish(id, commits, logged);
+            case TransactionStep.Inquire(var id) -> inquire(id, logged);
+            case TransactionStep.Forget(var ids) -> forget(ids, logged);
+        };
+    }
+
+    private Reply prepare(TransactionStep.Prepare step, Workspace logged, Leader leader) {
+        Trial trial = leader.open();
+        Reply results = leader.execute(step.part(), trial.keys());
+        List<Key> keys = keysToLock(trial);
+        if (conflicts(step.header(), keys, step.waits())) {
+            return TransactionStep.CONFLICT;
+        } else if (results instanceof Reply.Listing) {
+            trial.keys().lookups().report();
+            StagedChanges changes = StagedChanges.of(trial.keys().changes(), trial.keys().notices(), trial.read()::get);
+            vote(step.header(), keys, changes, logged);
+        }
+        return results;
+    }
+
+    private List<Key> keysToLock(Trial trial) {
+        Set<Key> keys = new LinkedHashSet<>(trial.keys().changes().keySet());
+        if (safeguards.has(Safeguard.LOCK_READ_KEYS)) {
+            keys.addAll(trial.read().keySet());
+        }
+        keys.removeIf(key -> HiddenKeys.isPage(key) || HiddenKeys.isShared(key));
+        return List.copyOf(keys);
+    }
+
+    private boolean conflicts(TransactionHeader header, List<Key> keys, boolean waits) {
+        if (locks.refuses(header.id())) {
+            return true;
+        }
+        TransactionId holder = locks.holderOf(keys);
+        if (holder != null && waits) {
+            throw new KeyLocked(holder);
+        }
+        return holder != null;
+    }
+
+    /// Rows that all keys share are changed at once. Locking them would make all transactions of the group wait.
+    private void vote(TransactionHeader header, List<Key> keys, StagedChanges changes, Workspace logged) {
+        Map<Key, @Nullable Item> staged = new LinkedHashMap<>();
+        changes.rows().forEach((key, item) -> {
+            if (HiddenKeys.isShared(key) && safeguards.has(Safeguard.TAKE_PAGE_NUMBERS_AT_PREPARE)) {
+                logged.write(key, item);
+            } else {
+                staged.put(key, item);
+            }
+        });
+        StagedChanges rest = new StagedChanges(staged, changes.notices(), changes.changesKeySet());
+        store(new Participation(header, Participation.State.PREPARED, keys, rest), logged);
+    }
+
+    private void store(Participation part, Workspace logged) {
+        logged.write(locks.rowOf(part.id()), part.encoded());
+    }
+
+    private Reply lock(TransactionStep.Lock step, Workspace logged, Leader leader) {
+        Trial trial = leader.open();
+        Workspace keys = trial.keys();
+        Reply watched = leader.execute(new GroupOperation.Transaction(List.of(), step.watched()), keys);
+        Map<Key, @Nullable Item> rows = new LinkedHashMap<>();
+        for (Key key : step.keys()) {
+            Item item = keys.find(key);
+            rows.put(key, item);
+            if (item != null) {
+                rows.putAll(new Pages(keys, key).all(item, 1, SMALL_COLLECTION_BYTES));
+                keys.gather(item.weight() + (item.content().hasPages() ? SMALL_COLLECTION_BYTES : 0));
+            }
+        }
+        List<Key> locked = keysToLock(trial);
+        if (conflicts(step.header(), locked, step.waits())) {
+            return TransactionStep.CONFLICT;
+        } else if (!(watched instanceof Reply.Listing)) {
+            return watched;
+        }
+        // Keys that were found expired are deleted now.
+        logged.adopt(keys.changes(), keys.notices());
+        if (step.writes()) {
+            long last = new Pages(logged, HiddenKeys.LAST_PAGE).takeNumbers(TransactionStep.PAGE_NUMBERS);
+            rows.put(HiddenKeys.LAST_PAGE, Pages.counterAt(last));
+        }
+        store(new Participation(step.header(), Participation.State.LOCKED, locked, StagedChanges.NONE), logged);
+        return new LockedRows(keys.wallMillis(), rows).asReply();
+    }
+
+    private Reply fetch(TransactionStep.Fetch step, Workspace logged) {
+        if (locks.find(step.id()) == null) {
+            return TransactionStep.CONFLICT;
+        }
+        // The coordinator decides whether a locked key has expired, so nothing may be deleted here.
+        Workspace keys = logged.timeless();
+        Map<Key, @Nullable Item> rows = new LinkedHashMap<>();
+        rows.put(step.row(), keys.find(step.row()));
+        Key collection = step.collection();
+        Item head = collection == null ? null : keys.find(collection);
+        if (collection != null && head != null) {
+            long bytesMax = Math.min(StagedChanges.BYTES_MAX, logged.gatherableBytes() / 3);
+            rows.putAll(new Pages(keys, collection).all(head, Integer.MAX_VALUE, bytesMax));
+        }
+        return new LockedRows(logged.wallMillis(), rows).asReply();
+    }
+
+    private Reply stage(TransactionId id, StagedChanges changes, Workspace logged) {
+        Participation part = locks.find(id);
+        if (part == null) {
+            return TransactionStep.CONFLICT;
+        } else if (part.keys().stream().anyMatch(key -> !HiddenKeys.isHidden(key) && logged.surroundings().isReserved(key))) {
+            throw new Aborted("TRYAGAIN", "the namespace of a key is being changed; nothing was done");
+        }
+        vote(part.header(), part.keys(), changes, logged);
+        return TransactionStep.PREPARED;
+    }
+
+    private Reply decide(TransactionId id, boolean commits, Workspace logged) {
+        Participation part = locks.find(id);
+        if (part != null && part.state() == Participation.State.COMMITTED) {
+            return TransactionStep.COMMITTED;
+        } else if (part != null && part.state() == Participation.State.PREPARED && commits) {
+            logged.adopt(part.changes().rows(), part.changes().notices());
+            store(new Participation(part.header(), Participation.State.COMMITTED, List.of(), StagedChanges.NONE), logged);
+            return TransactionStep.COMMITTED;
+        }
+        return giveUp(id, logged);
+    }
+
+    /// Drops what there is of a transaction, or else makes sure that nothing of it arrives later.
+    private Reply giveUp(TransactionId id, Workspace logged) {
+        if (locks.find(id) != null) {
+            logged.write(locks.rowOf(id), null);
+        } else if (!locks.refuses(id) && safeguards.has(Safeguard.REFUSE_LATE_PREPARE)) {
+            logged.write(id.refusalKey(), Pages.counterAt(id.number()));
+        }
+        return TransactionStep.ABSENT;
+    }
+
+    private Reply finish(TransactionId id, boolean commits, Workspace logged) {
+        Participation part = locks.find(id);
+        if (part != null && part.state() != Participation.State.COMMITTED) {
+            if (commits) {
+                logged.adopt(part.changes().rows(), part.changes().notices());
+            }
+            logged.write(locks.rowOf(id), null);
+        }
+        return Replies.OK;
+    }
+
+    private Reply inquire(TransactionId id, Workspace logged) {
+        Participation part = locks.find(id);
+        return switch (part == null ? Participation.State.LOCKED : part.state()) {
+            case LOCKED -> giveUp(id, logged);
+            case PREPARED -> TransactionStep.PREPARED;
+            case COMMITTED -> TransactionStep.COMMITTED;
+        };
+    }
+
+    private Reply forget(List<TransactionId> ids, Workspace logged) {
+        for (TransactionId id : ids) {
+            Participation part = locks.find(id);
+            if (part != null && part.state() == Participation.State.COMMITTED) {
+                logged.write(locks.rowOf(id), null);
+            }
+        }
+        return Replies.OK;
+    }
+}

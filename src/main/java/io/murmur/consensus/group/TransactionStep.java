@@ -1,0 +1,64 @@
+package io.murmur.consensus.group;
+
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a coordinator asks of one participant of a transaction across groups.
+///
+/// A step that takes locks can also get nil, because a watched key has changed, or [#CONFLICT], or an error. In all three
+/// cases the participant never prepares this attempt.
+public sealed interface TransactionStep extends GroupOperation {
+
+    /// A key is locked, or the attempt was given up for lost. Another attempt may succeed.
+    Reply CONFLICT = new Reply.Simple("CONFLICT");
+
+    /// The participant has voted to commit, and does not know the outcome.
+    Reply PREPARED = new Reply.Simple("PREPARED");
+
+    Reply COMMITTED = new Reply.Simple("COMMITTED");
+
+    /// The participant has nothing of the transaction, and never will. It may also have finished it.
+    Reply ABSENT = new Reply.Simple("ABSENT");
+
+    /// How many page numbers a [Lock] takes. It is more than fit into [StagedChanges#BYTES_MAX].
+    long PAGE_NUMBERS = 1 << 18;
+
+    /// Executes commands, locks their keys, and stages their changes. The reply lists their results.
+    ///
+    /// @param waits whether it may wait for a lock
+    record Prepare(TransactionHeader header, boolean waits, GroupOperation.Transaction part)
+            implements TransactionStep {}
+
+    /// Locks keys for commands that run at the coordinator. The reply is [LockedRows], with the pages of small
+    /// collections.
+    ///
+    /// @param writes whether the reply also has [HiddenKeys#LAST_PAGE] as it was before this step took numbers
+    record Lock(
+            TransactionHeader header, boolean waits, List<GroupMessage.Watched> watched, List<Key> keys, boolean writes)
+            implements TransactionStep {}
+
+    /// Reads a further row after a [Lock]. The reply is [LockedRows], or [#CONFLICT] if the lock is gone.
+    ///
+    /// @param collection a locked key whose pages are all wanted, if they are not too many; null if there is none
+    record Fetch(TransactionId id, Key row, @Nullable Key collection) implements TransactionStep {}
+
+    /// Adds changes after a [Lock]. The reply is [#PREPARED], or [#CONFLICT] if the lock is gone.
+    record Stage(TransactionId id, StagedChanges changes) implements TransactionStep {}
+
+    /// Ends the transaction in its home group, unless it has ended. The reply is [#COMMITTED] or [#ABSENT].
+    ///
+    /// @param forgotten see [Forget]
+    record Decide(TransactionId id, boolean commits, List<TransactionId> forgotten) implements TransactionStep {}
+
+    /// Applies or drops the staged changes, and releases the locks.
+    record Finish(TransactionId id, boolean commits) implements TransactionStep {}
+
+    /// Asks for the vote. The reply is [#PREPARED], [#COMMITTED] or [#ABSENT].
+    record Inquire(TransactionId id) implements TransactionStep {}
+
+    /// Lets a home group drop decisions that all participants have applied.
+    record Forget(List<TransactionId> ids) implements TransactionStep {}
+}

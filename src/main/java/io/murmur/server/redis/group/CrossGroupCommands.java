@@ -1,0 +1,95 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.consensus.group.CrossGroup;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.machine.Key;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.InnerCall;
+import io.murmur.server.redis.data.Arguments;
+import io.murmur.server.redis.session.Transaction;
+import io.murmur.shard.GroupPlan;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the requests of a namespace whose commands and transactions may use keys of several groups.
+final class CrossGroupCommands {
+
+    private final Arguments arguments;
+
+    CrossGroupCommands(Arguments arguments) {
+        this.arguments = arguments;
+    }
+
+    /// Whether transactions may use the keys of both groups.
+    static boolean joins(GroupPlan plan, GroupId one, @Nullable GroupId other) {
+        return other != null
+                && plan.namespaceOf(one).commit() != CommitProtocol.OFF
+                && plan.namespaceOf(one).equals(plan.namespaceOf(other));
+    }
+
+    /// The keys that a command names, including one that `MOVE` or `COPY` puts into another database.
+    List<Key> keysOf(CommandFacts facts, Request request, int database) {
+        List<Key> keys = new ArrayList<>();
+        GroupRouter.placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
+        boolean isMove = facts.name().equals("MOVE");
+        int named = isMove ? 2 : 0;
+        for (int at = 3; facts.name().equals("COPY") && at + 1 < request.size(); at++) {
+            named = request.is(at, "DB") ? at + 1 : named;
+        }
+        // The command itself refuses a number that is not valid.
+        if (named > 0 && request.text(named).matches("[0-9]|1[0-5]")) {
+            keys.add(arguments.key(request, isMove ? 1 : 2, (int) request.number(named)));
+        }
+        return keys;
+    }
+
+    /// The operation for one command.
+    static CrossGroup of(Call call, CommandFacts facts, List<Key> keys, GroupPlan plan) {
+        // The stored reply of KV.ONCE is written, whatever the command does.
+        boolean isOnce = call.sent().is(0, GroupRouter.ONCE);
+        return new CrossGroup(
+                plan.namespaceOf(keys.getFirst()).commit(),
+                List.of(new CrossGroup.Keyed(call.sent(), keys)),
+                false,
+                List.of(),
+                placesOf(keys.stream(), plan),
+                facts.flags().contains("readonly") && !isOnce,
+                call instanceof InnerCall && !isOnce);
+    }
+
+    /// The operation for a transaction, which may turn out to have one group only.
+    ///
+    /// @param database of its first command
+    CrossGroup of(
+            List<Transaction.Queued> commands,
+            List<GroupMessage.Watched> watched,
+            int database,
+            CommitProtocol protocol,
+            GroupPlan plan) {
+        List<CrossGroup.Keyed> keyed = new ArrayList<>();
+        int current = database;
+        for (Transaction.Queued queued : commands) {
+            keyed.add(new CrossGroup.Keyed(queued.request(), keysOf(queued.facts(), queued.request(), current)));
+            current = queued.facts().name().equals("SELECT") ? (int) queued.request().number(1) : current;
+        }
+        Stream<Key> keys = Stream.concat(
+                keyed.stream().flatMap(one -> one.keys().stream()), watched.stream().map(GroupMessage.Watched::key));
+        boolean isRead = commands.stream().allMatch(one -> one.facts().flags().contains("readonly"));
+        return new CrossGroup(protocol, keyed, true, watched, placesOf(keys, plan), isRead, false);
+    }
+
+    private static Map<Key, GroupId> placesOf(Stream<Key> keys, GroupPlan plan) {
+        Map<Key, GroupId> places = new LinkedHashMap<>();
+        keys.forEach(key -> places.put(key, Objects.requireNonNull(plan.groupOf(key))));
+        return places;
+    }
+}

@@ -1,0 +1,163 @@
+package io.murmur.shard;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.commit.CommitCounts;
+import io.murmur.consensus.commit.Coordinator;
+import io.murmur.consensus.commit.CoordinatorHost;
+import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.GroupSettings;
+import io.murmur.consensus.group.Served;
+import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.machine.Now;
+import io.murmur.resp.Reply;
+import java.util.ArrayDeque;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/// The coordinator of transactions across groups on the shard. For the thread of the shard.
+///
+/// Its requests take the way of those of clients. Their replies wait in a queue, so that neither the coordinator nor a
+/// caller is entered twice.
+final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking {
+
+    /// Stands for the decisions of this node in the log and among the checkpoints. No group has this number.
+    static final GroupId DECISIONS = new GroupId(Integer.MAX_VALUE);
+
+    /// The kind of their log records, see [GroupProtocol#kind].
+    static final int KIND = 255;
+
+    private final ShardSupplies supplies;
+    private final GroupHost.Shared shared;
+    private final GroupTable groups;
+    private final Coordinator coordinator;
+    private final ArrayDeque<Runnable> replies = new ArrayDeque<>();
+
+    HostedCoordinator(
+            ShardSupplies supplies, GroupHost.Shared shared, GroupTable groups, Caller caller, CommitCounts counts) {
+        this.supplies = supplies;
+        this.shared = shared;
+        this.groups = groups;
+        ShardSettings settings = shared.files().settings();
+        var limits = new GroupSettings(
+                settings.changeBytesMax(), settings.runMillisMax(), Surroundings.ALONE, settings.safeguards());
+        this.coordinator = new Coordinator(
+                caller,
+                shared.files().decisions(),
+                this,
+                shared.engine(),
+                limits,
+                new SplittableRandom(caller.start() ^ caller.node().bits() ^ ~shared.thread().nanos()),
+                counts);
+    }
+
+    /// Returns the coordinator, and gives it ticks for as long as it needs them.
+    Coordinator touch() {
+        groups.keepTicking(this);
+        return coordinator;
+    }
+
+    /// Passes on the replies that have arrived.
+    ///
+    /// @return whether there were any
+    boolean proceed() {
+        boolean hadAny = !replies.isEmpty();
+        for (Runnable reply = replies.poll(); reply != null; reply = replies.poll()) {
+            groups.keepTicking(this);
+            reply.run();
+        }
+        return hadAny;
+    }
+
+    @Override
+    public boolean needsTicks() {
+        return coordinator.needsTicks() || !replies.isEmpty();
+    }
+
+    @Override
+    public void tick() {
+        coordinator.tick();
+    }
+
+    // What callers tell: to the coordinator about its own requests, and to the node about those of clients.
+
+    @Override
+    public void answered(long id, Reply reply, Served served) {
+        if (Coordinator.hasSent(id)) {
+            replies.add(() -> coordinator.answered(id, reply, served));
+        } else {
+            supplies.clients().answered(id, reply, served);
+        }
+    }
+
+    @Override
+    public void gaveUp(long id, boolean mayHaveRun) {
+        if (Coordinator.hasSent(id)) {
+            replies.add(() -> coordinator.gaveUp(id, mayHaveRun));
+        } else {
+            supplies.clients().gaveUp(id, mayHaveRun);
+        }
+    }
+
+    @Override
+    public boolean isAwaited(long id) {
+        return Coordinator.hasSent(id)
+                ? coordinator.isAwaited(id)
+                : supplies.clients().isAwaited(id);
+    }
+
+    // What the coordinator does.
+
+    @Override
+    public void answer(long id, Reply reply, Served served) {
+        supplies.clients().answered(id, reply, served);
+    }
+
+    @Override
+    public void giveUp(long id, boolean mayHaveRun) {
+        supplies.clients().gaveUp(id, mayHaveRun);
+    }
+
+    @Override
+    public void call(GroupId group, GroupRequest request, int timeoutMillis) {
+        CalledGroup called = groups.called(group);
+        if (called == null) {
+            gaveUp(request.id(), false);
+        } else {
+            called.call(request, timeoutMillis);
+            groups.keepTicking(called);
+        }
+    }
+
+    @Override
+    public void announce(GroupMessage.InDoubt blocked) {
+        shared.context().nodes().forEach(node -> shared.batch().send(blocked.header().home(), node, blocked));
+    }
+
+    @Override
+    public boolean mayLog() {
+        return shared.files().isInUse() && shared.peers().takesPart();
+    }
+
+    @Override
+    public void log(Consumer<BytesWriter> record) {
+        shared.batch().write(DECISIONS, KIND, record);
+    }
+
+    @Override
+    public Surroundings surroundingsOf(GroupId group) {
+        return shared.context().surroundingsOf(group);
+    }
+
+    @Override
+    public Now now() {
+        return shared.thread().now();
+    }
+
+    @Override
+    public long runningNanos() {
+        return shared.thread().nanos();
+    }
+}
