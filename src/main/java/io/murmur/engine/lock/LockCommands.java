@@ -14,8 +14,6 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// `KV.LOCK`, `KV.RENEW` and `KV.UNLOCK`, and the registration of [FenceCommands]. The value of a lock is its token in
@@ -36,7 +34,10 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
             "not all members of the cluster run a version with locks and fencing tokens; upgrade all of them first");
 
     private static final Reply ONE = Reply.number(1);
-    private static final Pattern LOCK = Pattern.compile("([1-9][0-9]{0,15}):(.+)", Pattern.DOTALL);
+    private static final int TOKEN_DIGITS_MAX = 16;
+
+    /// @param token 0 if the string is no lock
+    private record Held(long token, String owner) {}
 
     @Override
     public void addTo(NameTable<Command> commands, Engine engine) {
@@ -57,16 +58,16 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
         if (owner.isEmpty()) {
             throw new MalformedBytes("the owner of a lock must not be empty");
         }
-        Matcher held = lockAt(call, key);
+        Held held = lockAt(call, key);
         if (held == null) {
             long token = Tokens.issue(call.keys(), safeguards);
             call.set(key, (token + ":" + owner).getBytes(StandardCharsets.ISO_8859_1), end);
             return Reply.number(token);
-        } else if (!held.matches() || !held.group(2).equals(owner)) {
+        } else if (!held.owner().equals(owner)) {
             return Replies.NULL;
         }
         call.setEnd(key, end);
-        return Reply.number(Long.parseLong(held.group(1)));
+        return Reply.number(held.token());
     }
 
     /// `KV.RENEW key token milliseconds`.
@@ -87,13 +88,22 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
     /// Whether the lock of the first argument has the token of the second.
     private static boolean isHeld(Invocation call) {
         long token = Tokens.at(call, 2);
-        Matcher held = lockAt(call, call.key(1));
-        return held != null && held.matches() && Long.parseLong(held.group(1)) == token;
+        Held held = lockAt(call, call.key(1));
+        return held != null && held.token() == token;
     }
 
     /// Null if the key does not exist.
-    private static @Nullable Matcher lockAt(Invocation call, Key key) {
+    private static @Nullable Held lockAt(Invocation call, Key key) {
         Value value = call.text(key);
-        return value == null ? null : LOCK.matcher(new String(value.bytes(), StandardCharsets.ISO_8859_1));
+        if (value == null) {
+            return null;
+        }
+        String text = new String(value.bytes(), StandardCharsets.ISO_8859_1);
+        int colon = text.indexOf(':');
+        boolean isLock = colon >= 1
+                && colon <= TOKEN_DIGITS_MAX
+                && text.charAt(0) != '0'
+                && text.chars().limit(colon).allMatch(digit -> digit >= '0' && digit <= '9');
+        return isLock ? new Held(Long.parseLong(text, 0, colon, 10), text.substring(colon + 1)) : new Held(0, "");
     }
 }
