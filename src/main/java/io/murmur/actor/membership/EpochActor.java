@@ -73,6 +73,9 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
         boolean isJoinToken(String token);
 
+        /// Whether a node that asks to join supports all features that the cluster uses.
+        boolean hasAllFeatures(NodeId applicant);
+
         /// Null if it is not known.
         @Nullable
         String addressOf(String name);
@@ -186,6 +189,11 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private void admit(NodeId node, EpochMessage.Join join) {
         if (node.equals(agreement.formed().idOf(join.name()))) {
             host.send(join.address(), new EpochMessage.Decided(agreement.formed()));
+        } else if (!host.hasAllFeatures(node)) {
+            host.send(
+                    join.address(),
+                    new EpochMessage.Rejected(
+                            join.name() + " runs a version that lacks features which the cluster uses; upgrade it"));
         } else if (orders.isEmpty() && isMember()) {
             // It asks again and again, so nothing has to wait here.
             var applicant = new Orders.Applicant(

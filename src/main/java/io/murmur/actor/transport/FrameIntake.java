@@ -5,6 +5,7 @@ import io.murmur.actor.LocalActors;
 import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.Outbox;
 import io.murmur.actor.Overload;
+import io.murmur.cluster.features.LevelTold;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.leaderless.operation.message.EnvelopeCheck;
 import io.murmur.machine.Message;
@@ -70,6 +71,9 @@ public final class FrameIntake {
         NodeId sender = decoded.header().sender().node();
         if (!decoded.header().isGreeting()) {
             ways.greetings().heard(sender);
+        } else if (decoded.messages().size() > 1 && decoded.messages().getLast().message() instanceof LevelTold level) {
+            // The sender's level comes last, but decides whether its heartbeat or request to join is accepted.
+            ways.greetings().greeted(decoded.header(), level);
         }
         for (FramedMessage framed : decoded.messages()) {
             if (MessageKind.of(framed.message()).audience() == Audience.ANYONE) {

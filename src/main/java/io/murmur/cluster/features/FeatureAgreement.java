@@ -9,9 +9,15 @@ import java.util.TreeMap;
 /// The common level rises when every member has reported a higher one, or when one member reports that it has risen.
 public final class FeatureAgreement {
 
+    /// The level of release `b0c0f80f`, which does not report it when it asks to join.
+    private static final int SILENT_APPLICANT = 3;
+
+    private static final int APPLICANTS_MAX = 1_000;
+
     private record Told(long boot, int level) {}
 
     private final TreeMap<NodeId, Told> others = new TreeMap<>();
+    private final TreeMap<NodeId, Integer> applicants = new TreeMap<>();
     private int common;
     private boolean databases;
 
@@ -48,6 +54,27 @@ public final class FeatureAgreement {
             databases |= level.databases();
             raise();
         }
+    }
+
+    /// A node that is no member has reported its level.
+    public void applied(NodeId node, LevelTold level) {
+        if (applicants.size() >= APPLICANTS_MAX) {
+            // They ask again.
+            applicants.clear();
+        }
+        applicants.put(node, level.own());
+    }
+
+    /// Whether a node that asks to join supports all features that the cluster uses.
+    public boolean admits(NodeId applicant) {
+        return applicants.getOrDefault(applicant, SILENT_APPLICANT) >= common;
+    }
+
+    /// Whether the current process of a member has reported a level below the common one. It could misread messages
+    /// and rows.
+    public boolean isOutdated(NodeId member) {
+        Told told = others.get(member);
+        return told != null && told.level() > 0 && told.level() < common;
     }
 
     /// Switches numbered databases on, here and soon at all members. They stay on.

@@ -26,6 +26,7 @@ import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.settings.NodeAddress;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.AddressBook;
+import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.watch.NodeGuardian;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.DurableFile;
@@ -80,7 +81,7 @@ public final class EpochHost implements EpochActor.Host {
     private final EpochMail mail;
     private final AddressBook addresses;
     private final RecoveryState recoveries;
-    private final CommonFeatures features;
+    private final FeatureTracker features;
     private final Member member;
     private final MoveRate rate = new MoveRate();
     private volatile FormedCluster formed;
@@ -96,7 +97,7 @@ public final class EpochHost implements EpochActor.Host {
             EpochMail mail,
             AddressBook addresses,
             RecoveryState recoveries,
-            CommonFeatures features,
+            FeatureTracker features,
             Member member) {
         this.settings = settings;
         this.data = data;
@@ -201,6 +202,11 @@ public final class EpochHost implements EpochActor.Host {
     String joinToken() {
         String configured = settings.cluster().joinToken();
         return configured.isEmpty() ? formed.cluster().toString() : configured;
+    }
+
+    @Override
+    public boolean hasAllFeatures(NodeId applicant) {
+        return features.admits(applicant);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.murmur.actor.membership.EpochActor;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
+import io.murmur.cluster.features.LevelTold;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.consensus.steward.EpochFormat;
 import io.murmur.consensus.steward.EpochMessage;
@@ -105,7 +106,7 @@ public final class EpochMail {
     }
 
     void send(String address, EpochMessage message) {
-        sender.greet(address, frameOf(message));
+        sender.greet(address, frameOf(message), message instanceof EpochMessage.Join ? LevelTold.OF_APPLICANT : null);
     }
 
     void sendToFormerMember(String address, EpochMessage message) {

@@ -79,8 +79,22 @@ public final class FeatureTracker implements CommonFeatures {
         }
     }
 
-    /// Called when the sender of a heartbeat has reported its level.
+    /// See [FeatureAgreement#admits].
+    public synchronized boolean admits(NodeId applicant) {
+        return agreement.admits(applicant);
+    }
+
+    /// See [FeatureAgreement#isOutdated].
+    synchronized boolean isOutdated(FrameHeader header) {
+        return header.cluster().equals(cluster)
+                && agreement.isOutdated(header.sender().node());
+    }
+
+    /// Called when the sender of a heartbeat, or of a request to join, has reported its level.
     synchronized void told(FrameHeader header, LevelTold level) {
+        if (level.common() == 0) {
+            agreement.applied(header.sender().node(), level);
+        }
         if (header.cluster().equals(cluster)) {
             agreement.told(header.sender().node(), header.sender().boot(), level);
             keepRise();

@@ -7,6 +7,7 @@ import io.murmur.actor.transport.FrameActor;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
+import io.murmur.cluster.features.LevelTold;
 import io.murmur.link.FrameLinks;
 import io.murmur.machine.Message;
 import io.murmur.wire.Frame;
@@ -88,6 +89,12 @@ public final class FrameGreeter implements AddressSender {
 
     @Override
     public void greet(String hostAndPort, Message message) {
+        FeatureTracker tracker = features;
+        greet(hostAndPort, message, message instanceof Heartbeat && tracker != null ? tracker.own() : null);
+    }
+
+    /// Sends a message, and behind it the feature level of this node unless that is null.
+    public void greet(String hostAndPort, Message message, @Nullable LevelTold level) {
         List<FramedMessage> messages = new ArrayList<>(6);
         if (message instanceof Heartbeat) {
             company.get().forEach(told -> messages.add(new FramedMessage(told, Timing.NONE)));
@@ -100,9 +107,8 @@ public final class FrameGreeter implements AddressSender {
             }
             messages.add(new FramedMessage(new LinkOffered(opened.port()), Timing.NONE));
         }
-        FeatureTracker tracker = features;
-        if (message instanceof Heartbeat && tracker != null) {
-            messages.add(new FramedMessage(tracker.own(), Timing.NONE));
+        if (level != null) {
+            messages.add(new FramedMessage(level, Timing.NONE));
         }
         // Use a new encoder for each call: there are few calls, but from several threads.
         for (Frame frame : new FrameEncoder(limits)

@@ -97,13 +97,16 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             case BootstrapMessage.Answer answer -> bootstrap.tell(new BootstrapActor.Command.HearAnswer(answer));
             case Heartbeat heartbeat
             when members != null -> {
-                if (recoveries.admits(heartbeat.self().node(), heartbeat.self().incarnation())) {
+                if (tracker != null) {
+                    tracker.greeted(header);
+                }
+                if (tracker != null && tracker.isOutdated(header)) {
+                    noteOutdated(heartbeat);
+                } else if (recoveries.admits(
+                        heartbeat.self().node(), heartbeat.self().incarnation())) {
                     peers.isAtHost(
                             heartbeat.self().name(), heartbeat.endpoints().host());
                     noteFound();
-                    if (tracker != null) {
-                        tracker.greeted(header);
-                    }
                     members.tell(new MembershipActor.Command.HearHeartbeat(
                             heartbeat, HybridTime.millisOf(header.hybridTime())));
                 } else if (mayLog(heartbeat.self().node().toString())) {
@@ -120,6 +123,15 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             case LinkAt(var address, var port) -> links.reach(header.sender(), port, address);
             case LinkOffered(var port) -> links.reach(header.sender(), port, null);
             default -> LOG.debug("Nobody listens to {} yet", message);
+        }
+    }
+
+    /// Without replies to its heartbeats, the start of that process is never confirmed, so its replicas do not serve.
+    private void noteOutdated(Heartbeat heartbeat) {
+        if (mayLog(heartbeat.self().node().toString())) {
+            LOG.warn(
+                    "Not talked to: node {} runs a version that lacks features which the cluster uses; upgrade it",
+                    heartbeat.self().name());
         }
     }
 

@@ -82,4 +82,28 @@ class FeatureAgreementTest {
         agreement.told(new NodeId(9), 7, new LevelTold(1, 1, false));
         assertFalse(agreement.has(Feature.LARGE_VALUES));
     }
+
+    @Test
+    void admitsOnlyNodesThatHaveTheFeaturesInUse() {
+        NodeId applicant = new NodeId(9);
+        agreement.told(BEE, 7, new LevelTold(3, 3, false));
+        assertTrue(agreement.admits(applicant), "a released node does not report its level");
+        agreement.told(BEE, 8, new LevelTold(6, 6, false));
+        assertFalse(agreement.admits(applicant));
+        agreement.applied(applicant, new LevelTold(5, 0, false));
+        assertFalse(agreement.admits(applicant));
+        agreement.applied(applicant, LevelTold.OF_APPLICANT);
+        assertTrue(agreement.admits(applicant));
+    }
+
+    @Test
+    void findsAMemberThatWentBackToAnEarlierRelease() {
+        agreement.told(CAT, 7, new LevelTold(3, 3, false));
+        assertFalse(agreement.isOutdated(CAT), "a rolling upgrade");
+        agreement.told(CAT, 8, new LevelTold(6, 6, false));
+        agreement.told(CAT, 9, new LevelTold(3, 6, false));
+        assertTrue(agreement.isOutdated(CAT));
+        agreement.greeted(CAT, 10);
+        assertFalse(agreement.isOutdated(CAT), "another process");
+    }
 }
