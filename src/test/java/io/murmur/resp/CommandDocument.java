@@ -18,7 +18,6 @@ final class CommandDocument {
 
         The first tables list the commands of all protocols. Lists, streams, geospatial indexes, scripts and further
         commands on strings and collections [need a `raft` namespace](#commands-of-raft-namespaces-only).
-        A [`paxos` namespace](paxos.md) serves them too, for one key at a time.
 
         This page is generated from `src/main/resources/io/murmur/resp/commands.txt`. Change that file, then run
         `mvn test -Dtest=CommandTableTest -Dmurmur.docs.write=true`.
@@ -39,7 +38,7 @@ final class CommandDocument {
 
             In `raft` namespaces, these commands work as in Redis, with a few differences in
             [collections](collections.md#differences-from-redis) and [scripts](scripts.md#differences-from-redis).
-            They also work on one key of a [`paxos` namespace](paxos.md). The `KV.` commands are for [locks](locks.md).
+            The `KV.` commands are for [locks](locks.md).
             Leaderless namespaces have no leader ("primary" below) to order commands. There, these commands fail with
             `NOTSUPPORTED` and the message below, and change nothing.
 
