@@ -29,6 +29,10 @@ final class LockPathTest {
             change(nodes, "spread commit=three-phase");
             nodes.status(1).assertIs(0, "spread raft three-phase");
             nodes.awaitAll(2, "before");
+            await(
+                    "any slots",
+                    () -> nodes.ask(1, "MSET", "spread:ann", "70", "spread:bob", "30")
+                            .equals("OK"));
             nodes.plan(1, "namespace default commit=two-phase").assertIs(1, "needs protocol = raft and together = off");
 
             // Each node stops once, so the leader is among them.

@@ -97,7 +97,7 @@ final class ServerCommands {
             transactions = new GroupTransactions(sender, keys.arguments());
             registry.route(new GroupRouter(sender, transactions, keys.arguments(), cluster));
         }
-        new FencedCommands(registry, table, raft == null ? () -> null : raft.plan()::get, keys.arguments()).register();
+        new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), keys.arguments()).register();
         new TransactionCommands(transactions).writeInto(registry);
         return registry.complete((facts, call) -> NamespaceErrors.needsLeader(facts, call, keys));
     }
