@@ -149,3 +149,11 @@ spec:
           annotations:
             summary: "the disk of {{ or $labels.pod $labels.instance }} takes {{ $value | humanizeDuration }} to sync the Raft log"
             runbook: src/docs/runbooks.md#slow-log-syncs
+        - alert: MurmurTransactionsBlocked
+          expr: max by (namespace) (murmur_transactions_blocked) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $value }} two-phase transactions wait for their coordinator, and their keys are locked"
+            runbook: src/docs/runbooks.md#a-transaction-is-blocked

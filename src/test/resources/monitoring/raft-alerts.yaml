@@ -113,3 +113,18 @@ tests:
         eval_time: 29m
         exp_samples:
           - { labels: '{alertname="MurmurRaftSyncSlow"}', value: 1 }
+  - name: a coordinator that restarts, and later stays away
+    interval: 1m
+    input_series:
+      - series: 'murmur_transactions_blocked{instance="n2"}'
+        values: '0 3 0 0 0 3x5'
+      - series: 'murmur_transactions_blocked{instance="n3"}'
+        values: '0 3 0 0 0 3x5'
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 1m
+        exp_samples: []
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{alertname="MurmurTransactionsBlocked"}', value: 1 }

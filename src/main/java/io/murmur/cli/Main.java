@@ -20,6 +20,7 @@ import io.murmur.cli.process.ProcessControl;
 import io.murmur.cli.recover.RecoverCommand;
 import io.murmur.cli.status.StatusCommand;
 import io.murmur.cli.training.TrainingCommand;
+import io.murmur.cli.transactions.TransactionsCommand;
 import io.murmur.cli.verify.VerifyCommand;
 import java.io.Console;
 import java.nio.file.Path;
@@ -66,6 +67,7 @@ public final class Main {
                 .addSubcommand(new ExplainCommand(environment))
                 .addSubcommand(new OutagesCommand(environment))
                 .addSubcommand(new DatabasesCommand(environment))
+                .addSubcommand(new TransactionsCommand(environment))
                 .addSubcommand(new ConfigCommand(environment))
                 .addSubcommand(new CertificatesCommand())
                 .addSubcommand(new BackupCommand())

@@ -11,6 +11,7 @@ import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
+import io.murmur.consensus.commit.CommitCounts;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
@@ -156,6 +157,21 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the metrics of `raft` namespaces.
     public void bindRaft(RaftStatistics statistics) {
         raft = new RaftMetrics(registry, bindings, statistics);
+    }
+
+    /// Registers the metrics of transactions across Raft groups.
+    public void bindTransactions(Supplier<CommitCounts> counts) {
+        for (CommitCounts.Event event : CommitCounts.Event.values()) {
+            bindings.counter(
+                    "murmur.transactions",
+                    "Transactions across Raft groups that this node coordinated or recovered, by outcome",
+                    new Bindings.Tag("outcome", event.name().toLowerCase(Locale.ROOT)),
+                    () -> counts.get().of(event));
+        }
+        bindings.gauge(
+                "murmur.transactions.blocked",
+                "Two-phase transactions in the cluster that wait for their coordinator",
+                () -> counts.get().blocked().size());
     }
 
     /// Registers the metrics of gossip.

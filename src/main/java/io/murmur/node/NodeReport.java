@@ -26,6 +26,7 @@ import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.watch.CertificateWatch;
 import io.murmur.node.watch.NodeLife;
 import io.murmur.server.http.NodeView;
+import io.murmur.server.http.TransactionService;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.redis.session.RefusedSelects;
 import io.murmur.storage.DataDirectory;
@@ -68,6 +69,7 @@ final class NodeReport implements NodeView {
             ClusterTracker tracker,
             ReplicaStatistics replicas,
             ReplicationModels models,
+            TransactionService transactions,
             OutageWatch outages,
             LongSupplier connections,
             FeatureTracker features,
@@ -443,6 +445,12 @@ final class NodeReport implements NodeView {
     public NodeStatus.@Nullable Databases databases() {
         Membership now = inCluster;
         return now == null ? null : now.databases();
+    }
+
+    @Override
+    public @Nullable TransactionService transactions() {
+        Membership now = inCluster;
+        return now == null ? null : now.transactions();
     }
 
     @Override

@@ -6,8 +6,10 @@ import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
+import io.murmur.consensus.commit.Resolution;
 import io.murmur.consensus.group.CallerSettings;
 import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.TransactionId;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keys.ListingCommands;
@@ -379,6 +381,23 @@ final class RaftGroups implements AutoCloseable {
     /// Sets the name of a node in logs and metrics.
     void name(NodeId node, String name) {
         nodeNames.put(node, name);
+    }
+
+    /// Every name that was set since the start.
+    Map<NodeId, String> names() {
+        return Map.copyOf(nodeNames);
+    }
+
+    /// See [Shard#resolve].
+    CompletionStage<Map<TransactionId, Resolution>> resolve(NodeId coordinator) {
+        Shard opened = shard;
+        if (opened == null) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+        CompletableFuture<Map<TransactionId, Resolution>> done = new CompletableFuture<>();
+        loop.execute(() -> opened.resolve(coordinator, done::complete));
+        // The response is not written on the thread of the shard.
+        return done.thenApplyAsync(Map::copyOf, Thread::startVirtualThread);
     }
 
     /// See [Audits#compare].

@@ -6,6 +6,7 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.commit.CommitCounts;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.version.HybridTime;
@@ -22,6 +23,7 @@ import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.redis.group.GroupListing;
 import io.murmur.shard.CatchUp;
 import io.murmur.shard.GroupPlan;
+import io.murmur.shard.Shard;
 import io.murmur.shard.ShardStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.rows.RowScrub;
@@ -146,6 +148,7 @@ final class RaftModel implements ReplicationModel {
     @Override
     public void prepare(FormedCluster later, AgreedSettings agreed) throws IOException {
         later.members().forEach(member -> groups.name(member.node(), member.name()));
+        later.lost().forEach(lost -> groups.name(lost.was().node(), lost.was().name()));
         groups.follow(planOf(later, agreed), settings, data, around);
     }
 
@@ -227,6 +230,8 @@ final class RaftModel implements ReplicationModel {
     @Override
     public void bindMetrics(NodeMetrics metrics) {
         metrics.bindRaft(groups.figures());
+        CommitCounts none = new CommitCounts();
+        metrics.bindTransactions(() -> groups.ofShard(Shard::commitCounts, none));
         metrics.bindRowScrub(groups::scrub);
     }
 

@@ -361,6 +361,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 tracker,
                 replicas,
                 models,
+                new RaftTransactions(raft, tracker::wallMillis),
                 outages,
                 bound::connections,
                 features,

@@ -6,6 +6,7 @@ import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
+import io.murmur.consensus.commit.CommitCounts;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
@@ -34,6 +35,7 @@ final class BoundMetrics {
         metrics.bindDisk(() -> 38, () -> 36, () -> 37);
         metrics.bindPulls(new PullStatistics(List.of(), () -> 0));
         metrics.bindRaft(led());
+        metrics.bindTransactions(CommitCounts::new);
         metrics.bindGossip(() -> 81);
         metrics.bindClockWatch(() -> 82, () -> 83);
         metrics.bindCertificates(() -> 82, () -> true);

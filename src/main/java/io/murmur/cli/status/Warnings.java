@@ -3,8 +3,10 @@ package io.murmur.cli.status;
 import io.murmur.cli.command.Texts;
 import io.murmur.server.http.status.NodeStatus;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -62,6 +64,7 @@ final class Warnings {
         for (NodeStatus viewer : picture.answered()) {
             picture.rows().forEach(seen -> blindness(viewer, seen));
         }
+        blockedTransactions();
         picture.answered().forEach(this::kept);
         picture.answered().forEach(this::fetching);
         picture.answered().forEach(this::disk);
@@ -69,6 +72,32 @@ final class Warnings {
         picture.answered().forEach(this::integrity);
         picture.answered().forEach(this::databases);
         picture.answered().forEach(this::certificates);
+    }
+
+    /// Every node hears of all blocked transactions, so their reports are merged and not added up.
+    private void blockedTransactions() {
+        Map<List<String>, NodeStatus.BlockedTransactions> merged = new LinkedHashMap<>();
+        picture.answered().stream()
+                .map(NodeStatus::blockedTransactions)
+                .filter(Objects::nonNull)
+                .flatMap(List::stream)
+                .forEach(one -> merged.merge(List.of(one.coordinator(), one.namespace()), one, Warnings::worst));
+        for (NodeStatus.BlockedTransactions blocked : merged.values()) {
+            boolean isOne = blocked.count() == 1;
+            found.add(blocked.count() + (isOne ? " transaction of " : " transactions of ") + blocked.coordinator()
+                    + (isOne ? " is" : " are") + " blocked in namespace " + blocked.namespace()
+                    + (isOne ? ", for " : ", the oldest for ") + Texts.span(blocked.oldestSeconds())
+                    + "; start that node, or run murmur transactions --resolve " + blocked.coordinator());
+        }
+    }
+
+    private static NodeStatus.BlockedTransactions worst(
+            NodeStatus.BlockedTransactions one, NodeStatus.BlockedTransactions other) {
+        return new NodeStatus.BlockedTransactions(
+                one.coordinator(),
+                one.namespace(),
+                Math.max(one.count(), other.count()),
+                Math.max(one.oldestSeconds(), other.oldestSeconds()));
     }
 
     private void kept(NodeStatus status) {

@@ -103,7 +103,7 @@ final class HttpAccess {
         Refusal refusal = switch (request.getUri().path()) {
             case HttpRoutes.METRICS -> users.refusal(user, "INFO");
             case HttpRoutes.STATUS, HttpRoutes.CUTS -> users.refusal(user, "CLUSTER", "INFO");
-            case PlanPage.PATH ->
+            case PlanPage.PATH, TransactionsPage.PATH ->
                 request.method().equals(HttpMethods.GET)
                         ? users.refusal(user, "CLUSTER", "INFO")
                         : users.refusal(user, "SHUTDOWN");

@@ -49,6 +49,7 @@ final class HttpRoutes {
                     DatabasesPage.PATH,
                     RecoverPage.PATH,
                     PlanPage.PATH,
+                    TransactionsPage.PATH,
                     METRICS));
 
     private static final String PARTITIONS = "partitions";
@@ -83,6 +84,8 @@ final class HttpRoutes {
                 return recover.answer(request);
             } else if (request.getUri().path().equals(PlanPage.PATH)) {
                 return plan.answer(request);
+            } else if (request.getUri().path().equals(TransactionsPage.PATH)) {
+                return new TransactionsPage(view).answer(request);
             } else if (request.getUri().path().equals(DatabasesPage.PATH)) {
                 return CompletableFuture.completedFuture(new DatabasesPage(view).answer(request));
             }

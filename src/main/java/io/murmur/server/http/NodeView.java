@@ -204,6 +204,10 @@ public interface NodeView {
     /// @return false if not all nodes support them
     boolean switchDatabasesOn();
 
+    /// Null while this node belongs to no cluster.
+    @Nullable
+    TransactionService transactions();
+
     /// Null if this node encrypts nothing.
     NodeStatus.@Nullable Certificates certificates();
 }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the status document of a node.
 final class StatusReport {
@@ -59,7 +60,13 @@ final class StatusReport {
                 view.integrity(),
                 view.databases(),
                 view.certificates(),
-                view.led());
+                view.led(),
+                blockedTransactions());
+    }
+
+    private @Nullable List<NodeStatus.BlockedTransactions> blockedTransactions() {
+        TransactionService service = view.transactions();
+        return service == null || service.blocked().isEmpty() ? null : new TransactionReport(service).summary();
     }
 
     private NodeStatus.Self self() {

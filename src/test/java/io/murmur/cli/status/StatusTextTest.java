@@ -1,10 +1,12 @@
 package io.murmur.cli.status;
 
 import static io.murmur.cli.status.Golden.assertGolden;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.Address;
+import io.murmur.consensus.commit.Resolution;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.NodeStatus;
@@ -90,6 +92,20 @@ final class StatusTextTest {
         String text = StatusText.text(picture(told(a), told(b), told(c)));
         assertTrue(text.contains("! b fetches rows of 1 partition from their leaders; until"), text);
         assertTrue(text.contains("Namespace carts is led by b (5 partitions)\nNamespace orders is led by b\n"), text);
+    }
+
+    @Test
+    void namesBlockedTransactionsOnce() throws IOException {
+        a.transactions().block(FakeNodeView.id(2), "bank", 9_000, Resolution.COMMITTED);
+        b.transactions().block(FakeNodeView.id(2), "bank", 8_000, Resolution.COMMITTED);
+        b.transactions().block(FakeNodeView.id(2), "bank", 1_000, Resolution.COMMITTED);
+        b.transactions().block(FakeNodeView.id(2), "shop", 2_000, Resolution.COMMITTED);
+        String advice = "; start that node, or run murmur transactions --resolve c";
+        assertEquals(
+                List.of(
+                        "2 transactions of c are blocked in namespace bank, the oldest for 9 s" + advice,
+                        "1 transaction of c is blocked in namespace shop, for 2 s" + advice),
+                Warnings.of(picture(told(a), told(b), told(c))));
     }
 
     @Test

@@ -124,6 +124,7 @@ final class Modules {
                 "actor.coordinator",
                 "storage",
                 "shard",
+                "consensus",
                 "shard.raft",
                 "server.redis");
         module("client", "resp", "bytes", "machine", "cluster.ring");

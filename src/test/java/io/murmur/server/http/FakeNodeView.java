@@ -46,6 +46,7 @@ public final class FakeNodeView implements NodeView {
             new Namespaces(TestNamespace.active("default", 2, 2), List.of(Namespace.raft("orders", 2, true)));
 
     private final int self;
+    private final FakeTransactions transactions = new FakeTransactions();
     private final Map<String, Member> members = new TreeMap<>();
     private final Set<Integer> lost = new TreeSet<>();
     private final Map<Integer, NodeStatus.Heard> heard = new TreeMap<>();
@@ -390,6 +391,11 @@ public final class FakeNodeView implements NodeView {
     /// Sets what the node says of its databases; they are on at first.
     public void databases(NodeStatus.Databases now) {
         databases = now;
+    }
+
+    @Override
+    public FakeTransactions transactions() {
+        return transactions;
     }
 
     @Override

@@ -68,6 +68,8 @@ final class HttpAccessTest {
         "reader:sesame, /explain,               400",
         "reader:sesame, /verify,                403",
         "reader:sesame, /recover,               403",
+        "reader:sesame, /transactions,          200",
+        "metrics:a:b,   /transactions,          403",
         "admin:sésame,  /verify,                503",
         "admin:sésame,  /recover,               503",
         "admin:sésame,  /nothing,               404",
@@ -96,10 +98,21 @@ final class HttpAccessTest {
         }
     }
 
+    /// The administrator gets as far as the check of the cluster id.
+    @ParameterizedTest
+    @CsvSource({"reader:sesame, 403", "admin:sésame, 400"})
+    void letsOnlyAdministratorsResolveTransactions(String login, int status) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/transactions?resolve=b"))
+                .header("Authorization", basic(login))
+                .POST(HttpRequest.BodyPublishers.noBody())
+                .build();
+        assertEquals(status, client.send(request, BodyHandlers.ofString()).statusCode());
+    }
+
     @Test
     void asksForAPasswordExceptForHealth() throws Exception {
         assertEquals(200, get("/health/live", "").statusCode());
-        for (String path : List.of("/status", "/metrics", "/recover", "/nothing")) {
+        for (String path : List.of("/status", "/metrics", "/recover", "/transactions", "/nothing")) {
             HttpResponse<String> response = get(path, "");
             assertEquals(401, response.statusCode(), path);
             assertTrue(

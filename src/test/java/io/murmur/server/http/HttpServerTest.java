@@ -109,7 +109,7 @@ final class HttpServerTest {
         assertEquals(404, response.statusCode());
         assertEquals(
                 "There is nothing at this path; there is /health/live, /health/ready, /status, /verify, /explain,"
-                        + " /cuts, /databases, /recover, /plan, /metrics.\n",
+                        + " /cuts, /databases, /recover, /plan, /transactions, /metrics.\n",
                 response.body());
     }
 

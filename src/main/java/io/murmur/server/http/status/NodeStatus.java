@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param databases null while the node belongs to no cluster, and from older versions
 /// @param certificates null if the node encrypts nothing, and from older versions
 /// @param led null if there are no `raft` namespaces, and from older versions
+/// @param blockedTransactions null if there are none, and from older versions
 public record NodeStatus(
         int format,
         Self node,
@@ -37,7 +38,8 @@ public record NodeStatus(
         @Nullable Integrity integrity,
         @Nullable Databases databases,
         @Nullable Certificates certificates,
-        @Nullable Led led) {
+        @Nullable Led led,
+        @Nullable List<BlockedTransactions> blockedTransactions) {
 
     /// The version of the document that this program writes.
     public static final int FORMAT = 1;
@@ -48,6 +50,7 @@ public record NodeStatus(
         }
         members = List.copyOf(members);
         droppedFrames = Collections.unmodifiableMap(new TreeMap<>(droppedFrames));
+        blockedTransactions = blockedTransactions == null ? null : List.copyOf(blockedTransactions);
     }
 
     /// The node that was asked.
@@ -261,6 +264,12 @@ public record NodeStatus(
     /// @param fetching those of them whose rows are not complete here, and are fetched from the leader
     /// @param leads how many partitions of each namespace this node leads, as far as it knows
     public record Led(int partitions, int fetching, Map<String, Integer> leads) {}
+
+    /// The two-phase transactions of one namespace that wait for the same coordinator.
+    ///
+    /// @param coordinator the name of that node; its id if the name is unknown
+    /// @param oldestSeconds time since this node heard of the first of them
+    public record BlockedTransactions(String coordinator, String namespace, int count, double oldestSeconds) {}
 
     /// The certificates of this node.
     ///

@@ -85,6 +85,17 @@ public final class StatusJson {
         return read(json, PlanDocument.class);
     }
 
+    public static byte[] write(TransactionsDocument transactions) {
+        return bytes(transactions);
+    }
+
+    /// Decodes the document of any version.
+    ///
+    /// @throws IOException when it is not about transactions; the message says why
+    public static TransactionsDocument readTransactions(byte[] json) throws IOException {
+        return read(json, TransactionsDocument.class);
+    }
+
     private static <T> T read(byte[] json, Class<T> type) throws IOException {
         T document = MAPPER.readValue(json, type);
         if (document == null) {

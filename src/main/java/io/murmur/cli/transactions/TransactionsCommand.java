@@ -1,0 +1,92 @@
+package io.murmur.cli.transactions;
+
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.command.Json;
+import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.cli.command.NodeClient;
+import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.StatusJson;
+import io.murmur.server.http.status.TransactionsDocument;
+import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `murmur transactions`: lists the blocked transactions; `--resolve` ends those of one node. Exit code 0 when they
+/// were listed or all have ended, 1 when one is undecided or the node is unknown, 2 when the command is wrong.
+@Command(
+        name = "transactions",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Lists the two-phase transactions that are blocked because their coordinator does not end them.",
+            "--resolve ends those of one node by the votes of their Raft groups, which is safe even if that node is"
+                    + " alive. Run it on the machine of any running node. Exit code 0 when all have ended, else 1."
+        })
+public final class TransactionsCommand implements Callable<Integer> {
+
+    private static final String PATH = "/transactions";
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Option(
+            names = "--resolve",
+            paramLabel = "NODE",
+            description = "End the blocked transactions of the coordinator with this name or id.")
+    private @Nullable String coordinator;
+
+    @Option(names = "--json", description = "Print one JSON document instead of a table.")
+    private boolean json;
+
+    @Mixin
+    private final NodeAddressOptions servers;
+
+    /// @param environment the environment variables
+    public TransactionsCommand(Map<String, String> environment) {
+        this.servers = new NodeAddressOptions(environment);
+    }
+
+    @Override
+    public Integer call() throws CommandFailed, InterruptedException {
+        String node = coordinator;
+        if (node != null && node.isBlank()) {
+            throw new CommandFailed(ExitCode.USAGE, "--resolve needs the name or the id of a node");
+        }
+        try (NodeClient server = servers.open()) {
+            if (node == null) {
+                TransactionsDocument blocked = server.get(PATH, StatusJson::readTransactions);
+                print(json ? Json.of(blocked) : TransactionsText.listing(blocked));
+                return ExitCode.OK;
+            }
+            TransactionsDocument resolved = resolve(server, node);
+            print(json ? Json.of(resolved) : TransactionsText.outcomes(resolved, node));
+            return resolved.undecided() == 0 ? ExitCode.OK : ExitCode.FAILURE;
+        }
+    }
+
+    private static TransactionsDocument resolve(NodeClient server, String node)
+            throws CommandFailed, InterruptedException {
+        NodeStatus.Cluster cluster = server.status().cluster();
+        if (cluster == null) {
+            throw new CommandFailed(ExitCode.FAILURE, "this node belongs to no cluster yet");
+        }
+        return server.post(
+                PATH + "?cluster=" + cluster.id() + "&resolve=" + URLEncoder.encode(node, StandardCharsets.UTF_8),
+                StatusJson::readTransactions);
+    }
+
+    private void print(String text) {
+        PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+        out.print(text);
+        out.flush();
+    }
+}

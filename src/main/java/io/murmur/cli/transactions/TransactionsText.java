@@ -1,0 +1,51 @@
+package io.murmur.cli.transactions;
+
+import io.murmur.cli.command.TextTable;
+import io.murmur.cli.command.Texts;
+import io.murmur.server.http.status.TransactionsDocument;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Describes blocked transactions and their outcomes for people.
+final class TransactionsText {
+
+    private static final String ADVICE = """
+        Their keys stay locked until the coordinator returns. To end them now: murmur transactions --resolve NODE
+        """;
+    private static final String ABORTED = """
+        "aborted" is also shown for a transaction that had already ended in all groups, even by a commit.
+        """;
+    private static final String UNDECIDED = """
+        A Raft group has not answered. Check with murmur status that it has a majority, and run this command again.
+        """;
+
+    private TransactionsText() {}
+
+    static String listing(TransactionsDocument blocked) {
+        if (blocked.transactions().isEmpty()) {
+            return "No transaction is blocked.\n";
+        }
+        TextTable table = new TextTable();
+        table.row(List.of("transaction", "coordinator", "namespace", "blocked for", "groups"));
+        for (TransactionsDocument.Transaction one : blocked.transactions()) {
+            String groups = one.groups().stream().map(String::valueOf).collect(Collectors.joining(","));
+            table.row(List.of(one.id(), one.coordinator(), one.namespace(), Texts.span(one.ageSeconds()), groups));
+        }
+        return table.text() + ADVICE;
+    }
+
+    static String outcomes(TransactionsDocument resolved, String node) {
+        if (resolved.transactions().isEmpty()) {
+            return "No transaction of " + node + " is blocked.\n";
+        }
+        TextTable table = new TextTable();
+        table.row(List.of("transaction", "outcome"));
+        resolved.transactions().forEach(one -> table.row(List.of(one.id(), String.valueOf(one.outcome()))));
+        long aborted = resolved.count("aborted");
+        return table.text()
+                + resolved.count("committed") + " committed, " + aborted + " aborted, " + resolved.undecided()
+                + " undecided.\n"
+                + (aborted == 0 ? "" : ABORTED)
+                + (resolved.undecided() == 0 ? "" : UNDECIDED);
+    }
+}

@@ -1,0 +1,5 @@
+/// `murmur transactions`: lists and resolves blocked two-phase transactions.
+@NullMarked
+package io.murmur.cli.transactions;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,100 @@
+package io.murmur.server.http;
+
+import io.murmur.consensus.commit.Resolution;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.TransactionId;
+import io.murmur.machine.NodeId;
+import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.TransactionsDocument;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Describes the transactions that are blocked at the moment of its creation. Immutable.
+final class TransactionReport {
+
+    private static final double MILLIS_PER_SECOND = 1000;
+
+    private final List<TransactionService.Blocked> blocked;
+    private final Map<NodeId, String> names;
+
+    TransactionReport(TransactionService service) {
+        this.blocked = service.blocked().stream()
+                .sorted(Comparator.comparingLong(TransactionService.Blocked::ageMillis)
+                        .reversed())
+                .toList();
+        this.names = service.names();
+    }
+
+    TransactionsDocument listing() {
+        return new TransactionsDocument(
+                blocked.stream().map(one -> describe(one, null)).toList());
+    }
+
+    /// One entry for each coordinator and namespace, so that `/status` stays small.
+    List<NodeStatus.BlockedTransactions> summary() {
+        Map<List<String>, NodeStatus.BlockedTransactions> entries = new LinkedHashMap<>();
+        for (TransactionService.Blocked one : blocked) {
+            String name = nameOf(coordinatorOf(one));
+            entries.merge(
+                    List.of(name, one.namespace()),
+                    new NodeStatus.BlockedTransactions(name, one.namespace(), 1, one.ageMillis() / MILLIS_PER_SECOND),
+                    (older, _) -> new NodeStatus.BlockedTransactions(
+                            name, one.namespace(), older.count() + 1, older.oldestSeconds()));
+        }
+        return List.copyOf(entries.values());
+    }
+
+    /// The nodes that have this name or id.
+    Set<NodeId> nodesCalled(String nameOrId) {
+        return Stream.concat(names.keySet().stream(), blocked.stream().map(TransactionReport::coordinatorOf))
+                .filter(node -> nameOf(node).equals(nameOrId) || node.toString().equals(nameOrId))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// The transactions that have an outcome. Those that became blocked after this report was created come last, and
+    /// have neither a namespace nor groups.
+    TransactionsDocument resolved(Map<TransactionId, Resolution> outcomes) {
+        Map<TransactionId, Resolution> rest = new LinkedHashMap<>(outcomes);
+        List<TransactionsDocument.Transaction> all = new ArrayList<>();
+        for (TransactionService.Blocked one : blocked) {
+            Resolution outcome = rest.remove(one.header().id());
+            if (outcome != null) {
+                all.add(describe(one, Names.words(outcome)));
+            }
+        }
+        rest.forEach((id, outcome) -> all.add(describe(id, "", List.of(), 0, Names.words(outcome))));
+        return new TransactionsDocument(all);
+    }
+
+    private TransactionsDocument.Transaction describe(TransactionService.Blocked one, @Nullable String outcome) {
+        return describe(one.header().id(), one.namespace(), one.header().groups(), one.ageMillis(), outcome);
+    }
+
+    private TransactionsDocument.Transaction describe(
+            TransactionId id, String namespace, List<GroupId> groups, long ageMillis, @Nullable String outcome) {
+        return new TransactionsDocument.Transaction(
+                id.toString(),
+                nameOf(id.coordinator()),
+                id.coordinator().toString(),
+                namespace,
+                groups.stream().map(GroupId::number).toList(),
+                ageMillis / MILLIS_PER_SECOND,
+                outcome);
+    }
+
+    private static NodeId coordinatorOf(TransactionService.Blocked one) {
+        return one.header().id().coordinator();
+    }
+
+    private String nameOf(NodeId node) {
+        return names.getOrDefault(node, node.toString());
+    }
+}

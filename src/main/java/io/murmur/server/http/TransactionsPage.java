@@ -1,0 +1,76 @@
+package io.murmur.server.http;
+
+import io.murmur.consensus.commit.Resolution;
+import io.murmur.consensus.group.TransactionId;
+import io.murmur.server.http.status.StatusJson;
+import io.murmur.server.http.status.TransactionsDocument;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.Query;
+
+/// `/transactions`: lists the blocked transactions. A POST request resolves those of one node. It is accepted only from
+/// the machine on which this node runs, and with the id of the cluster, which a web page in a browser does not know.
+final class TransactionsPage {
+
+    static final String PATH = "/transactions";
+
+    private final NodeView view;
+
+    TransactionsPage(NodeView view) {
+        this.view = view;
+    }
+
+    CompletionStage<HttpResponse> answer(HttpRequest request) {
+        NodeView.Agreement agreement = view.agreement();
+        TransactionService service = view.transactions();
+        Query query = request.getUri().query();
+        if (agreement == null || service == null) {
+            return refusal(503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
+        } else if (request.method().equals(HttpMethods.GET)) {
+            return CompletableFuture.completedFuture(json(new TransactionReport(service).listing()));
+        } else if (!request.method().equals(HttpMethods.POST)) {
+            return refusal(405, "Use GET to list blocked transactions, POST to resolve them.");
+        } else if (!LocalRequests.isFromHere(request)) {
+            return refusal(
+                    403, "Transactions are resolved only from the machine of a node: run murmur transactions there.");
+        } else if (!query.getOrElse("cluster", "").equals(agreement.cluster().toString())) {
+            return refusal(400, "The parameter cluster must be the id of this node's cluster.");
+        }
+        String node = query.getOrElse("resolve", "");
+        return node.isEmpty()
+                ? refusal(400, "The parameter resolve must be the name or the id of a node.")
+                : resolve(service, node);
+    }
+
+    private static CompletionStage<HttpResponse> resolve(TransactionService service, String nameOrId) {
+        TransactionReport report = new TransactionReport(service);
+        return report.nodesCalled(nameOrId).stream()
+                .map(service::resolve)
+                .reduce((one, other) -> one.thenCombine(other, TransactionsPage::union))
+                .map(all -> all.thenApply(outcomes -> json(report.resolved(outcomes))))
+                .orElseGet(() -> refusal(
+                        409,
+                        "Not done: no node with the name or id \"" + nameOrId
+                                + "\" is known. murmur transactions lists the coordinators of blocked transactions."));
+    }
+
+    private static Map<TransactionId, Resolution> union(
+            Map<TransactionId, Resolution> one, Map<TransactionId, Resolution> other) {
+        Map<TransactionId, Resolution> both = new LinkedHashMap<>(one);
+        both.putAll(other);
+        return both;
+    }
+
+    private static HttpResponse json(TransactionsDocument document) {
+        return HttpRoutes.json(200, StatusJson.write(document));
+    }
+
+    private static CompletionStage<HttpResponse> refusal(int code, String text) {
+        return CompletableFuture.completedFuture(HttpRoutes.sentence(code, text));
+    }
+}
