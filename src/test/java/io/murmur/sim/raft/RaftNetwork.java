@@ -141,6 +141,15 @@ final class RaftNetwork {
         }
     }
 
+    /// Takes down all links of a node. The others notice that at once.
+    void isolate(int node) {
+        for (int other = 0; other < starts.length; other++) {
+            linkDown[node][other] = other != node;
+            linkDown[other][node] = other != node;
+            heardNanos[other][node] = -SILENCE_NANOS;
+        }
+    }
+
     void restoreAllLinks() {
         for (boolean[] row : linkDown) {
             Arrays.fill(row, false);

@@ -68,6 +68,32 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.SNAPSHOTS, 100L),
                     Map.entry(ShardSimulation.ELECTIONS, 200L)));
 
+    static final RaftSeeds WITH_TRANSACTIONS = new RaftSeeds(
+            24,
+            seed -> ShardSimulation.runWithTransactions(seed, Safeguards.ALL),
+            50,
+            Map.ofEntries(
+                    Map.entry(RaftWorkload.LINEARIZABLE, 1_300L),
+                    Map.entry(RaftWorkload.EQUAL_ROWS, 800L),
+                    Map.entry(CommitCalls.ACROSS, 900L),
+                    Map.entry(CommitCalls.UNKNOWN, 100L),
+                    Map.entry(CommitStrings.TOTALS, 120L),
+                    Map.entry(CommitStrings.WATCHED, 50L),
+                    Map.entry(CommitLists.ELEMENTS, 500L),
+                    Map.entry(CommitLists.PAGES, 75L),
+                    Map.entry(CommitWorkload.LISTINGS, 120L),
+                    Map.entry(CommitWorkload.RETRIED, 250L),
+                    Map.entry(CommitWorkload.RECOVERED, 170L),
+                    Map.entry(CommitWorkload.RESOLVED, 6L),
+                    Map.entry(CommitWorkload.RESOLVED_WRONGLY, 4L),
+                    Map.entry(CommitWorkload.LAST_WRITES, 24L),
+                    Map.entry(RaftResult.MOVES, 8L),
+                    Map.entry(ShardSimulation.CUT_WRITES, 22L),
+                    Map.entry(ShardSimulation.BLANK_DISKS, 1L),
+                    Map.entry(ShardSimulation.RESTORED_DISKS, 2L),
+                    Map.entry(ShardSimulation.SNAPSHOTS, 60L),
+                    Map.entry(ShardSimulation.ELECTIONS, 190L)));
+
     /// Runs the seeds of the build, or those that `murmur.seed`, `murmur.seeds` and `murmur.from` name.
     public void check() {
         Long one = Long.getLong("murmur.seed");

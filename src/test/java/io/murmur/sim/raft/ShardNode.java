@@ -4,6 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.consensus.commit.CommitCounts;
 import io.murmur.consensus.group.CallerSettings;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.Row;
@@ -85,9 +86,13 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         return process == null ? 0 : starts;
     }
 
+    boolean hasLeft() {
+        return steward != null && !steward.isMember();
+    }
+
     /// Starts a process, unless there is one or the node has left the cluster.
     void start() {
-        if (process != null || (steward != null && !steward.isMember())) {
+        if (process != null || hasLeft()) {
             return;
         } else if (steward != null) {
             steward.start();
@@ -199,6 +204,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         if (process != null && shard != null && all != null) {
             simulation.verdicts.add(ShardSimulation.SNAPSHOTS, all.counts().snapshots());
             simulation.verdicts.add(ShardSimulation.ELECTIONS, all.counts().elections());
+            simulation.verdicts.add(
+                    CommitWorkload.RECOVERED, shard.commitCounts().of(CommitCounts.Event.RECOVERED));
+            simulation.verdicts.add(CommitWorkload.RETRIED, shard.commitCounts().of(CommitCounts.Event.RETRIED));
         }
     }
 
@@ -270,7 +278,12 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
 
     @Override
     public Surroundings surroundingsOf(GroupId group) {
-        return Surroundings.ALONE;
+        return new Surroundings() {
+            @Override
+            public boolean mayShareTransactions() {
+                return simulation.hasTransactions();
+            }
+        };
     }
 
     @Override

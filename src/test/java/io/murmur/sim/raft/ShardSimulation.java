@@ -1,6 +1,7 @@
 package io.murmur.sim.raft;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.PartitionMap;
@@ -9,7 +10,9 @@ import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.Row;
 import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
@@ -20,9 +23,11 @@ import io.murmur.sim.World;
 import io.murmur.sim.epochs.SimEpochs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -35,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 /// 2. Liveness, without moves: all nodes but one are healed, and that one stays broken. Each of the others must get a
 ///    write into each group.
 /// 3. All faults end. Everything that clients were told must fit into one order, and replicas must be equal.
+///
+/// The clients are those of a [RaftWorkload] for each group, or else those of a [CommitWorkload].
 final class ShardSimulation {
 
     // The situations that a run counts.
@@ -46,7 +53,7 @@ final class ShardSimulation {
     static final String ELECTIONS = "elections";
     static final String LIVE_WRITES = "writes while a node stays broken";
 
-    private static final long FAULTS_NANOS = 4_000 * World.MILLI;
+    static final long FAULTS_NANOS = 4_000 * World.MILLI;
     private static final long QUIET_NANOS = 3_000 * World.MILLI;
 
     /// Pauses and late messages of the first phase may take up half of this time.
@@ -79,12 +86,13 @@ final class ShardSimulation {
     private final long seed;
     private final SplittableRandom random;
     private final List<RaftWorkload> workloads = new ArrayList<>();
+    private final @Nullable CommitWorkload transactions;
     private boolean mayLoseDisk;
 
     /// The node that is not started again during the liveness phase.
     private @Nullable ShardNode broken;
 
-    private ShardSimulation(long seed, Safeguards safeguards) {
+    private ShardSimulation(long seed, Safeguards safeguards, @Nullable CommitProtocol commit) {
         this.seed = seed;
         this.safeguards = safeguards;
         this.world = new World(seed);
@@ -109,10 +117,21 @@ final class ShardSimulation {
                 : null;
         this.groups = List.copyOf(groupsOf(null).keySet());
         this.mayLoseDisk = options.nodes() > 1 && (!moves || random.nextBoolean());
+        this.transactions = commit == null ? null : new CommitWorkload(this, commit);
     }
 
     static RaftResult run(long seed, Safeguards safeguards) {
-        return new ShardSimulation(seed, safeguards).run();
+        return new ShardSimulation(seed, safeguards, null).run("ShardSimulationTest");
+    }
+
+    /// Even seeds commit in two phases, and odd ones in three.
+    static RaftResult runWithTransactions(long seed, Safeguards safeguards) {
+        CommitProtocol commit = seed % 2 == 0 ? CommitProtocol.TWO_PHASE : CommitProtocol.THREE_PHASE;
+        return new ShardSimulation(seed, safeguards, commit).run("CommitSimulationTest");
+    }
+
+    boolean hasTransactions() {
+        return transactions != null;
     }
 
     /// The replicas of each group.
@@ -131,7 +150,7 @@ final class ShardSimulation {
                 .replicas();
     }
 
-    private RaftResult run() {
+    private RaftResult run(String test) {
         try {
             begin();
             world.runUntil(FAULTS_NANOS);
@@ -142,12 +161,17 @@ final class ShardSimulation {
             endFaults();
             world.runUntil(world.nanos() + QUIET_NANOS);
             workloads.forEach(RaftWorkload::finish);
+            if (transactions != null) {
+                transactions.finish();
+                // Leaders take some seconds to drop the decisions that nobody has told them to forget.
+                world.runUntil(world.nanos() + QUIET_NANOS);
+            }
             world.runUntil(world.nanos() + QUIET_NANOS);
             judge();
         } catch (InvariantViolation failed) {
             violations.add(failed.toString());
         }
-        return new RaftResult(seed, "ShardSimulationTest", options.toString(), world.traceHash(), violations, verdicts);
+        return new RaftResult(seed, test, options.toString(), world.traceHash(), violations, verdicts);
     }
 
     private void begin() {
@@ -159,7 +183,12 @@ final class ShardSimulation {
             long number = workloads.size();
             workloads.add(
                     new RaftWorkload(world, new OfGroup(group), seed + number, number * NUMBERS, violations, verdicts));
-            workloads.getLast().begin((options.connections() + 1) / 2);
+            if (transactions == null) {
+                workloads.getLast().begin((options.connections() + 1) / 2);
+            }
+        }
+        if (transactions != null) {
+            transactions.begin();
         }
         for (int i = 0; i < options.cuts(); i++) {
             duringFaults(_ -> network.partitionRandomly());
@@ -183,6 +212,19 @@ final class ShardSimulation {
     private void duringFaults(Consumer<ShardNode> fault) {
         ShardNode node = nodes.get(random.nextInt(nodes.size()));
         world.after(random.nextLong(FAULTS_NANOS), () -> fault.accept(node));
+    }
+
+    /// Crashes a node or cuts it off, unless the time of faults is over.
+    void strike(int place) {
+        if (world.nanos() >= FAULTS_NANOS) {
+            return;
+        }
+        if (random.nextInt(3) > 0) {
+            crash(nodes.get(place));
+        } else {
+            network.isolate(place);
+            world.after(random.nextLong(FAULTS_NANOS), network::restoreAllLinks);
+        }
     }
 
     private void crash(ShardNode node) {
@@ -288,12 +330,21 @@ final class ShardSimulation {
 
     private void judge() {
         nodes.forEach(ShardNode::count);
-        groupsOf(epochs == null ? null : epochs.latest())
-                .forEach((group, replicas) -> workloads
-                        .get(groups.indexOf(group))
-                        .judge(replicas.voters().stream()
-                                .map(node -> nodes.get(members.indexOf(node)).rowsOf(group))
-                                .toList()));
+        SortedMap<GroupId, NavigableMap<Key, Row>> rows = new TreeMap<>();
+        groupsOf(epochs == null ? null : epochs.latest()).forEach((group, replicas) -> {
+            List<NavigableMap<Key, Row>> copies = replicas.voters().stream()
+                    .map(node -> nodes.get(members.indexOf(node)).rowsOf(group))
+                    .toList();
+            workloadOf(group).judge(copies);
+            rows.put(group, copies.getFirst());
+        });
+        if (transactions != null) {
+            transactions.judge(rows);
+        }
+    }
+
+    RaftWorkload workloadOf(GroupId group) {
+        return workloads.get(groups.indexOf(group));
     }
 
     /// The workload that has sent a request.

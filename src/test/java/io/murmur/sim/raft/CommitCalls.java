@@ -1,0 +1,157 @@
+package io.murmur.sim.raft;
+
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.consensus.group.CrossGroup;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.linear.Operation.Outcome;
+import io.murmur.machine.Key;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.sim.World;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Sends the commands of simulated clients through random nodes, as a transaction across groups where their keys need
+/// one. The name of a key says which group has it.
+final class CommitCalls {
+
+    static final String ACROSS = "replies across groups";
+    static final String UNKNOWN = "requests with an unknown outcome";
+
+    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final long LOOK_NANOS = 100 * World.MILLI;
+    private static final char GROUP_MARK = '@';
+    private static final List<String> NOT_EXECUTED = List.of("TRYAGAIN", "TOOLARGE");
+
+    /// The coordinator of one in so many transactions fails at about the time of its decision.
+    private static final int UNLUCKY = 50;
+
+    private final ShardSimulation simulation;
+    private final CommitProtocol protocol;
+    private final World world;
+    private final SplittableRandom random;
+    private final SortedMap<Long, Consumer<Outcome>> open = new TreeMap<>();
+
+    CommitCalls(ShardSimulation simulation, CommitProtocol protocol) {
+        this.simulation = simulation;
+        this.protocol = protocol;
+        this.world = simulation.world;
+        this.random = world.stream();
+    }
+
+    /// Keys with consecutive numbers are in different groups.
+    static String key(String family, int number) {
+        return family + GROUP_MARK + number;
+    }
+
+    /// A command with many keys.
+    static Request command(String name, List<String> words) {
+        return Request.of(Stream.concat(Stream.of(name), words.stream()).toArray(String[]::new));
+    }
+
+    /// The elements of a reply that is an array; null for any other outcome.
+    static @Nullable List<Reply> elementsOf(Outcome outcome) {
+        return outcome instanceof Outcome.Answered(_, Reply.Listing(var elements)) ? elements : null;
+    }
+
+    GroupId groupOf(String key) {
+        int number = Integer.parseInt(key.substring(key.indexOf(GROUP_MARK) + 1));
+        return simulation.groups.get(number % simulation.groups.size());
+    }
+
+    /// Sends one command, or several between `MULTI` and `EXEC`.
+    void send(List<Request> commands, List<GroupMessage.Watched> watched, Consumer<Outcome> then) {
+        Map<Key, GroupId> places = new LinkedHashMap<>();
+        List<CrossGroup.Keyed> keyed = new ArrayList<>();
+        for (Request command : commands) {
+            List<Key> keys = IntStream.range(1, command.size())
+                    .mapToObj(command::text)
+                    .filter(word -> word.indexOf(GROUP_MARK) >= 0)
+                    .map(Key::of)
+                    .toList();
+            keys.forEach(key -> places.put(key, groupOf(key.toString())));
+            keyed.add(new CrossGroup.Keyed(command, keys));
+        }
+        watched.forEach(one -> places.put(one.key(), groupOf(one.key().toString())));
+        boolean isExec = commands.size() > 1;
+        boolean isRead =
+                commands.stream().allMatch(one -> one.is(0, "GET") || one.is(0, "MGET") || one.is(0, "LRANGE"));
+        var across = new CrossGroup(protocol, keyed, isExec, watched, places, isRead, random.nextInt(8) == 0);
+        List<GroupId> groups = across.groups();
+        send(groups.getFirst(), groups.size() > 1 ? across : GroupOperation.of(isExec, watched, commands), then);
+    }
+
+    void send(Request command, Consumer<Outcome> then) {
+        send(List.of(command), List.of(), then);
+    }
+
+    void send(GroupId group, GroupOperation operation, Consumer<Outcome> then) {
+        RaftWorkload workload = simulation.workloadOf(group);
+        int[] running = IntStream.range(0, workload.nodes())
+                .filter(place -> workload.processOf(place) > 0)
+                .toArray();
+        if (running.length == 0) {
+            world.after(LOOK_NANOS, () -> then.accept(new Outcome.Refused()));
+            return;
+        }
+        int node = running[random.nextInt(running.length)];
+        long id = workload.nextNumber();
+        open.put(id, then);
+        workload.waits(id, new RaftWaiter() {
+            @Override
+            public void answered(long answered, Reply reply) {
+                boolean isRefused = reply.equals(Replies.NO_LISTING)
+                        || (reply instanceof Reply.Failure(var code, _) && NOT_EXECUTED.contains(code));
+                simulation.verdicts.add(ACROSS, operation instanceof CrossGroup && !isRefused ? 1 : 0);
+                end(id, isRefused ? new Outcome.Refused() : new Outcome.Answered(world.nanos(), reply));
+            }
+
+            @Override
+            public void gaveUp(long abandoned, boolean mayHaveRun) {
+                end(id, mayHaveRun ? new Outcome.Unanswered() : new Outcome.Refused());
+            }
+        });
+        workload.call(node, new GroupRequest(id, id, 0, operation), TIMEOUT_MILLIS);
+        if (operation instanceof CrossGroup across && !across.isRead() && random.nextInt(UNLUCKY) == 0) {
+            world.after(random.nextLong(10 * World.MILLI), () -> simulation.strike(node));
+        }
+        noticeEndOf(simulation.nodes.get(node), workload.processOf(node), id);
+    }
+
+    /// The connection of a client closes when its node's process ends.
+    private void noticeEndOf(ShardNode node, long process, long id) {
+        if (node.process() != process) {
+            end(id, new Outcome.Unanswered());
+        } else if (open.containsKey(id)) {
+            world.after(LOOK_NANOS, () -> noticeEndOf(node, process, id));
+        }
+    }
+
+    private void end(long id, Outcome outcome) {
+        Consumer<Outcome> then = open.remove(id);
+        if (then != null) {
+            world.trace(id + " " + outcome);
+            simulation.verdicts.add(UNKNOWN, outcome instanceof Outcome.Unanswered ? 1 : 0);
+            // Clients do not run on the thread of the shard.
+            world.after(0, () -> then.accept(outcome));
+        }
+    }
+
+    /// Each request gets a reply or an error from a node that keeps running.
+    void judge() {
+        open.keySet().forEach(id -> simulation.violations.add("request " + id + " has never ended"));
+    }
+}

@@ -1,0 +1,51 @@
+package io.murmur.sim.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Transactions across groups are atomic and strictly serializable under faults, in two phases and in three.
+@Execution(ExecutionMode.CONCURRENT)
+final class CommitSimulationTest {
+
+    private static final int SEEDS_TO_NOTICE = 200;
+
+    @Test
+    void keepsItsPromisesUnderFaults() {
+        RaftSeeds.WITH_TRANSACTIONS.check();
+    }
+
+    @Test
+    void runsSeedTheSameWayTwice() {
+        for (long seed = 1; seed < 3; seed++) {
+            assertEquals(
+                    ShardSimulation.runWithTransactions(seed, Safeguards.ALL),
+                    ShardSimulation.runWithTransactions(seed, Safeguards.ALL));
+        }
+    }
+
+    /// The search begins at a seed that is known to notice. It goes on only if a change has shifted the runs.
+    @ParameterizedTest
+    @CsvSource({
+        "WRITE_WAITS_FOR_LOCK, 6",
+        "READ_WAITS_FOR_PREPARED, 0",
+        "LIST_WAITS_FOR_PREPARED, 0",
+        "LOCK_READ_KEYS, 0",
+        "VALIDATE_READS, 0",
+        "TAKE_PAGE_NUMBERS_AT_PREPARE, 18"
+    })
+    void noticesWhenSafeguardIsOff(Safeguard off, long first) {
+        assertTrue(LongStream.range(first, first + SEEDS_TO_NOTICE)
+                .anyMatch(seed -> !ShardSimulation.runWithTransactions(seed, Safeguards.without(off))
+                        .violations()
+                        .isEmpty()));
+    }
+}
