@@ -108,7 +108,8 @@ public final class Turns {
     }
 
     /// Runs one round that `watch` measures.
-    Generator.Outcome run(Target target, Scenario scenario, Watch watch) throws IOException, InterruptedException {
+    public Generator.Outcome run(Target target, Scenario scenario, Watch watch)
+            throws IOException, InterruptedException {
         return generator.run(
                 round(target, scenario, seconds, scenario.flood() ? Round.Aim.FLOOD : Round.Aim.MEASURE), watch);
     }

@@ -1,0 +1,67 @@
+package io.murmur.load.transfers;
+
+import io.murmur.load.bench.Measurement;
+import io.murmur.load.bench.Results;
+import java.util.List;
+import java.util.Locale;
+
+/// Judges the rounds, and formats them as Markdown.
+record TransferTable(Results<Shape> results) {
+
+    /// The rate of transfers between two accounts, as a multiple of etcd's.
+    private static final double REQUIRED = 1.5;
+
+    private static final double AIM = 3;
+
+    String text() {
+        StringBuilder text = new StringBuilder(
+                "| load | store | transfers/s | p50 ms | p99 ms | CPU us/transfer | other cores | failed | times etcd"
+                        + " |\n"
+                        + "|---|---|--:|--:|--:|--:|--:|--:|--:|\n");
+        for (Shape shape : results.steps()) {
+            results.of(shape).keySet().forEach(bank -> text.append(line(shape, bank)));
+        }
+        return text.toString();
+    }
+
+    private String line(Shape shape, String bank) {
+        return String.format(
+                Locale.ROOT,
+                "| %s | %s | %,.0f | %.1f | %.1f | %,.0f | %.2f | %,d | %.2f |\n",
+                shape.title(),
+                bank,
+                results.median(shape, bank, Measurement::perSecond),
+                results.median(shape, bank, Measurement::p50Millis),
+                results.median(shape, bank, Measurement::p99Millis),
+                results.median(shape, bank, Measurement::serverMicrosPerOperation),
+                results.median(shape, bank, Measurement::otherCores),
+                failures(shape, bank),
+                ratio(shape, bank));
+    }
+
+    /// Whether a bank reached the required ratio, and neither it nor etcd failed a transfer between two accounts.
+    boolean passes(String bank) {
+        return isValid(bank) && ratio(Shape.TWO, bank) >= REQUIRED;
+    }
+
+    String verdict(String bank) {
+        String reached = ratio(Shape.TWO, bank) >= AIM ? "aim reached" : passes(bank) ? "required reached" : "MISSED";
+        return bank + ", two accounts (required " + REQUIRED + " times etcd, aim " + AIM + "): "
+                + (isValid(bank) ? reached : "NO RESULT");
+    }
+
+    private boolean isValid(String bank) {
+        return failures(Shape.TWO, bank) + failures(Shape.TWO, EtcdBank.NAME) == 0;
+    }
+
+    private double ratio(Shape shape, String bank) {
+        return results.median(shape, bank, Measurement::perSecond)
+                / results.median(shape, EtcdBank.NAME, Measurement::perSecond);
+    }
+
+    private long failures(Shape shape, String bank) {
+        return results.of(shape).getOrDefault(bank, List.of()).stream()
+                .mapToLong(Measurement::failures)
+                .sum();
+    }
+}
