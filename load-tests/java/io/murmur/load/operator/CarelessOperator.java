@@ -68,6 +68,9 @@ public final class CarelessOperator implements Callable<Integer> {
     @Option(names = "--actions", split = ",", description = "To draw from (default: all): ${COMPLETION-CANDIDATES}.")
     private List<Action> actions = List.of();
 
+    @Option(names = "--transactions", description = "Adds bank transfers across partitions, and locks with fencing.")
+    private boolean hasTransactions;
+
     @Option(
             names = "--without",
             split = ",",
@@ -121,10 +124,11 @@ public final class CarelessOperator implements Callable<Integer> {
             clock = new ShiftedClock(site, data, "");
             clock.applyTo(Set.of());
         }
+        String settings = Cluster.SETTINGS + (hasTransactions ? Bank.configuration() : "");
         // The start script may have to build the program first, which must not count against the patience.
         Commands.succeed(List.of(options.program().toString(), "--version"));
         try (MurmurFleet fleet = new MurmurFleet(
-                        clock == null ? site : clock, options.program(), data, environment(data), Cluster.SETTINGS);
+                        clock == null ? site : clock, options.program(), data, environment(data), settings);
                 PrintWriter journal = new PrintWriter(Files.newBufferedWriter(data.resolve("operator.log")), true);
                 OperatorDrill drill = new OperatorDrill(plan, questionsTo(fleet), network, clock, line -> {
                     System.err.println(line);
@@ -162,7 +166,8 @@ public final class CarelessOperator implements Callable<Integer> {
                 Objects.requireNonNullElse(firstNodes, seed % 2 == 0 ? 3 : 1),
                 possible,
                 Objects.requireNonNullElse(steps, Integer.MAX_VALUE),
-                minutes == null ? unlimited : Duration.ofMillis((long) (minutes * 60_000)));
+                minutes == null ? unlimited : Duration.ofMillis((long) (minutes * 60_000)),
+                hasTransactions);
     }
 
     private Map<String, String> environment(Path data) throws IOException {

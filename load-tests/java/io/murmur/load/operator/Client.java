@@ -97,7 +97,7 @@ final class Client implements AutoCloseable {
     }
 
     private String count(IOException failed) {
-        ledgers.countError(failed instanceof RespClient.RefusedException refused ? refused.code() : "no answer");
+        ledgers.countError(failed);
         return failed.toString();
     }
 

@@ -1,6 +1,7 @@
 package io.murmur.load.operator;
 
 import io.murmur.load.drill.Questions;
+import io.murmur.load.target.Caller;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.server.http.status.NodeStatus;
 import java.io.IOException;
@@ -50,6 +51,7 @@ final class Inspection {
         for (Kind kind : Kind.where(Kind::isSynchronous)) {
             read(kind, pagesToRead(kind, random), cluster.members());
         }
+        checkApplications();
         cluster.insist(cluster.shuffled(random).getFirst(), "verify");
         for (int node : cluster.members()) {
             cluster.await(MurmurFleet.name(node) + " says that all members are whole", () -> gapSeenBy(node));
@@ -72,6 +74,43 @@ final class Inspection {
         cluster.insist(Cluster.FOUNDER, "verify");
         for (Kind kind : Kind.all()) {
             read(kind, ledgers.of(kind).pagesChangedAfter(0), cluster.members());
+        }
+    }
+
+    /// Waits until every member serves every application.
+    void checkApplications() throws IOException {
+        for (Application application : ledgers.applications()) {
+            for (int node : cluster.members()) {
+                cluster.await(
+                        MurmurFleet.name(node) + " serves " + application.name(), () -> errorOf(application, node));
+            }
+        }
+        cluster.supervise();
+    }
+
+    /// Ends the two-phase transactions of a node that is gone for good, if they block an application.
+    void resolveTransactionsOf(int gone) throws IOException {
+        for (Application application : ledgers.applications()) {
+            cluster.await("no transaction blocks " + application.name(), () -> {
+                String error = errorOf(application, Cluster.FOUNDER);
+                if (!error.isEmpty()) {
+                    cluster.command(Cluster.FOUNDER, "transactions", "--resolve", MurmurFleet.name(gone));
+                }
+                return error;
+            });
+        }
+    }
+
+    private String errorOf(Application application, int node) {
+        try (Caller caller = cluster.fleet().caller(node, Application.TIMEOUT_MILLIS)) {
+            if (!caller.connect()) {
+                return "no connection";
+            }
+            application.check(caller);
+            return "";
+        } catch (IOException failed) {
+            ledgers.countError(failed);
+            return failed.toString();
         }
     }
 

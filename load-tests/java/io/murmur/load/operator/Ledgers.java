@@ -1,5 +1,7 @@
 package io.murmur.load.operator;
 
+import io.murmur.load.target.RespClient;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -9,7 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/// The [Ledger] of each kind of namespace, and the errors that clients got. Thread-safe.
+/// The [Ledger] of each kind of namespace, the [Application]s, and the errors that clients got. Thread-safe.
 final class Ledgers {
 
     /// One moment, as the time of each ledger.
@@ -23,14 +25,24 @@ final class Ledgers {
     static final Moment BEGINNING = new Moment(Map.of());
 
     private final Map<Kind, Ledger> ledgers = new EnumMap<>(Kind.class);
+    private final List<Application> applications;
     private final Map<String, Integer> errors = new ConcurrentHashMap<>();
 
     Ledgers() {
+        this(List.of());
+    }
+
+    Ledgers(List<Application> applications) {
+        this.applications = applications;
         Kind.all().forEach(kind -> ledgers.put(kind, new Ledger()));
     }
 
     Ledger of(Kind kind) {
         return Objects.requireNonNull(ledgers.get(kind));
+    }
+
+    List<Application> applications() {
+        return applications;
     }
 
     Moment now() {
@@ -45,10 +57,12 @@ final class Ledgers {
     /// A majority of the disks has lost what was written after `since`.
     void acceptLossOfMajority(Moment since) {
         Kind.all().forEach(kind -> of(kind).acceptLoss(since.of(kind)));
+        applications.forEach(Application::acceptLoss);
     }
 
-    /// @param code the first word of the error
-    void countError(String code) {
+    /// Counts an error by its first word.
+    void countError(IOException failed) {
+        String code = failed instanceof RespClient.RefusedException refused ? refused.code() : "no answer";
         errors.merge(code, 1, Integer::sum);
     }
 
@@ -65,6 +79,9 @@ final class Ledgers {
                 String more = found.size() == 1 ? "" : "; at least " + (found.size() - 1) + " more writes are wrong";
                 all.add(kind.namespace() + ": " + found.getFirst() + more);
             }
+        }
+        for (Application application : applications) {
+            application.violations().stream().limit(1).forEach(found -> all.add(application.name() + ": " + found));
         }
         return all;
     }

@@ -24,7 +24,7 @@ final class OperatorDrill implements AutoCloseable {
 
     private final OperatorPlan plan;
     private final Consumer<String> progress;
-    private final Ledgers ledgers = new Ledgers();
+    private final Ledgers ledgers;
     private final Cluster cluster;
     private final Writers writers;
     private final Inspection inspection;
@@ -46,6 +46,7 @@ final class OperatorDrill implements AutoCloseable {
         MurmurFleet fleet = questions.nodes();
         HittableNodes hittable = new HittableNodes(fleet, fleet::pid, network);
         this.plan = plan;
+        this.ledgers = new Ledgers(plan.newApplications());
         this.progress = line -> progress.accept(timeOfDay() + " " + line);
         this.cluster = new Cluster(questions, ledgers, this.progress);
         this.writers = new Writers(fleet, ledgers, plan.seed());
@@ -89,6 +90,7 @@ final class OperatorDrill implements AutoCloseable {
         } else {
             plans.formOfThree();
         }
+        inspection.checkApplications();
         boolean isChecked = false;
         while (steps < plan.steps() && (steps == 0 || System.nanoTime() - endNanos < 0)) {
             Schedule.Step step = schedule.next();
@@ -151,6 +153,7 @@ final class OperatorDrill implements AutoCloseable {
                 findings.fault(kind.namespace() + ": no write was judged, so nothing was tested");
             }
         }
+        ledgers.applications().forEach(application -> findings.say(application.name() + ": " + application.summary()));
         Map<String, Integer> errors = ledgers.errors();
         if (plan.actions().contains(Action.WRONG_CLOCKS) && errors.containsKey("CLOCKAHEAD")) {
             findings.say("refused for a wrong clock: " + errors.remove("CLOCKAHEAD"));

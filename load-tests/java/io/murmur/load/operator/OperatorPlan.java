@@ -1,6 +1,7 @@
 package io.murmur.load.operator;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -9,7 +10,9 @@ import java.util.stream.Collectors;
 /// @param firstNodes 1 for a cluster that grows from one node, or 3
 /// @param steps the most steps
 /// @param duration after which no further step begins
-record OperatorPlan(long seed, int firstNodes, List<Action> actions, int steps, Duration duration) {
+/// @param hasTransactions whether banks and locks run, too
+record OperatorPlan(
+        long seed, int firstNodes, List<Action> actions, int steps, Duration duration, boolean hasTransactions) {
 
     OperatorPlan {
         if (firstNodes != 1 && firstNodes != 3) {
@@ -28,6 +31,17 @@ record OperatorPlan(long seed, int firstNodes, List<Action> actions, int steps, 
     String options(int done) {
         String names = actions.stream().map(Action::toString).collect(Collectors.joining(","));
         return "--seed " + seed + " --from " + firstNodes + " --steps " + Math.max(1, done)
-                + (actions.equals(List.of(Action.values())) ? "" : " --actions " + names);
+                + (actions.equals(List.of(Action.values())) ? "" : " --actions " + names)
+                + (hasTransactions ? " --transactions" : "");
+    }
+
+    /// Creates the applications of a run.
+    List<Application> newApplications() {
+        List<Application> applications = new ArrayList<>();
+        if (hasTransactions) {
+            Bank.PROTOCOLS.forEach(protocol -> applications.add(new Bank(protocol)));
+            Kind.where(Kind::hasLog).forEach(kind -> applications.add(new Locks(kind)));
+        }
+        return applications;
     }
 }

@@ -76,6 +76,7 @@ final class Plans {
         commit(Cluster.REPLICAS, random);
         cluster.stop(leaving);
         cluster.wipe(leaving);
+        inspection.resolveTransactionsOf(leaving);
     }
 
     /// Changes the number of replicas and back, changes a weight, or adds a namespace.

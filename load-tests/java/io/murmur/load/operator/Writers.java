@@ -1,7 +1,9 @@
 package io.murmur.load.operator;
 
+import io.murmur.load.target.Caller;
 import io.murmur.load.target.Fleet;
 import io.murmur.load.target.Pause;
+import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -39,6 +41,35 @@ final class Writers implements AutoCloseable {
                 Thread.ofPlatform().daemon().start(() -> work(kind, node, random));
             }
         }
+        startApplications(seeds);
+    }
+
+    /// Starts one client of each application at each node. They run while all namespaces with a log are in use.
+    private void startApplications(SplittableRandom seeds) {
+        for (Application application : ledgers.applications()) {
+            for (int node = 0; node < fleet.size(); node++) {
+                Caller caller = fleet.caller(node, Application.TIMEOUT_MILLIS);
+                RandomGenerator random = seeds.split();
+                Thread.ofPlatform().daemon().start(() -> run(application, caller, random));
+            }
+        }
+    }
+
+    private void run(Application application, Caller caller, RandomGenerator random) {
+        while (!isClosed) {
+            Pause.millis(random.nextInt(THINK_MILLIS_MAX));
+            operating.readLock().lock();
+            try {
+                if (used.containsAll(Kind.where(Kind::hasLog)) && caller.connect()) {
+                    application.operate(caller, random);
+                }
+            } catch (IOException failed) {
+                ledgers.countError(failed);
+            } finally {
+                operating.readLock().unlock();
+            }
+        }
+        caller.close();
     }
 
     /// From now on the clients use these namespaces only. When this returns, no operation on another is under way.

@@ -20,7 +20,7 @@ interface Bank {
     /// The addresses for connections, which use them in turn.
     List<InetSocketAddress> addresses();
 
-    /// Creates the codec of a new connection. Each of its requests is a transfer between the accounts that `draw` gives.
+    /// Creates the codec of a new connection. Each request is a transfer between the accounts from `draw`.
     Codec codec(InetSocketAddress address, Supplier<int[]> draw);
 
     /// Gives all accounts the opening balance.
@@ -32,7 +32,8 @@ interface Bank {
     /// The numbers of all accounts, in batches.
     static List<int[]> batches(int accounts, int size) {
         return IntStream.iterate(0, from -> from < accounts, from -> from + size)
-                .mapToObj(from -> IntStream.range(from, Math.min(accounts, from + size)).toArray())
+                .mapToObj(from ->
+                        IntStream.range(from, Math.min(accounts, from + size)).toArray())
                 .toList();
     }
 }

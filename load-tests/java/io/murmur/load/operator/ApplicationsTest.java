@@ -1,0 +1,59 @@
+package io.murmur.load.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The checkers of [Bank] and [Locks] notice wrong replies, and excuse only what an accepted loss explains.
+final class ApplicationsTest {
+
+    private final Bank bank = new Bank("two-phase");
+    private final Locks locks = new Locks(Kind.SPREAD);
+
+    @Test
+    void takesNewTotalOnlyAfterAcceptedLoss() {
+        bank.judge(16_000);
+        bank.acceptLoss();
+        bank.judge(3);
+        bank.settle(15_990);
+        bank.judge(15_990);
+        assertEquals(List.of(), bank.violations());
+
+        bank.judge(16_000);
+        bank.settle(16_000);
+        assertEquals(2, bank.violations().size());
+    }
+
+    @Test
+    void noticesRepeatedTokenFallingTokenAndStaleWrite() {
+        locks.judgeToken(7, 0);
+        locks.judgeToken(6, 0);
+        locks.judgeWrite(7, 6);
+        assertEquals(List.of(), locks.violations());
+
+        locks.judgeToken(7, 0);
+        locks.judgeToken(5, 7);
+        locks.judgeWrite(6, 7);
+        assertEquals(3, locks.violations().size());
+    }
+
+    @Test
+    void requiresNewTokensAfterLoss() {
+        locks.judgeToken(7, 0);
+        locks.acceptLoss();
+        locks.settle();
+        locks.judgeToken(7, 0);
+        assertEquals(1, locks.violations().size());
+    }
+
+    @Test
+    void excusesRepeatedTokenAfterLossIfClockWasAhead() {
+        long future = 1L << 52;
+        locks.judgeToken(future, 0);
+        locks.acceptLoss();
+        locks.settle();
+        locks.judgeToken(future, 0);
+        assertEquals(List.of(), locks.violations());
+    }
+}

@@ -1,0 +1,150 @@
+package io.murmur.load.operator;
+
+import io.murmur.load.target.Caller;
+import io.murmur.load.target.Pause;
+import io.murmur.load.target.RespClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
+
+/// Clients compete for one lock, and write their token to a fenced key. Some pause until their lock has expired.
+///
+/// No token may be issued twice, a token must exceed all that clients had before it was requested, and no write may
+/// be accepted after one with a higher token.
+final class Locks implements Application {
+
+    private static final String LEASE_MILLIS = "150";
+    private static final int PAUSE_MILLIS = 700;
+    private static final int TURNS_PER_PAUSE = 4;
+
+    private final Kind kind;
+    private final AtomicLong owners = new AtomicLong();
+    private final NavigableSet<Long> issued = new TreeSet<>();
+    private final List<String> violations = new ArrayList<>();
+    private volatile boolean isOpen;
+    private long highestWritten;
+    private boolean isFenceLost;
+    private boolean isCounterLost;
+    private long tokens;
+    private long accepted;
+    private long refused;
+
+    Locks(Kind kind) {
+        this.kind = kind;
+    }
+
+    @Override
+    public String name() {
+        return "the lock in " + kind.namespace();
+    }
+
+    @Override
+    public void operate(Caller caller, RandomGenerator random) throws IOException {
+        if (isOpen) {
+            lockAndWrite(caller, random.nextInt(TURNS_PER_PAUSE) == 0 ? PAUSE_MILLIS : 0);
+        }
+    }
+
+    @Override
+    public void check(Caller caller) throws IOException {
+        settle();
+        lockAndWrite(caller, 0);
+        isOpen = true;
+    }
+
+    private void lockAndWrite(Caller caller, int pauseMillis) throws IOException {
+        long earlier = highestIssued();
+        String token = caller.call("KV.LOCK", kind.key("lock"), "owner-" + owners.incrementAndGet(), LEASE_MILLIS);
+        if (token == null) {
+            return;
+        }
+        judgeToken(Long.parseLong(token), earlier);
+        Pause.millis(pauseMillis);
+        long written = highestWritten();
+        try {
+            // The old value shows the order of writes that were under way together.
+            String old = caller.call("KV.FENCE", token, "SET", kind.key("fenced"), token, "GET");
+            judgeWrite(Long.parseLong(token), Math.max(written, old == null ? 0 : Long.parseLong(old)));
+        } catch (RespClient.RefusedException error) {
+            if (!error.code().equals("FENCED")) {
+                throw error;
+            }
+            countRefusal();
+        }
+        caller.call("KV.UNLOCK", kind.key("lock"), token);
+    }
+
+    private synchronized long highestIssued() {
+        return issued.isEmpty() ? 0 : issued.getLast();
+    }
+
+    private synchronized long highestWritten() {
+        return highestWritten;
+    }
+
+    private synchronized void countRefusal() {
+        refused++;
+    }
+
+    /// @param earlier the highest token that a client had before this one was requested
+    synchronized void judgeToken(long token, long earlier) {
+        if (isCounterLost) {
+            return;
+        }
+        tokens++;
+        if (!issued.add(token)) {
+            violate("the token " + token + " was issued twice");
+        } else if (token < earlier) {
+            violate("the token " + token + " was issued after " + earlier);
+        }
+    }
+
+    /// @param earlier the highest token of a write that is known to precede this one
+    synchronized void judgeWrite(long token, long earlier) {
+        if (isFenceLost) {
+            return;
+        }
+        accepted++;
+        highestWritten = Math.max(highestWritten, token);
+        if (token < earlier) {
+            violate("a write with the token " + token + " was accepted after one with " + earlier);
+        }
+    }
+
+    private void violate(String sentence) {
+        violations.add(sentence + ", at " + OperatorDrill.timeOfDay());
+    }
+
+    /// Tokens must keep growing, unless a clock that was ahead has left them beyond the true time in microseconds.
+    @Override
+    public synchronized void acceptLoss() {
+        isFenceLost = true;
+        isCounterLost |= highestIssued() > System.currentTimeMillis() * 1_000;
+    }
+
+    /// Forgets what an accepted loss has made invalid.
+    synchronized void settle() {
+        if (isCounterLost) {
+            issued.clear();
+        }
+        if (isFenceLost) {
+            highestWritten = 0;
+        }
+        isCounterLost = false;
+        isFenceLost = false;
+    }
+
+    @Override
+    public synchronized List<String> violations() {
+        return List.copyOf(violations);
+    }
+
+    @Override
+    public synchronized String summary() {
+        return tokens + " tokens and " + accepted + " fenced writes judged, " + refused + " stale writes refused";
+    }
+}
