@@ -264,7 +264,7 @@ final class RaftGroups implements AutoCloseable {
                 group -> plan.namespaceOf(group).name(), node -> nodeNames.getOrDefault(node, node.toString()));
         Predicate<GroupId> isRaft = group -> switch (plan.namespaceOf(group).kind()) {
             case NamespaceKind.Raft _ -> true;
-            case NamespaceKind.Leaderless _, NamespaceKind.Paxos _ -> false;
+            case NamespaceKind.Leaderless _ -> false;
         };
         return List.of(new RaftProtocol(view, isRaft, figures, names));
     }

@@ -38,7 +38,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The `raft` and `paxos` namespaces as the rest of the node sees them. [RaftGroups] runs them. Thread-safe.
+/// The `raft` namespaces as the rest of the node sees them. [RaftGroups] runs them. Thread-safe.
 final class RaftModel implements ReplicationModel {
 
     private final RaftGroups groups;
@@ -67,7 +67,7 @@ final class RaftModel implements ReplicationModel {
     @Override
     public boolean stores(Namespace namespace) {
         return switch (namespace.kind()) {
-            case NamespaceKind.Raft _, NamespaceKind.Paxos _ -> true;
+            case NamespaceKind.Raft _ -> true;
             case NamespaceKind.Leaderless _ -> false;
         };
     }
