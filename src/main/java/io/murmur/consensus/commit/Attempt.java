@@ -78,7 +78,11 @@ final class Attempt {
                 header,
                 mayWaitIn(group),
                 new GroupOperation.Transaction(parts.commandsOf(group), operation.watchedIn(group)));
-        acquire(0, Stage.PREPARE, steps, () -> decide(parts.merge(group -> ((Reply.Listing) replyOf(group)).elements())));
+        acquire(
+                0,
+                Stage.PREPARE,
+                steps,
+                () -> decide(parts.merge(group -> ((Reply.Listing) replyOf(group)).elements())));
     }
 
     private boolean mayWaitIn(GroupId group) {
@@ -93,7 +97,11 @@ final class Attempt {
     private void acquire(int from, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
         int count = header.groups().size();
         int to = isInOrder ? from + 1 : count;
-        ask(header.groups().subList(from, to), stage, steps, to == count ? then : () -> acquire(to, stage, steps, then));
+        ask(
+                header.groups().subList(from, to),
+                stage,
+                steps,
+                to == count ? then : () -> acquire(to, stage, steps, then));
     }
 
     /// Runs a round, and aborts unless all agree.
@@ -192,10 +200,14 @@ final class Attempt {
         }
         Function<GroupId, StagedChanges> changes = rows.divide(keys);
         // Groups without changes vote, too. That shows that no lock was lost while the commands ran.
-        ask(header.groups(), Stage.PREPARE, group -> new TransactionStep.Stage(header.id(), changes.apply(group)), () -> {
-            keys.lookups().report();
-            decide(reply);
-        });
+        ask(
+                header.groups(),
+                Stage.PREPARE,
+                group -> new TransactionStep.Stage(header.id(), changes.apply(group)),
+                () -> {
+                    keys.lookups().report();
+                    decide(reply);
+                });
     }
 
     // The end.
@@ -204,7 +216,7 @@ final class Attempt {
     private void abort(boolean wasLastRound, Rounds.Round round) {
         if (header.isTwoPhase() && wasLastRound && round.all(vote -> agrees(vote) || vote.isUnknown())) {
             // All may have prepared, and then an operator may commit. So the home group decides.
-            endAtHome(false, (resolution, _) -> request.giveUp(resolution != Resolution.ABORTED), _ -> {});
+            endAtHome(false, (_, home) -> request.giveUp(!provesAbort(home)), _ -> {});
             return;
         }
         release();
@@ -217,10 +229,18 @@ final class Attempt {
         }
     }
 
+    /// It is not enough that the home group has nothing: an operator may have committed, and the decision may be
+    /// forgotten by now.
+    private static boolean provesAbort(Rounds.Round home) {
+        return home.all(vote -> vote.is(TransactionStep.ABORTED));
+    }
+
     private void release() {
         // A group that has refused to prepare has nothing, unless the keys were locked before.
         List<GroupId> holders = votes.entrySet().stream()
-                .filter(one -> split == null || agrees(one.getValue()) || one.getValue().isUnknown())
+                .filter(one -> split == null
+                        || agrees(one.getValue())
+                        || one.getValue().isUnknown())
                 .map(Map.Entry::getKey)
                 .toList();
         supplies.termination().release(header.id(), holders);
@@ -231,7 +251,7 @@ final class Attempt {
         if (!header.isTwoPhase()) {
             commitAtHome(reply);
         } else if (!supplies.host().mayLog()) {
-            endAtHome(false, (resolution, _) -> refuseForLackOfRoom(resolution), _ -> {});
+            endAtHome(false, (_, home) -> refuseForLackOfRoom(home), _ -> {});
         } else if (supplies.safeguards().has(Safeguard.DECISION_IS_SYNCED)) {
             supplies.decisions().get().commit(header, supplies.host(), () -> commitLogged(reply));
         } else {
@@ -239,8 +259,8 @@ final class Attempt {
         }
     }
 
-    private void refuseForLackOfRoom(Resolution resolution) {
-        if (resolution == Resolution.ABORTED) {
+    private void refuseForLackOfRoom(Rounds.Round home) {
+        if (provesAbort(home)) {
             request.answer(CommitCounts.Event.FAILED, NO_ROOM);
         } else {
             request.giveUp(true);

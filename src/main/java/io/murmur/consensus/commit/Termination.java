@@ -57,7 +57,7 @@ final class Termination {
         send(List.of(header.home()), step, round -> {
             Resolution resolution = round.all(vote -> vote.is(TransactionStep.COMMITTED))
                     ? Resolution.COMMITTED
-                    : round.all(vote -> vote.is(TransactionStep.ABSENT)) ? Resolution.ABORTED : Resolution.UNDECIDED;
+                    : round.all(vote -> vote.is(TransactionStep.ABORTED) || vote.is(TransactionStep.ABSENT)) ? Resolution.ABORTED : Resolution.UNDECIDED;
             // The other groups get their step before any that the listener causes.
             if (resolution != Resolution.UNDECIDED) {
                 finish(header, resolution == Resolution.COMMITTED, listener);

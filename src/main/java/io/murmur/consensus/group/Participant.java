@@ -182,6 +182,9 @@ final class Participant {
             logged.adopt(part.changes().rows(), part.changes().notices());
             store(new Participation(part.header(), Participation.State.COMMITTED, List.of(), StagedChanges.NONE), logged);
             return TransactionStep.COMMITTED;
+        } else if (part != null) {
+            logged.write(locks.rowOf(id), null);
+            return TransactionStep.ABORTED;
         }
         return giveUp(id, logged);
     }

@@ -23,6 +23,9 @@ public sealed interface TransactionStep extends GroupOperation {
     /// The participant has nothing of the transaction, and never will. It may also have finished it.
     Reply ABSENT = new Reply.Simple("ABSENT");
 
+    /// This step has aborted the transaction in its home group. Unlike [#ABSENT], that proves that it never committed.
+    Reply ABORTED = new Reply.Simple("ABORTED");
+
     /// How many page numbers a [Lock] takes. It is more than fit into [StagedChanges#BYTES_MAX].
     long PAGE_NUMBERS = 1 << 18;
 
@@ -48,7 +51,8 @@ public sealed interface TransactionStep extends GroupOperation {
     /// Adds changes after a [Lock]. The reply is [#PREPARED], or [#CONFLICT] if the lock is gone.
     record Stage(TransactionId id, StagedChanges changes) implements TransactionStep {}
 
-    /// Ends the transaction in its home group, unless it has ended. The reply is [#COMMITTED] or [#ABSENT].
+    /// Ends the transaction in its home group, unless it has ended. The reply is [#COMMITTED], [#ABORTED] or
+    /// [#ABSENT].
     ///
     /// @param forgotten see [Forget]
     record Decide(TransactionId id, boolean commits, List<TransactionId> forgotten) implements TransactionStep {}

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Transactions across groups are atomic and strictly serializable under faults, in two phases and in three.
 @Execution(ExecutionMode.CONCURRENT)
@@ -30,6 +32,16 @@ final class CommitSimulationTest {
                     ShardSimulation.runWithTransactions(seed, Safeguards.ALL),
                     ShardSimulation.runWithTransactions(seed, Safeguards.ALL));
         }
+    }
+
+    /// In these seeds an operator commits a transaction whose coordinator still waits for votes. The home group has
+    /// forgotten it when the coordinator proposes an abort, and the client must not be told that nothing was done.
+    @ParameterizedTest
+    @ValueSource(longs = {310, 340})
+    void doesNotDenyTransactionThatOperatorHasCommitted(long seed) {
+        assertEquals(
+                List.of(),
+                ShardSimulation.runWithTransactions(seed, Safeguards.ALL).violations());
     }
 
     /// The search begins at a seed that is known to notice. It goes on only if a change has shifted the runs.
