@@ -161,7 +161,8 @@ public final class FrameLinks implements AutoCloseable {
         isOccupied = occupied;
     }
 
-    /// Accepts no frames for a node for some time, and keeps the connection: the node is alive, but does not read it.
+    /// Accepts no frames for a node for some time, and keeps the connection: the node is alive, but does not read
+    /// it.
     public void pause(String node, long millis) {
         Link link = links.get(node);
         if (link != null) {
@@ -245,7 +246,8 @@ public final class FrameLinks implements AutoCloseable {
         }
     }
 
-    /// Ends a silent incoming connection, unless it may be that of a node that is busy. Whose it is, is not known here.
+    /// Ends a silent incoming connection, unless it may be that of a node that is busy. Whose it is, is not known
+    /// here.
     private static final class SilenceLimit extends ReadTimeoutHandler {
         private final BooleanSupplier isAnyPaused;
 

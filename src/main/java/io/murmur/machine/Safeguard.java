@@ -157,15 +157,16 @@ public enum Safeguard {
     /// A data directory votes once: having voted, or having seen a cluster that counts another data directory
     /// in its place, it does not help to form a second one. Keeps: identity.
     BLANK_DOES_NOT_VOTE_IN_FORMED,
-    /// A node that could form a cluster by itself first listens for members of a cluster that already has its name, and
-    /// stops if one reaches it later. Keeps: identity.
+    /// A node that could form a cluster by itself first listens for members of a cluster that already has its name,
+    /// and stops if one reaches it later. Keeps: identity.
     FOUNDER_HEEDS_MEMBERS,
     /// What gossip brings of a node is taken over only if it is newer than what is known of it.
     NEWEST_REPORT_WINS,
     /// A node that hears what an earlier process of it said goes on beyond that: else nobody believes the new
     /// one.
     OUTDO_OWN_PAST,
-    /// What another node tells of users is merged with what is known: else an old message brings back a deleted user.
+    /// What another node tells of users is merged with what is known: else an old message brings back a deleted
+    /// user.
     MERGE_USERS,
     /// A sync of the log covers every file that was written to since the last one. Keeps: durability.
     SYNC_EVERY_SEGMENT,
@@ -255,21 +256,23 @@ public enum Safeguard {
     /// A steward whose disk may have forgotten a promise gives none until others have decided an epoch for it.
     BLANK_STEWARD_IS_SILENT,
 
-    /// Only a replica tells others which events they lack: the clock of a former one covers rows that it has dropped.
+    /// Only a replica tells others which events they lack: the clock of a former one covers rows that it has
+    /// dropped.
     FETCH_FROM_REPLICAS,
 
-    /// A replica that a recovery has filled needs the votes of all that are left, until it has the leader's whole log.
+    /// A replica that a recovery has filled needs the votes of all that are left, until it has the leader's whole
+    /// log.
     FILLED_NEEDS_ALL_VOTES,
-    /// A candidate counts the vote of a replica that a recovery is filling only together with the votes of all that are
-    /// left. Otherwise an empty replica could elect one that lacks committed entries. Keeps: durability.
+    /// A candidate counts the vote of a replica that a recovery is filling only together with the votes of all that
+    /// are left. Otherwise an empty replica could elect one that lacks committed entries. Keeps: durability.
     PROVISIONAL_VOTE_NEEDS_ALL,
 
-    /// A data directory that lost data is whole only when as many replicas were asked as it took, at that time, to drop
-    /// what was purged. That number falls when N or a quorum changes. Keeps: deletes stay deleted.
+    /// A data directory that lost data is whole only when as many replicas were asked as it took, at that time, to
+    /// drop what was purged. That number falls when N or a quorum changes. Keeps: deletes stay deleted.
     WEED_WITH_ENOUGH,
 
-    /// A data directory that lost data takes no comparison of keys for agreement, unless what the peer has purged is
-    /// gone from it: keys that are written meanwhile pass as equal. Keeps: deletes stay deleted.
+    /// A data directory that lost data takes no comparison of keys for agreement, unless what the peer has purged
+    /// is gone from it: keys that are written meanwhile pass as equal. Keeps: deletes stay deleted.
     AGREE_WHEN_WEEDED,
 
     /// A fencing token exceeds the last one of its group, whatever the clock says. Keeps: no token is issued twice.
@@ -281,8 +284,8 @@ public enum Safeguard {
     /// A key refuses a fenced command whose token is below one that it has seen. Keeps: no stale write is accepted.
     REFUSE_STALE_TOKEN,
 
-    /// A replica creates no event for a key whose namespace is being added, changes its protocol, or has a leader. A
-    /// late write would be hidden by the change. Keeps: acknowledged writes stay.
+    /// A replica creates no event for a key whose namespace is being added, changes its protocol, or has a leader.
+    /// A late write would be hidden by the change. Keeps: acknowledged writes stay.
     REFUSE_RESERVED_KEYS,
 
     /// A leader lists no keys while a write to a reserved key is not committed. The search for such keys would miss
@@ -301,7 +304,8 @@ public enum Safeguard {
     /// A command that changes a locked key waits, even if it has not read the key. Keeps: serializability.
     WRITE_WAITS_FOR_LOCK,
 
-    /// A command that reads a prepared key waits, since the writer may have its reply already. Keeps: real-time order.
+    /// A command that reads a prepared key waits, since the writer may have its reply already. Keeps: real-time
+    /// order.
     READ_WAITS_FOR_PREPARED,
 
     /// A listing waits for the prepared transactions that add or remove keys. Keeps: real-time order.
@@ -310,14 +314,15 @@ public enum Safeguard {
     /// A transaction also locks the keys that it only reads. Keeps: serializability.
     LOCK_READ_KEYS,
 
-    /// A transaction that reads without locks checks that no key has changed since it began. Keeps: serializability.
+    /// A transaction that reads without locks checks that no key has changed since it began. Keeps:
+    /// serializability.
     VALIDATE_READS,
 
     /// A participant that says that it has not prepared a transaction never prepares it later. Keeps: atomicity.
     REFUSE_LATE_PREPARE,
 
-    /// A node finishes the transaction of another one only as its home group has decided. Without this rule it goes by
-    /// its timeout, as in Skeen's three-phase commit. Keeps: atomicity.
+    /// A node finishes the transaction of another one only as its home group has decided. Without this rule it goes
+    /// by its timeout, as in Skeen's three-phase commit. Keeps: atomicity.
     DECIDE_AT_HOME,
 
     /// The home group keeps a decision until all participants have applied it. Keeps: atomicity.
@@ -326,7 +331,8 @@ public enum Safeguard {
     /// The coordinator of a two-phase commit replies only when the decision is on its disk. Keeps: durability.
     DECISION_IS_SYNCED,
 
-    /// A coordinator presumes an abort only if it has lost no data since it began the transaction. Keeps: durability.
+    /// A coordinator presumes an abort only if it has lost no data since it began the transaction. Keeps:
+    /// durability.
     PRESUME_ABORT_IN_OWN_LINEAGE,
 
     /// A transaction takes its page numbers when it prepares, not when it commits. Keeps: collections stay intact.

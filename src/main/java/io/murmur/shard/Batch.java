@@ -122,8 +122,8 @@ final class Batch {
         lastWorkNanos = workEndedNanos - (dueNanos - WORK_NANOS);
     }
 
-    /// When a frame that is read now counts as having arrived. If commands ran just before, the frame lay in its socket
-    /// or would have if it had come earlier, so the network did not cause that part of the delay.
+    /// When a frame that is read now counts as having arrived. If commands ran just before, the frame lay in its
+    /// socket or would have if it had come earlier, so the network did not cause that part of the delay.
     long frameArrivedNanos() {
         long nanos = thread.nanos();
         return nanos - workEndedNanos < WORK_NANOS ? nanos - lastWorkNanos : nanos;

@@ -123,8 +123,8 @@ final class BatchLoop {
         loop.schedule(() -> loop.execute(this::end), 0);
     }
 
-    /// Delivers messages and ends the batches of the groups, until those of this node have nothing more to tell each
-    /// other, or the record is long enough.
+    /// Delivers messages and ends the batches of the groups, until those of this node have nothing more to tell
+    /// each other, or the record is long enough.
     private void handleArrived() {
         thread.readTime();
         batch.beginWork();

@@ -17,8 +17,9 @@ final class Checkpointer {
     /// Rows are flushed after this time, however few they are, since a start replays the log behind them.
     private static final int FLUSH_MILLIS = 60_000;
 
-    /// A checkpoint begins after this much of the log for each group, within the limits below. Rows that stay in memory
-    /// for longer are copied by every garbage collection, but each checkpoint also writes the state of its groups.
+    /// A checkpoint begins after this much of the log for each group, within the limits below. Rows that stay in
+    /// memory for longer are copied by every garbage collection, but each checkpoint also writes the state of its
+    /// groups.
     private static final long LOGGED_BYTES_PER_GROUP = 4 << 10;
 
     private static final long LOGGED_BYTES_MIN = 128 << 10;

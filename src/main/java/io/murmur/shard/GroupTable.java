@@ -27,7 +27,8 @@ final class GroupTable {
 
     private static final int TICK_MILLIS = 10;
 
-    /// Replicas get only one of this many ticks. Their timeouts are longer than that, and there may be many replicas.
+    /// Replicas get only one of this many ticks. Their timeouts are longer than that, and there may be many
+    /// replicas.
     private static final int REPLICA_TICKS = 4;
 
     final Audits audits;
@@ -136,7 +137,10 @@ final class GroupTable {
         if (known == null) {
             var fresh = new GroupCaller(
                     caller, replicas.voters(), shared.files().settings().caller());
-            called.put(group, new CalledGroup(group, replicas.voters(), fresh, peers, shared.batch(), transactions, supplies.context()));
+            called.put(
+                    group,
+                    new CalledGroup(
+                            group, replicas.voters(), fresh, peers, shared.batch(), transactions, supplies.context()));
         } else {
             known.follow(replicas.voters());
         }
@@ -231,8 +235,8 @@ final class GroupTable {
         active.add(host);
     }
 
-    /// Has expired keys deleted. A leader that has none now, but will have some before the next call, deletes those on
-    /// time. Others wait for that call, so that keys which expire all the time share their log entries.
+    /// Has expired keys deleted. A leader that has none now, but will have some before the next call, deletes those
+    /// on time. Others wait for that call, so that keys which expire all the time share their log entries.
     ///
     /// @param periodMillis until the next call
     void expire(int periodMillis) {

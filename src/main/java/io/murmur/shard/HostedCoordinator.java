@@ -49,7 +49,8 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
                 this,
                 shared.engine(),
                 limits,
-                new SplittableRandom(caller.start() ^ caller.node().bits() ^ ~shared.thread().nanos()),
+                new SplittableRandom(
+                        caller.start() ^ caller.node().bits() ^ ~shared.thread().nanos()),
                 counts);
     }
 
@@ -133,7 +134,9 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
 
     @Override
     public void announce(GroupMessage.InDoubt blocked) {
-        shared.context().nodes().forEach(node -> shared.batch().send(blocked.header().home(), node, blocked));
+        shared.context()
+                .nodes()
+                .forEach(node -> shared.batch().send(blocked.header().home(), node, blocked));
     }
 
     @Override

@@ -94,7 +94,8 @@ final class StoredShard {
         }
     }
 
-    /// Writes blank checkpoints before any replica acts. Only now is it known whether a replica without rows is new.
+    /// Writes blank checkpoints before any replica acts. Only now is it known whether a replica without rows is
+    /// new.
     private void begin(NodeId self, SortedMap<GroupId, Replicas> all, NodeDisk whose) throws IOException {
         List<StoredRows.Changes> states = new ArrayList<>();
         all.forEach((group, replicas) -> {

@@ -145,7 +145,7 @@ final class Attempt {
             var _ = execute(open());
             return null;
         } catch (RemoteRows.Missing missing) {
-            return HiddenKeys.isHidden(missing.key()) ? missing.key() : null;
+            return HiddenKeys.isScript(missing.key()) || HiddenKeys.isAnswer(missing.key()) ? missing.key() : null;
         } catch (Aborted | CommandDefect _) {
             // It happens again in the real run.
             return null;
@@ -216,7 +216,7 @@ final class Attempt {
     private void abort(boolean wasLastRound, Rounds.Round round) {
         if (header.isTwoPhase() && wasLastRound && round.all(vote -> agrees(vote) || vote.isUnknown())) {
             // All may have prepared, and then an operator may commit. So the home group decides.
-            endAtHome(false, (_, home) -> request.giveUp(!provesAbort(home)), _ -> {});
+            abortAtHome(() -> request.fail(round));
             return;
         }
         release();
@@ -227,12 +227,6 @@ final class Attempt {
         } else {
             request.fail(round);
         }
-    }
-
-    /// It is not enough that the home group has nothing: an operator may have committed, and the decision may be
-    /// forgotten by now.
-    private static boolean provesAbort(Rounds.Round home) {
-        return home.all(vote -> vote.is(TransactionStep.ABORTED));
     }
 
     private void release() {
@@ -251,20 +245,24 @@ final class Attempt {
         if (!header.isTwoPhase()) {
             commitAtHome(reply);
         } else if (!supplies.host().mayLog()) {
-            endAtHome(false, (_, home) -> refuseForLackOfRoom(home), _ -> {});
+            abortAtHome(() -> request.answer(CommitCounts.Event.FAILED, NO_ROOM));
         } else if (supplies.safeguards().has(Safeguard.DECISION_IS_SYNCED)) {
-            supplies.decisions().get().commit(header, supplies.host(), () -> commitLogged(reply));
+            supplies.decisions().get().commit(header, supplies.host(), () -> commitLogged(reply), request::giveUp);
         } else {
             commitLogged(reply);
         }
     }
 
-    private void refuseForLackOfRoom(Rounds.Round home) {
-        if (provesAbort(home)) {
-            request.answer(CommitCounts.Event.FAILED, NO_ROOM);
-        } else {
-            request.giveUp(true);
-        }
+    /// A home group that has nothing of the transaction may have committed and forgotten it.
+    private void abortAtHome(Runnable ifAborted) {
+        BiConsumer<Resolution, Rounds.Round> decided = (_, round) -> {
+            if (round.all(vote -> vote.is(TransactionStep.ABORTED))) {
+                ifAborted.run();
+            } else {
+                request.giveUp();
+            }
+        };
+        endAtHome(false, decided, _ -> {});
     }
 
     /// Two phases: the decision is on this node's disk.
@@ -289,7 +287,7 @@ final class Attempt {
                     }
                 }
                 case ABORTED -> request.retry(header.groups(), split);
-                case UNDECIDED -> request.giveUp(true);
+                case UNDECIDED -> request.giveUp();
             }
         };
         endAtHome(true, decided, round -> committed.forEach(same -> answerLate(same, round)));

@@ -38,6 +38,11 @@ final class ClientTransaction {
     private static final long NANOS_PER_MILLI = 1_000_000;
     /// Even at the end of the time that a request has, a round gets this much.
     private static final int ROUND_MILLIS_MIN = 500;
+    /// As much as a single group replies with.
+    private static final long REPLY_BYTES_MAX = 29 << 20;
+
+    private static final Reply UNANSWERED =
+            new Reply.Failure("TRYAGAIN", "a leader has not replied in time; not executed");
     private static final Reply CONTENDED =
             new Reply.Failure("TRYAGAIN", "other transactions kept the keys locked for too long; not executed");
 
@@ -49,6 +54,10 @@ final class ClientTransaction {
     private CrossGroup operation;
     private Timeline timeline;
     private long untilNanos;
+    /// What the current attempt has received.
+    private long replyBytes;
+
+    private boolean isAnswered;
 
     ClientTransaction(GroupRequest call, CrossGroup operation, int timeoutMillis, Supplies supplies) {
         this.supplies = supplies;
@@ -79,24 +88,44 @@ final class ClientTransaction {
         if (split != null && operation.isRead()) {
             readVersions(groups, split);
         } else {
-            new Attempt(this, groups, split, false).begin();
+            attempt(groups, split, false);
         }
     }
 
+    private void attempt(List<GroupId> groups, @Nullable Split split, boolean isInOrder) {
+        replyBytes = 0;
+        new Attempt(this, groups, split, isInOrder).begin();
+    }
+
     /// Sends an operation to each of some groups, within the time that is left.
-    void send(Collection<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> steps, Consumer<Rounds.Round> then) {
+    void send(
+            Collection<GroupId> groups,
+            Stage stage,
+            Function<GroupId, GroupOperation> steps,
+            Consumer<Rounds.Round> then) {
         long leftMillis = (untilNanos - supplies.host().now().nanos()) / NANOS_PER_MILLI;
-        supplies.rounds().send(groups, steps, client, (int) Math.max(leftMillis, ROUND_MILLIS_MIN), round -> {
-            timeline.add(stage, round);
-            then.accept(round);
-        });
+        supplies.rounds()
+                .send(groups, steps, client, (int) Math.max(leftMillis, ROUND_MILLIS_MIN), this::hasRoomFor, round -> {
+                    timeline.add(stage, round);
+                    then.accept(round);
+                });
+    }
+
+    private boolean hasRoomFor(long bytes) {
+        replyBytes += bytes;
+        return replyBytes <= REPLY_BYTES_MAX;
     }
 
     /// If no key changes between two rounds, all had their values at the moment between them.
     private void readVersions(List<GroupId> groups, Split split) {
         SortedMap<GroupId, List<Key>> keys = new TreeMap<>();
-        operation.keysByGroup().forEach((group, all) -> keys.put(
-                group, all.stream().filter(key -> key.database() == client.database()).toList()));
+        operation
+                .keysByGroup()
+                .forEach((group, all) -> keys.put(
+                        group,
+                        all.stream()
+                                .filter(key -> key.database() == client.database())
+                                .toList()));
         send(groups, Stage.READ, group -> GroupOperation.Watch.of(Objects.requireNonNull(keys.get(group))), round -> {
             if (!round.all(vote -> vote.reply() instanceof Reply.Listing)) {
                 fail(round);
@@ -120,7 +149,7 @@ final class ClientTransaction {
                 answer(CommitCounts.Event.READ, split.merge(group -> resultsIn(round, group)));
             } else if (round.any(vote -> vote.is(Replies.NO_LISTING))) {
                 supplies.counts().count(CommitCounts.Event.RETRIED);
-                new Attempt(this, groups, split, false).begin();
+                attempt(groups, split, false);
             } else {
                 fail(round);
             }
@@ -128,7 +157,9 @@ final class ClientTransaction {
     }
 
     private static List<Reply> resultsIn(Rounds.Round round, GroupId group) {
-        return ((Reply.Listing) Objects.requireNonNull(Objects.requireNonNull(round.votes().get(group)).reply())).elements();
+        return ((Reply.Listing) Objects.requireNonNull(
+                        Objects.requireNonNull(round.votes().get(group)).reply()))
+                .elements();
     }
 
     /// An attempt has aborted because of another transaction. The next one waits for its locks.
@@ -137,7 +168,7 @@ final class ClientTransaction {
             answer(CommitCounts.Event.FAILED, CONTENDED);
         } else {
             supplies.counts().count(CommitCounts.Event.RETRIED);
-            new Attempt(this, groups, split, true).begin();
+            attempt(groups, split, true);
         }
     }
 
@@ -151,7 +182,8 @@ final class ClientTransaction {
         }
         SortedMap<GroupId, Map<Key, @Nullable Item>> items = new TreeMap<>();
         for (Key key : blocked.keys()) {
-            items.computeIfAbsent(operation.groupOf(key), _ -> new LinkedHashMap<>()).put(key, seen.find(key));
+            items.computeIfAbsent(operation.groupOf(key), _ -> new LinkedHashMap<>())
+                    .put(key, seen.find(key));
         }
         long leftMillis = blocked.timeoutMillis() == 0 ? 0 : blocked.timeoutMillis() - waitedMillis;
         Set<GroupId> waiting = new TreeSet<>(items.keySet());
@@ -180,8 +212,11 @@ final class ClientTransaction {
     }
 
     void answer(CommitCounts.Event event, Reply reply) {
-        supplies.counts().count(event);
-        supplies.host().answer(call.id(), reply, timeline.served());
+        if (!isAnswered) {
+            isAnswered = true;
+            supplies.counts().count(event);
+            supplies.host().answer(call.id(), reply, timeline.served());
+        }
     }
 
     /// Ends the request after a round that had an error or a missing reply. Nothing of it takes effect.
@@ -192,11 +227,13 @@ final class ClientTransaction {
                 return;
             }
         }
-        giveUp(false);
+        answer(CommitCounts.Event.FAILED, UNANSWERED);
     }
 
-    void giveUp(boolean mayHaveRun) {
+    /// Tells the client that the outcome is unknown. No reply follows.
+    void giveUp() {
+        isAnswered = true;
         supplies.counts().count(CommitCounts.Event.FAILED);
-        supplies.host().giveUp(call.id(), mayHaveRun);
+        supplies.host().giveUp(call.id(), true);
     }
 }

@@ -60,7 +60,8 @@ public final class Coordinator {
 
     private TransactionHeader nextHeader(CommitProtocol protocol, List<GroupId> groups) {
         long lineage = protocol == CommitProtocol.TWO_PHASE ? decisions.lineage(supplies.random()) : 0;
-        return new TransactionHeader(new TransactionId(self.node(), lineage, self.start(), ++lastNumber), protocol, groups);
+        return new TransactionHeader(
+                new TransactionId(self.node(), lineage, self.start(), ++lastNumber), protocol, groups);
     }
 
     public Decisions decisions() {

@@ -6,6 +6,7 @@ import io.murmur.consensus.group.StepFormat;
 import io.murmur.consensus.group.TransactionHeader;
 import io.murmur.consensus.group.TransactionId;
 import io.murmur.machine.LookupTable;
+import io.murmur.machine.Now;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The decisions of two-phase commits that are on this node's disk. Only commits are logged, and they are kept until all
-/// participants have applied them. Not thread-safe.
+/// The decisions of two-phase commits that are on this node's disk. Only commits are logged, and they are kept until
+/// all participants have applied them. Not thread-safe.
 ///
 /// A transaction without a decision has aborted, provided that the disk has lost nothing since it began. So each
 /// transaction names the *lineage* of these decisions, which a loss of data ends.
@@ -28,7 +29,12 @@ public final class Decisions {
     /// There has been no two-phase commit since the last loss of data.
     private static final long NO_LINEAGE = 0;
 
+    /// A full disk may hold a decision back for longer than a client should wait.
+    private static final int SYNC_MILLIS_MAX = 5_000;
+
     private record Unsynced(TransactionId id, Runnable then) {}
+
+    private record Deadline(TransactionId id, long nanos, Runnable late) {}
 
     private final long incarnation;
     private long lineage = NO_LINEAGE;
@@ -37,6 +43,7 @@ public final class Decisions {
     private final List<TransactionId> ended = new ArrayList<>();
 
     private final ArrayDeque<Unsynced> unsynced = new ArrayDeque<>();
+    private final ArrayDeque<Deadline> deadlines = new ArrayDeque<>();
     /// How many of `unsynced` are in the log.
     private int appended;
 
@@ -63,7 +70,8 @@ public final class Decisions {
         hasChanged = true;
     }
 
-    /// The lineage for a new transaction. If a crash loses a new one, its transactions count as those of an earlier one.
+    /// The lineage for a new transaction. If a crash loses a new one, its transactions count as those of an earlier
+    /// one.
     long lineage(RandomGenerator random) {
         if (lineage == NO_LINEAGE) {
             lineage = random.nextLong() | 1;
@@ -80,7 +88,19 @@ public final class Decisions {
     /// Logs a commit.
     ///
     /// @param then runs when it is on the disk
-    void commit(TransactionHeader header, CoordinatorHost host, Runnable then) {
+    /// @param late runs if that takes too long; `then` may still follow
+    void commit(TransactionHeader header, CoordinatorHost host, Runnable then, Runnable late) {
+        deadlines.add(new Deadline(header.id(), host.now().nanosAfterMillis(SYNC_MILLIS_MAX), late));
+        log(header, host, then);
+    }
+
+    void tick(Now now) {
+        while (!deadlines.isEmpty() && now.hasReached(deadlines.getFirst().nanos())) {
+            deadlines.removeFirst().late().run();
+        }
+    }
+
+    private void log(TransactionHeader header, CoordinatorHost host, Runnable then) {
         commits.put(header.id(), header);
         unsynced.add(new Unsynced(header.id(), then));
         hasChanged = true;
@@ -115,7 +135,11 @@ public final class Decisions {
     /// The records up to the last [#appended] are on the disk.
     public void synced() {
         for (; appended > 0; appended--) {
-            unsynced.remove().then().run();
+            Unsynced one = unsynced.remove();
+            if (!deadlines.isEmpty() && deadlines.getFirst().id().equals(one.id())) {
+                deadlines.removeFirst();
+            }
+            one.then().run();
         }
     }
 
@@ -124,7 +148,7 @@ public final class Decisions {
         LookupTable<TransactionId, Runnable> waiting = new LookupTable<>();
         earlier.unsynced.forEach(one -> waiting.put(one.id(), one.then()));
         for (TransactionHeader header : earlier.open()) {
-            commit(header, host, Objects.requireNonNullElse(waiting.get(header.id()), () -> {}));
+            log(header, host, Objects.requireNonNullElse(waiting.get(header.id()), () -> {}));
         }
     }
 
@@ -137,6 +161,7 @@ public final class Decisions {
         hasChanged = false;
         long current = lineage;
         List<TransactionHeader> headers = List.copyOf(commits.values());
-        return out -> StepFormat.writeList(headers, TransactionHeader::writeTo, out.i64(incarnation).i64(current));
+        return out -> StepFormat.writeList(
+                headers, TransactionHeader::writeTo, out.i64(incarnation).i64(current));
     }
 }

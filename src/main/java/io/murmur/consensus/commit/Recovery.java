@@ -87,7 +87,8 @@ final class Recovery {
         TransactionHeader header = doubt.header();
         Blocked known = blocked.get(header.id());
         if (doubt.isBlocked()) {
-            var shown = known == null ? new BlockedTransaction(header, host.now().wallMillis()) : known.shown();
+            var shown =
+                    known == null ? new BlockedTransaction(header, host.now().wallMillis()) : known.shown();
             blocked.put(header.id(), new Blocked(shown, host.now().nanos()));
         } else if (!busy.contains(header.id())
                 && (known == null || header.id().coordinator().equals(self) || isOlder(known, AGAIN_MILLIS))) {
@@ -144,7 +145,7 @@ final class Recovery {
     private void askForVotes(TransactionHeader header, boolean mayCommit, Consumer<Resolution> then) {
         termination.send(header.groups(), new TransactionStep.Inquire(header.id()), round -> {
             boolean isPrepared = round.all(vote -> vote.is(TransactionStep.PREPARED));
-            if (round.any(vote -> vote.is(TransactionStep.ABSENT) || vote.is(TransactionStep.COMMITTED))) {
+            if (round.any(vote -> Termination.isGone(vote) || vote.is(TransactionStep.COMMITTED))) {
                 decide(header, false, then);
             } else if (isPrepared && mayCommit) {
                 decide(header, true, then);
@@ -185,6 +186,7 @@ final class Recovery {
     }
 
     void tick() {
+        decisions.get().tick(host.now());
         if (host.now().hasReached(lookNanos)) {
             lookNanos = host.now().nanosAfterMillis(LOOK_MILLIS);
             blocked.values().removeIf(one -> isOlder(one, BLOCKED_MILLIS));

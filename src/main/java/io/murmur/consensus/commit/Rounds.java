@@ -6,6 +6,7 @@ import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Served;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.LookupTable;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,18 +26,25 @@ final class Rounds {
     /// Numbers of requests and connections begin here, far from those of clients.
     private static final long FIRST_NUMBER = Long.MIN_VALUE / 2;
 
+    /// Replaces a reply for which the coordinator has no room. The participant may have prepared.
+    static final Reply DROPPED =
+            new Reply.Failure("TOOLARGE", "the values of these keys are too large for one reply; nothing was done");
+
     /// How a request has ended.
     ///
     /// @param reply null if there was none in time
     /// @param mayHaveRun without a reply, whether the request may still take effect
-    record Vote(@Nullable Reply reply, boolean mayHaveRun, @Nullable Served served) {
+    record Vote(
+            @Nullable Reply reply,
+            boolean mayHaveRun,
+            @Nullable Served served) {
 
         boolean is(Reply wanted) {
             return wanted.equals(reply);
         }
 
         boolean isUnknown() {
-            return reply == null && mayHaveRun;
+            return reply == null ? mayHaveRun : is(DROPPED);
         }
     }
 
@@ -69,11 +78,14 @@ final class Rounds {
     }
 
     /// Sends an operation to each of some groups, and continues when all have ended.
+    ///
+    /// @param hasRoomFor is asked once for the bytes of each reply
     void send(
             Collection<GroupId> groups,
             Function<GroupId, GroupOperation> operations,
             Client client,
             int timeoutMillis,
+            LongPredicate hasRoomFor,
             Consumer<Round> then) {
         SortedMap<GroupId, Vote> votes = new TreeMap<>();
         if (groups.isEmpty()) {
@@ -82,9 +94,12 @@ final class Rounds {
         int count = groups.size();
         for (GroupId group : groups) {
             Consumer<Vote> take = vote -> {
-                votes.put(group, vote);
+                Reply reply = vote.reply();
+                boolean fits = reply == null || hasRoomFor.test(Replies.weightOf(reply));
+                Vote kept = fits ? vote : new Vote(DROPPED, true, vote.served());
+                votes.put(group, kept);
                 if (votes.size() == count) {
-                    then.accept(new Round(votes, vote));
+                    then.accept(new Round(votes, kept));
                 }
             };
             send(group, operations.apply(group), client, false, timeoutMillis, new Open(take, () -> true));

@@ -101,7 +101,9 @@ final class Split {
         List<Reply> replies = new ArrayList<>();
         for (Merged command : merges) {
             SortedMap<GroupId, Reply> pieces = new TreeMap<>();
-            command.places().forEach((group, place) -> pieces.put(group, results.apply(group).get(place)));
+            command.places()
+                    .forEach((group, place) ->
+                            pieces.put(group, results.apply(group).get(place)));
             replies.add(merge(command, pieces));
         }
         return whole.isExec() ? new Reply.Listing(replies) : replies.getFirst();
@@ -121,9 +123,12 @@ final class Split {
                         .sum());
             case ELEMENTS -> {
                 SortedMap<GroupId, Iterator<Reply>> elements = new TreeMap<>();
-                pieces.forEach((group, piece) -> elements.put(group, ((Reply.Listing) piece).elements().iterator()));
+                pieces.forEach((group, piece) ->
+                        elements.put(group, ((Reply.Listing) piece).elements().iterator()));
                 List<Reply> all = new ArrayList<>();
-                command.groups().forEach(group -> all.add(Objects.requireNonNull(elements.get(group)).next()));
+                command.groups()
+                        .forEach(group -> all.add(
+                                Objects.requireNonNull(elements.get(group)).next()));
                 yield new Reply.Listing(all);
             }
         };

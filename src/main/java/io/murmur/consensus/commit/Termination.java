@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Ends transactions: first in the home group, whose answer is final, and then in the other groups. Any node may do that
-/// at any time. Nothing is retried here, because leaders report what stays open. Not thread-safe.
+/// Ends transactions: first in the home group, whose answer is final, and then in the other groups. Any node may do
+/// that at any time. Nothing is retried here, because leaders report what stays open. Not thread-safe.
 final class Termination {
 
     private static final int TIMEOUT_MILLIS = 3_000;
@@ -57,7 +57,7 @@ final class Termination {
         send(List.of(header.home()), step, round -> {
             Resolution resolution = round.all(vote -> vote.is(TransactionStep.COMMITTED))
                     ? Resolution.COMMITTED
-                    : round.all(vote -> vote.is(TransactionStep.ABORTED) || vote.is(TransactionStep.ABSENT)) ? Resolution.ABORTED : Resolution.UNDECIDED;
+                    : round.all(Termination::isGone) ? Resolution.ABORTED : Resolution.UNDECIDED;
             // The other groups get their step before any that the listener causes.
             if (resolution != Resolution.UNDECIDED) {
                 finish(header, resolution == Resolution.COMMITTED, listener);
@@ -67,6 +67,10 @@ final class Termination {
                 listener.finished(false, round);
             }
         });
+    }
+
+    static boolean isGone(Rounds.Vote vote) {
+        return vote.is(TransactionStep.ABORTED) || vote.is(TransactionStep.ABSENT);
     }
 
     private void finish(TransactionHeader header, boolean commits, Listener listener) {
@@ -91,7 +95,7 @@ final class Termination {
     }
 
     void send(Collection<GroupId> groups, TransactionStep step, Consumer<Rounds.Round> then) {
-        rounds.send(groups, _ -> step, NOBODY, TIMEOUT_MILLIS, then);
+        rounds.send(groups, _ -> step, NOBODY, TIMEOUT_MILLIS, _ -> true, then);
     }
 
     boolean needsTicks() {
@@ -102,7 +106,10 @@ final class Termination {
         while (!forgettable.isEmpty()
                 && host.now().hasReached(forgettable.firstEntry().getValue().dueNanos())) {
             Map.Entry<GroupId, Forgettable> oldest = forgettable.pollFirstEntry();
-            send(List.of(oldest.getKey()), new TransactionStep.Forget(oldest.getValue().ids()), _ -> {});
+            send(
+                    List.of(oldest.getKey()),
+                    new TransactionStep.Forget(oldest.getValue().ids()),
+                    _ -> {});
         }
     }
 }

@@ -1,5 +1,5 @@
-/// Coordinates transactions whose keys are in several Raft groups, with two-phase commit (presumed abort) or three-phase
-/// commit (the quorum form of Keidar and Dolev). `src/docs/design-transactions.md` explains the design.
+/// Coordinates transactions whose keys are in several Raft groups, with two-phase commit (presumed abort) or
+/// three-phase commit (the quorum form of Keidar and Dolev). `src/docs/design-transactions.md` explains the design.
 ///
 /// Entry class: [Coordinator], one for each node. The participants are in `consensus.group`.
 ///

@@ -84,7 +84,11 @@ final class AuditFormat {
         return switch (kind) {
             case ASK_DIGESTS -> new AskDigests(question, GroupFormat.readKey(in));
             case DIGESTS ->
-                new Digests(question, readStanding(in), StepFormat.readList(in, AuditFormat::readDigest), GroupFormat.readKey(in));
+                new Digests(
+                        question,
+                        readStanding(in),
+                        StepFormat.readList(in, AuditFormat::readDigest),
+                        GroupFormat.readKey(in));
             case ASK_HELD -> new AskHeld(question, StepFormat.readList(in, one -> Key.ofOwned(one.bytes())));
             case HELD -> new Held(question, readStanding(in), StepFormat.readList(in, AuditFormat::readHeld));
             default -> throw new MalformedBytes("no message about the rows of a replica has the number " + kind);

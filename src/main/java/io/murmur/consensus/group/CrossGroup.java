@@ -45,7 +45,8 @@ public record CrossGroup(
     /// The keys by group.
     public SortedMap<GroupId, List<Key>> keysByGroup() {
         SortedMap<GroupId, List<Key>> keys = new TreeMap<>();
-        places.forEach((key, group) -> keys.computeIfAbsent(group, _ -> new ArrayList<>()).add(key));
+        places.forEach((key, group) ->
+                keys.computeIfAbsent(group, _ -> new ArrayList<>()).add(key));
         return keys;
     }
 

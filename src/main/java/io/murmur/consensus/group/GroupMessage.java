@@ -68,8 +68,8 @@ public sealed interface GroupMessage extends Message {
     /// @param leader whom to ask; null if the replica does not know
     record Declined(Name name, boolean mayHaveRun, @Nullable NodeId leader) implements ToCaller {}
 
-    /// The command was refused because an earlier process of the caller's node had a greater start number. That happens
-    /// when the clocks were ahead at that start, and the node has lost its disk since.
+    /// The command was refused because an earlier process of the caller's node had a greater start number. That
+    /// happens when the clocks were ahead at that start, and the node has lost its disk since.
     ///
     /// @param mayHaveRun whether a copy of this attempt may have run
     /// @param start the number to exceed

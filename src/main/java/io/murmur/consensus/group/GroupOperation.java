@@ -36,7 +36,8 @@ public sealed interface GroupOperation
 
         /// For keys of one database.
         public static Watch of(List<Key> keys) {
-            Stream<byte[]> words = Stream.concat(Stream.of(Value.of("WATCH").bytes()), keys.stream().map(Key::name));
+            Stream<byte[]> words = Stream.concat(
+                    Stream.of(Value.of("WATCH").bytes()), keys.stream().map(Key::name));
             return new Watch(Request.ofBytes(words.toArray(byte[][]::new)));
         }
     }
@@ -66,7 +67,8 @@ public sealed interface GroupOperation
             case Watch(var command) -> List.of(command);
             case TransactionStep.Prepare prepare -> prepare.part().commands();
             case TransactionStep _ -> List.of();
-            case CrossGroup across -> across.keyed().stream().map(CrossGroup.Keyed::command).toList();
+            case CrossGroup across ->
+                across.keyed().stream().map(CrossGroup.Keyed::command).toList();
             case ListKeys(var from, var limit, var database) ->
                 List.of(Request.of("KV.LIST", Long.toString(from), Long.toString(limit), Long.toString(database)));
             case CountKeys(var from, var rows, var databases) ->

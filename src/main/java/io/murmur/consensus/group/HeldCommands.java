@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The commands that wait for rows from disk or for a lock, and those that follow them on their connections. Other connections do not
-/// wait. Belongs to a leader for one term. Mutable.
+/// The commands that wait for rows from disk or for a lock, and those that follow them on their connections. Other
+/// connections do not wait. Belongs to a leader for one term. Mutable.
 final class HeldCommands {
 
     /// A command, and when it arrived at this node.
@@ -23,7 +23,7 @@ final class HeldCommands {
     record OnDisk(WantedRows rows) implements Obstacle {}
 
     /// @param untilNanos when the command stops waiting
-    record Locked(TransactionId holder, long untilNanos) implements Obstacle {}
+    record Locked(TransactionId holder, Caller caller, long untilNanos) implements Obstacle {}
 
     @FunctionalInterface
     interface Runner {

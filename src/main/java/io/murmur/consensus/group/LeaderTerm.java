@@ -257,8 +257,10 @@ final class LeaderTerm {
                 step,
                 obstacle -> switch (obstacle) {
                     case HeldCommands.OnDisk(var wanted) -> step.isLoading(wanted);
-                    case HeldCommands.Locked(var holder, var until) ->
-                        locks.holdsLocks(holder) && !step.now().hasReached(until);
+                    case HeldCommands.Locked(var holder, var caller, var until) ->
+                        locks.holdsLocks(holder)
+                                && hasRoomFor(caller)
+                                && !step.now().hasReached(until);
                 },
                 (command, loads) -> attempt(command, loads, step));
     }
@@ -293,7 +295,8 @@ final class LeaderTerm {
             step.load(missing.wanted());
             return new HeldCommands.OnDisk(missing.wanted());
         } catch (KeyLocked locked) {
-            return new HeldCommands.Locked(locked.holder(), command.nanos() + LOCK_WAIT_NANOS);
+            return new HeldCommands.Locked(
+                    locked.holder(), command.submit().name().caller(), command.nanos() + LOCK_WAIT_NANOS);
         }
         if (isWatch) {
             endBatch(step);
@@ -311,7 +314,8 @@ final class LeaderTerm {
         return held.waitsForPage();
     }
 
-    /// Rows are there that commands have waited for. Commands for which the step has no room wait for the next call.
+    /// Rows are there that commands have waited for. Commands for which the step has no room wait for the next
+    /// call.
     void loaded(GroupStep step) {
         supply.loaded();
         resume(step);
@@ -353,7 +357,7 @@ final class LeaderTerm {
             checkLocks(command, stored, keys);
             keys.requireRoom(Replies.weightOf(reply));
         } catch (KeyLocked locked) {
-            if (!step.now().hasReached(command.nanos() + LOCK_WAIT_NANOS)) {
+            if (!step.now().hasReached(command.nanos() + LOCK_WAIT_NANOS) && hasRoomFor(name.caller())) {
                 throw locked;
             }
             keys = open(false, 0, step);
@@ -418,7 +422,13 @@ final class LeaderTerm {
     /// There is always room for the command on which the floor of its caller depends.
     private boolean hasRoomForAnswer(Submit submit) {
         return submit.name().number() == submit.floor()
-                || seen.unconfirmedBytes(submit.name().caller()) <= UNCONFIRMED_BYTES;
+                || hasRoomFor(submit.name().caller())
+                || (submit.operation() instanceof TransactionStep step && step.hasShortReply());
+    }
+
+    /// A command that waits for a lock keeps the floor of its caller down. So it stops waiting when this is false.
+    private boolean hasRoomFor(Caller caller) {
+        return seen.unconfirmedBytes(caller) <= UNCONFIRMED_BYTES;
     }
 
     /// @param readsDisk whether to wait for the disk here, instead of throwing [RowOnDisk]
@@ -492,7 +502,8 @@ final class LeaderTerm {
         return engine.runAll(transaction.commands(), keys, first);
     }
 
-    /// Pages show committed rows. The search before a change of protocol must not overlook a write that commits later.
+    /// Pages show committed rows. The search before a change of protocol must not overlook a write that commits
+    /// later.
     private void awaitReservedKeys(Workspace keys) {
         if (safeguards.has(Safeguard.SEARCH_AFTER_WRITES)
                 && newest.keySet().stream().anyMatch(keys.surroundings()::isReserved)) {

@@ -203,14 +203,16 @@ final class LockTable {
         }
     }
 
-    /// Checks a command that lists keys. It does not wait for transactions that came after it, or it might never run.
+    /// Checks a command that lists keys. It does not wait for transactions that came after it, or it might never
+    /// run.
     ///
     /// @param arrived the [#sequence] when it arrived
     /// @throws KeyLocked if it has to wait
     void checkListing(long arrived) {
         if (safeguards.has(Safeguard.LIST_WAITS_FOR_PREPARED)) {
             Stream.concat(bySlot.values().stream(), unlisted.stream().map(Unlisted::open))
-                    .filter(open -> open.sequence <= arrived && open.part.changes().changesKeySet())
+                    .filter(open ->
+                            open.sequence <= arrived && open.part.changes().changesKeySet())
                     .findFirst()
                     .ifPresent(open -> {
                         throw new KeyLocked(open.part.id());

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public record LockedRows(long wallMillis, Map<Key, @Nullable Item> rows) {
 
     Reply asReply() {
-        return Reply.bulk(new Change(wallMillis, rows, List.of(), List.of()).encoded().bytes());
+        return Reply.bulk(
+                new Change(wallMillis, rows, List.of(), List.of()).encoded().bytes());
     }
 
     public static LockedRows of(Reply.Bulk reply) {

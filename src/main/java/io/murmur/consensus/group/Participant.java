@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Executes the steps of transactions across groups at a leader. Each step is an ordinary command of the group: it takes
-/// effect once, and its reply waits until all that it has seen is committed.
+/// Executes the steps of transactions across groups at a leader. Each step is an ordinary command of the group: it
+/// takes effect once, and its reply waits until all that it has seen is committed.
 final class Participant {
 
     /// A lock also returns the pages of a collection up to this size, which saves a round trip.
@@ -73,7 +73,8 @@ final class Participant {
             return TransactionStep.CONFLICT;
         } else if (results instanceof Reply.Listing) {
             trial.keys().lookups().report();
-            StagedChanges changes = StagedChanges.of(trial.keys().changes(), trial.keys().notices(), trial.read()::get);
+            StagedChanges changes =
+                    StagedChanges.of(trial.keys().changes(), trial.keys().notices(), trial.read()::get);
             vote(step.header(), keys, changes, logged);
         }
         return results;
@@ -167,7 +168,9 @@ final class Participant {
         Participation part = locks.find(id);
         if (part == null) {
             return TransactionStep.CONFLICT;
-        } else if (part.keys().stream().anyMatch(key -> !HiddenKeys.isHidden(key) && logged.surroundings().isReserved(key))) {
+        } else if (part.keys().stream()
+                .anyMatch(key ->
+                        !HiddenKeys.isHidden(key) && logged.surroundings().isReserved(key))) {
             throw new Aborted("TRYAGAIN", "the namespace of a key is being changed; nothing was done");
         }
         vote(part.header(), part.keys(), changes, logged);
@@ -180,11 +183,10 @@ final class Participant {
             return TransactionStep.COMMITTED;
         } else if (part != null && part.state() == Participation.State.PREPARED && commits) {
             logged.adopt(part.changes().rows(), part.changes().notices());
-            store(new Participation(part.header(), Participation.State.COMMITTED, List.of(), StagedChanges.NONE), logged);
+            store(
+                    new Participation(part.header(), Participation.State.COMMITTED, List.of(), StagedChanges.NONE),
+                    logged);
             return TransactionStep.COMMITTED;
-        } else if (part != null) {
-            logged.write(locks.rowOf(id), null);
-            return TransactionStep.ABORTED;
         }
         return giveUp(id, logged);
     }
@@ -193,6 +195,7 @@ final class Participant {
     private Reply giveUp(TransactionId id, Workspace logged) {
         if (locks.find(id) != null) {
             logged.write(locks.rowOf(id), null);
+            return TransactionStep.ABORTED;
         } else if (!locks.refuses(id) && safeguards.has(Safeguard.REFUSE_LATE_PREPARE)) {
             logged.write(id.refusalKey(), Pages.counterAt(id.number()));
         }

@@ -6,8 +6,8 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import java.util.List;
 
-/// The part of one group in a transaction across groups. It is stored as a hidden row, so the log, snapshots and backups
-/// carry it like any other.
+/// The part of one group in a transaction across groups. It is stored as a hidden row, so the log, snapshots and
+/// backups carry it like any other.
 ///
 /// @param keys the locked keys
 record Participation(TransactionHeader header, State state, List<Key> keys, StagedChanges changes) {

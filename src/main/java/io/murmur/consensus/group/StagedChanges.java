@@ -37,7 +37,8 @@ public record StagedChanges(Map<Key, @Nullable Item> rows, List<Notice> notices,
     }
 
     void writeTo(BytesWriter out) {
-        out.u8(changesKeySet ? 1 : 0).shared(new Change(0, rows, List.of(), notices).encoded().bytes());
+        out.u8(changesKeySet ? 1 : 0)
+                .shared(new Change(0, rows, List.of(), notices).encoded().bytes());
     }
 
     static StagedChanges readFrom(BytesReader in) {

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What a coordinator asks of one participant of a transaction across groups.
 ///
-/// A step that takes locks can also get nil, because a watched key has changed, or [#CONFLICT], or an error. In all three
-/// cases the participant never prepares this attempt.
+/// A step that takes locks can also get nil, because a watched key has changed, or [#CONFLICT], or an error. In all
+/// three cases the participant never prepares this attempt.
 public sealed interface TransactionStep extends GroupOperation {
 
     /// A key is locked, or the attempt was given up for lost. Another attempt may succeed.
@@ -20,14 +20,19 @@ public sealed interface TransactionStep extends GroupOperation {
 
     Reply COMMITTED = new Reply.Simple("COMMITTED");
 
+    /// This step has dropped what the participant had of the transaction, so that has not committed.
+    Reply ABORTED = new Reply.Simple("ABORTED");
+
     /// The participant has nothing of the transaction, and never will. It may also have finished it.
     Reply ABSENT = new Reply.Simple("ABSENT");
 
-    /// This step has aborted the transaction in its home group. Unlike [#ABSENT], that proves that it never committed.
-    Reply ABORTED = new Reply.Simple("ABORTED");
-
     /// How many page numbers a [Lock] takes. It is more than fit into [StagedChanges#BYTES_MAX].
     long PAGE_NUMBERS = 1 << 18;
+
+    /// Whether the reply has no values. Such steps lead to the release of locks, so they must not be held back.
+    default boolean hasShortReply() {
+        return !(this instanceof Prepare || this instanceof Lock || this instanceof Fetch);
+    }
 
     /// Executes commands, locks their keys, and stages their changes. The reply lists their results.
     ///
@@ -60,7 +65,7 @@ public sealed interface TransactionStep extends GroupOperation {
     /// Applies or drops the staged changes, and releases the locks.
     record Finish(TransactionId id, boolean commits) implements TransactionStep {}
 
-    /// Asks for the vote. The reply is [#PREPARED], [#COMMITTED] or [#ABSENT].
+    /// Asks for the vote. The reply is [#PREPARED], or as for [Decide].
     record Inquire(TransactionId id) implements TransactionStep {}
 
     /// Lets a home group drop decisions that all participants have applied.

@@ -2,6 +2,7 @@ package io.murmur.consensus.group;
 
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keys.AwaitCommand;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Client;
@@ -177,11 +178,13 @@ final class WaitingLines {
         } catch (Aborted | CommandDefect _) {
             // The last one finds out by itself, and the others are looked at again.
         }
-        if (!served.isEmpty()) {
-            Offer offer = new Offer(
-                    key,
-                    new LinkedHashSet<>(served.stream().map(Waiting::name).toList()),
-                    step.now().nanosAfterMillis(RETURN_MILLIS));
+        // A coordinator takes nothing with its command, and may have been served by another group.
+        List<Name> takers = served.stream()
+                .filter(one -> !one.blocked().again().is(0, AwaitCommand.NAME))
+                .map(Waiting::name)
+                .toList();
+        if (!takers.isEmpty()) {
+            Offer offer = new Offer(key, new LinkedHashSet<>(takers), step.now().nanosAfterMillis(RETURN_MILLIS));
             offered.put(key, offer);
             offer.away().forEach(name -> woken.put(name, offer));
         }

@@ -15,10 +15,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// `KV.AWAIT milliseconds key digest [key digest...]` blocks until one of the keys holds something else than its digest
-/// says, and then replies with 1. Nodes send it for a blocking command whose keys are in several groups; clients cannot.
+/// says, and then replies with 1. Nodes send it for a blocking command whose keys are in several groups; clients
+/// cannot.
 public final class AwaitCommand {
 
-    static final String NAME = "KV.AWAIT";
+    public static final String NAME = "KV.AWAIT";
 
     private AwaitCommand() {}
 

@@ -23,7 +23,8 @@ public final class HiddenKeys {
     /// Holds the number of the last page that was made. It is not there before the first one.
     public static final Key LAST_PAGE = page(0);
 
-    /// Holds the last fencing token that was issued, a varint in an [Item#text]. It is not there before the first one.
+    /// Holds the last fencing token that was issued, a varint in an [Item#text]. It is not there before the first
+    /// one.
     public static final Key LAST_TOKEN = numbered(TOKENS, 0);
 
     private HiddenKeys() {}
@@ -65,7 +66,8 @@ public final class HiddenKeys {
 
     /// A name for a hidden row of one of several groups. It exists only in the memory of a coordinator.
     public static Key foreign(int group, Key hidden) {
-        return Key.in(FOREIGN, new BytesWriter(0).varint(group).raw(hidden.bytes()).toByteArray());
+        return Key.in(
+                FOREIGN, new BytesWriter(0).varint(group).raw(hidden.bytes()).toByteArray());
     }
 
     /// Whether a row belongs to a collection, so that the lock on the key of that collection covers it.
@@ -73,9 +75,14 @@ public final class HiddenKeys {
         return (key.database() == PAGES && !key.equals(LAST_PAGE)) || key.database() == GARBAGE;
     }
 
-    /// Whether all keys of a group share a row. A transaction does not lock it, and its changes stay after an abort.
+    /// Whether all keys of a group share a row. A transaction does not lock it, and its changes stay after an
+    /// abort.
     public static boolean isShared(Key key) {
         return isScript(key) || key.equals(LAST_PAGE) || key.equals(LAST_TOKEN);
+    }
+
+    public static boolean isAnswer(Key key) {
+        return key.database() == ANSWERS;
     }
 
     public static boolean isScript(Key key) {

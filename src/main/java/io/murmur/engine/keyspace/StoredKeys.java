@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface StoredKeys {
 
-    /// The item of `key`, which may have expired; null if there is none. An implementation whose item is only on disk
-    /// throws, has it loaded, and runs the command again: it has changed nothing.
+    /// The item of `key`, which may have expired; null if there is none. An implementation whose item is only on
+    /// disk throws, has it loaded, and runs the command again: it has changed nothing.
     @Nullable
     Item find(Key key);
 
-    /// Some keys behind `key`, and all that stand between them. Deleted ones may be among them, without an item. Only
-    /// the last page is empty.
+    /// Some keys behind `key`, and all that stand between them. Deleted ones may be among them, without an item.
+    /// Only the last page is empty.
     ///
     /// @param databases the set of databases whose keys are wanted, see [Key#isIn]
     /// @param rows about how many
@@ -37,8 +37,8 @@ public interface StoredKeys {
         return surroundings.holds(key);
     }
 
-    /// The key under which a hidden row is found that is in the same group as `owner`. Each group numbers its pages,
-    /// so this matters to a command whose keys are in several groups.
+    /// The key under which a hidden row is found that is in the same group as `owner`. Each group numbers its
+    /// pages, so this matters to a command whose keys are in several groups.
     default Key beside(Key owner, Key hidden) {
         return hidden;
     }

@@ -118,8 +118,8 @@ public final class Workspace {
         return page;
     }
 
-    /// Counts work, and looks at the time after every so many steps. A step is what a simple instruction of Lua costs
-    /// in Redis, about 2.5 ns.
+    /// Counts work, and looks at the time after every so many steps. A step is what a simple instruction of Lua
+    /// costs in Redis, about 2.5 ns.
     ///
     /// @throws Aborted when the command has run for too long
     public void spend(long count) {

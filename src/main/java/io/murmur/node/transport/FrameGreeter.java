@@ -60,8 +60,8 @@ public final class FrameGreeter implements AddressSender {
         this.classic = system.classicSystem();
     }
 
-    /// Sends frames over links from now on, where there are any. Each heartbeat also names the port on which this node
-    /// accepts links.
+    /// Sends frames over links from now on, where there are any. Each heartbeat also names the port on which this
+    /// node accepts links.
     ///
     /// @param ownAddress of this machine, as other nodes reach it; null if unknown
     /// @param configuredPort on which probably all nodes accept links; 0 if none is configured
@@ -71,8 +71,8 @@ public final class FrameGreeter implements AddressSender {
         links = opened;
     }
 
-    /// Until this process is confirmed it may be the copy of a running node, and nodes of release `b0c0f80f` would move
-    /// their links to it. So it announces its port only if that is the same for all processes.
+    /// Until this process is confirmed it may be the copy of a running node, and nodes of release `b0c0f80f` would
+    /// move their links to it. So it announces its port only if that is the same for all processes.
     public void setConfirmed(boolean confirmed) {
         isConfirmed = confirmed;
     }
@@ -126,8 +126,8 @@ public final class FrameGreeter implements AddressSender {
         statistics.sentMessages(messages.size());
     }
 
-    /// Sends a message to the address of a former member. Remoting has quarantined that address, and lets only an actor
-    /// selection reach a new process there.
+    /// Sends a message to the address of a former member. Remoting has quarantined that address, and lets only an
+    /// actor selection reach a new process there.
     public void callFormerMember(String hostAndPort, Message message) {
         ActorSelection receiver = classic.actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH);
         new FrameEncoder(limits)
@@ -136,8 +136,8 @@ public final class FrameGreeter implements AddressSender {
                 .forEach(frame -> receiver.tell(frame, classic.deadLetters()));
     }
 
-    /// Remoting delivers nothing until both nodes reach each other by name. So a restarted pod, whose name leads the
-    /// others to its old address for a while, says by itself where it is.
+    /// Remoting delivers nothing until both nodes reach each other by name. So a restarted pod, whose name leads
+    /// the others to its old address for a while, says by itself where it is.
     private void sendAhead(FrameLinks opened, String hostAndPort, Frame frame) {
         String host = hostAndPort.substring(0, hostAndPort.lastIndexOf(':'));
         opened.tryToSend(hostAndPort, new FrameLinks.Place(host, commonPort, null), frame);

@@ -38,7 +38,8 @@ public final class HeapGrowth {
                 null);
     }
 
-    /// If much is really in use, the next collection waits until it has grown by half: each takes time for all of it.
+    /// If much is really in use, the next collection waits until it has grown by half: each takes time for all of
+    /// it.
     private static void collect(MemoryPoolMXBean pool) {
         System.gc();
         MemoryUsage left = pool.getUsage();

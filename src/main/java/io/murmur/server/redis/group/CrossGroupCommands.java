@@ -1,6 +1,7 @@
 package io.murmur.server.redis.group;
 
 import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
@@ -69,22 +70,31 @@ final class CrossGroupCommands {
     /// The operation for a transaction, which may turn out to have one group only.
     ///
     /// @param database of its first command
+    /// @return null if a key has left the namespace since it was named
+    @Nullable
     CrossGroup of(
             List<Transaction.Queued> commands,
             List<GroupMessage.Watched> watched,
             int database,
-            CommitProtocol protocol,
+            Namespace namespace,
             GroupPlan plan) {
         List<CrossGroup.Keyed> keyed = new ArrayList<>();
         int current = database;
         for (Transaction.Queued queued : commands) {
             keyed.add(new CrossGroup.Keyed(queued.request(), keysOf(queued.facts(), queued.request(), current)));
-            current = queued.facts().name().equals("SELECT") ? (int) queued.request().number(1) : current;
+            current = queued.facts().name().equals("SELECT")
+                    ? (int) queued.request().number(1)
+                    : current;
         }
-        Stream<Key> keys = Stream.concat(
-                keyed.stream().flatMap(one -> one.keys().stream()), watched.stream().map(GroupMessage.Watched::key));
+        List<Key> keys = Stream.concat(
+                        keyed.stream().flatMap(one -> one.keys().stream()),
+                        watched.stream().map(GroupMessage.Watched::key))
+                .toList();
+        if (!keys.stream().allMatch(key -> plan.namespaceOf(key).equals(namespace))) {
+            return null;
+        }
         boolean isRead = commands.stream().allMatch(one -> one.facts().flags().contains("readonly"));
-        return new CrossGroup(protocol, keyed, true, watched, placesOf(keys, plan), isRead, false);
+        return new CrossGroup(namespace.commit(), keyed, true, watched, placesOf(keys.stream(), plan), isRead, false);
     }
 
     private static Map<Key, GroupId> placesOf(Stream<Key> keys, GroupPlan plan) {

@@ -151,7 +151,8 @@ public final class GroupSender {
     /// @param path where the time went before it was here
     private record Answer(Reply reply, List<Span> path) {}
 
-    /// @param nanos the whole time. What neither the leader nor the network has taken was spent in this node's queues
+    /// @param nanos the whole time. What neither the leader nor the network has taken was spent in this node's
+    ///     queues
     private List<Span> wayTo(Served served, long nanos) {
         List<Span> path = new ArrayList<>();
         Span.add(path, Stage.COORDINATOR_QUEUE, self, Math.max(0, nanos - served.nanos() - served.linkNanos()));

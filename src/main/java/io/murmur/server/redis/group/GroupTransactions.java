@@ -84,8 +84,8 @@ public final class GroupTransactions {
         }
         List<Reply> replies = new ArrayList<>();
         List<Watched> watched = new ArrayList<>();
-        byGroup.forEach((own, some) -> sender.send(
-                call, own, true, GroupSender.requestOf(call, GroupOperation.Watch.of(some)), reply -> {
+        byGroup.forEach((own, some) ->
+                sender.send(call, own, true, GroupSender.requestOf(call, GroupOperation.Watch.of(some)), reply -> {
                     for (int i = 0; reply instanceof Reply.Listing(var versions) && i < some.size(); i++) {
                         watched.add(new Watched(some.get(i), ((Reply.Whole) versions.get(i)).value()));
                     }
@@ -151,10 +151,10 @@ public final class GroupTransactions {
         };
         if (!plan.isTogether(group)) {
             // The setting may have changed since the commands were queued.
-            CommitProtocol protocol = plan.namespaceOf(group).commit();
-            CrossGroup across =
-                    crossGroup.of(transaction.commands(), watched.keys(), call.session().database(), protocol, plan);
-            if (across.groups().size() > 1 && protocol == CommitProtocol.OFF) {
+
+            CrossGroup across = crossGroup.of(
+                    transaction.commands(), watched.keys(), call.session().database(), plan.namespaceOf(group), plan);
+            if (across == null || (across.groups().size() > 1 && across.protocol() == CommitProtocol.OFF)) {
                 call.answer(PROTOCOL_CHANGED);
                 return;
             } else if (across.groups().size() > 1) {
