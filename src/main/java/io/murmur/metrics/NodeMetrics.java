@@ -11,10 +11,11 @@ import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
-import io.murmur.consensus.commit.CommitCounts;
+import io.murmur.consensus.commit.CommitMeter;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
+import io.murmur.shard.CommitCounts;
 import io.murmur.shard.raft.RaftStatistics;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rows.RowScrub;
@@ -161,7 +162,7 @@ public final class NodeMetrics implements AutoCloseable {
 
     /// Registers the metrics of transactions across Raft groups.
     public void bindTransactions(Supplier<CommitCounts> counts) {
-        for (CommitCounts.Event event : CommitCounts.Event.values()) {
+        for (CommitMeter.Event event : CommitMeter.Event.values()) {
             bindings.counter(
                     "murmur.transactions",
                     "Transactions across Raft groups that this node coordinated or recovered, by outcome",

@@ -1,7 +1,6 @@
 package io.murmur.shard;
 
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.commit.CommitCounts;
 import io.murmur.consensus.group.Caller;
 import io.murmur.consensus.group.GroupCaller;
 import io.murmur.consensus.group.GroupId;

@@ -1,7 +1,6 @@
 package io.murmur.shard;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.commit.CommitCounts;
 import io.murmur.consensus.commit.Coordinator;
 import io.murmur.consensus.commit.CoordinatorHost;
 import io.murmur.consensus.group.Caller;

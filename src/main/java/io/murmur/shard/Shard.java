@@ -2,7 +2,6 @@ package io.murmur.shard;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.commit.CommitCounts;
 import io.murmur.consensus.commit.Coordinator;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.consensus.group.Caller;

@@ -171,10 +171,10 @@ final class Attempt {
             runOrFetch();
         } catch (Aborted aborted) {
             release();
-            request.answer(CommitCounts.Event.FAILED, aborted.reply());
+            request.answer(CommitMeter.Event.FAILED, aborted.reply());
         } catch (CommandDefect defect) {
             release();
-            request.answer(CommitCounts.Event.FAILED, defect.reply());
+            request.answer(CommitMeter.Event.FAILED, defect.reply());
         }
     }
 
@@ -221,7 +221,7 @@ final class Attempt {
         }
         release();
         if (round.any(vote -> vote.is(Replies.NO_LISTING))) {
-            request.answer(CommitCounts.Event.DISCARDED, Replies.NO_LISTING);
+            request.answer(CommitMeter.Event.DISCARDED, Replies.NO_LISTING);
         } else if (round.all(vote -> agrees(vote) || vote.is(TransactionStep.CONFLICT))) {
             request.retry(header.groups(), split);
         } else {
@@ -245,7 +245,7 @@ final class Attempt {
         if (!header.isTwoPhase()) {
             commitAtHome(reply);
         } else if (!supplies.host().mayLog()) {
-            abortAtHome(() -> request.answer(CommitCounts.Event.FAILED, NO_ROOM));
+            abortAtHome(() -> request.answer(CommitMeter.Event.FAILED, NO_ROOM));
         } else if (supplies.safeguards().has(Safeguard.DECISION_IS_SYNCED)) {
             supplies.decisions().get().commit(header, supplies.host(), () -> commitLogged(reply), request::giveUp);
         } else {
@@ -270,7 +270,7 @@ final class Attempt {
         request.timeline().add(Stage.DECIDE);
         endAtHome(true, (_, round) -> request.timeline().add(Stage.COMMIT, round), round -> answerLate(reply, round));
         if (!operation.awaitsCommit()) {
-            request.answer(CommitCounts.Event.COMMITTED, reply);
+            request.answer(CommitMeter.Event.COMMITTED, reply);
         }
     }
 
@@ -283,7 +283,7 @@ final class Attempt {
                 case COMMITTED -> {
                     committed.add(reply);
                     if (!operation.awaitsCommit()) {
-                        request.answer(CommitCounts.Event.COMMITTED, reply);
+                        request.answer(CommitMeter.Event.COMMITTED, reply);
                     }
                 }
                 case ABORTED -> request.retry(header.groups(), split);
@@ -296,7 +296,7 @@ final class Attempt {
     private void answerLate(Reply reply, Rounds.Round round) {
         if (operation.awaitsCommit()) {
             request.timeline().add(Stage.COMMIT, round);
-            request.answer(CommitCounts.Event.COMMITTED, reply);
+            request.answer(CommitMeter.Event.COMMITTED, reply);
         }
     }
 

@@ -146,9 +146,9 @@ final class ClientTransaction {
     private void read(List<GroupId> groups, Split split, Function<GroupId, GroupOperation> checked) {
         send(groups, Stage.READ, checked, round -> {
             if (round.all(vote -> vote.reply() instanceof Reply.Listing)) {
-                answer(CommitCounts.Event.READ, split.merge(group -> resultsIn(round, group)));
+                answer(CommitMeter.Event.READ, split.merge(group -> resultsIn(round, group)));
             } else if (round.any(vote -> vote.is(Replies.NO_LISTING))) {
-                supplies.counts().count(CommitCounts.Event.RETRIED);
+                supplies.counts().count(CommitMeter.Event.RETRIED);
                 attempt(groups, split, false);
             } else {
                 fail(round);
@@ -165,9 +165,9 @@ final class ClientTransaction {
     /// An attempt has aborted because of another transaction. The next one waits for its locks.
     void retry(List<GroupId> groups, @Nullable Split split) {
         if (supplies.host().now().hasReached(untilNanos)) {
-            answer(CommitCounts.Event.FAILED, CONTENDED);
+            answer(CommitMeter.Event.FAILED, CONTENDED);
         } else {
-            supplies.counts().count(CommitCounts.Event.RETRIED);
+            supplies.counts().count(CommitMeter.Event.RETRIED);
             attempt(groups, split, true);
         }
     }
@@ -177,7 +177,7 @@ final class ClientTransaction {
         operation = operation.with(blocked.again());
         long waitedMillis = (supplies.host().now().nanos() - beganNanos) / NANOS_PER_MILLI;
         if (blocked.timeoutMillis() > 0 && waitedMillis >= blocked.timeoutMillis()) {
-            answer(CommitCounts.Event.READ, Replies.NO_LISTING);
+            answer(CommitMeter.Event.READ, Replies.NO_LISTING);
             return;
         }
         SortedMap<GroupId, Map<Key, @Nullable Item>> items = new TreeMap<>();
@@ -205,13 +205,13 @@ final class ClientTransaction {
     private void woken(Rounds.Vote vote) {
         timeline = new Timeline(supplies.self(), supplies.host());
         if (vote.is(Replies.NO_LISTING) || !supplies.host().isAwaited(call.id())) {
-            answer(CommitCounts.Event.READ, Replies.NO_LISTING);
+            answer(CommitMeter.Event.READ, Replies.NO_LISTING);
         } else {
             begin();
         }
     }
 
-    void answer(CommitCounts.Event event, Reply reply) {
+    void answer(CommitMeter.Event event, Reply reply) {
         if (!isAnswered) {
             isAnswered = true;
             supplies.counts().count(event);
@@ -223,17 +223,17 @@ final class ClientTransaction {
     void fail(Rounds.Round round) {
         for (Rounds.Vote vote : round.votes().values()) {
             if (vote.reply() instanceof Reply.Failure failure) {
-                answer(CommitCounts.Event.FAILED, failure);
+                answer(CommitMeter.Event.FAILED, failure);
                 return;
             }
         }
-        answer(CommitCounts.Event.FAILED, UNANSWERED);
+        answer(CommitMeter.Event.FAILED, UNANSWERED);
     }
 
     /// Tells the client that the outcome is unknown. No reply follows.
     void giveUp() {
         isAnswered = true;
-        supplies.counts().count(CommitCounts.Event.FAILED);
+        supplies.counts().count(CommitMeter.Event.FAILED);
         supplies.host().giveUp(call.id(), true);
     }
 }

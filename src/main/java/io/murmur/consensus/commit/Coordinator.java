@@ -36,7 +36,7 @@ public final class Coordinator {
             Engine engine,
             GroupSettings limits,
             RandomGenerator random,
-            CommitCounts counts) {
+            CommitMeter counts) {
         this.self = self;
         this.decisions = stored;
         Safeguards safeguards = limits.safeguards();
@@ -103,7 +103,7 @@ public final class Coordinator {
         supplies.recovery().receive(doubt);
     }
 
-    /// Ends the [blocked][CommitCounts#blocked] transactions of a node without it.
+    /// Ends the blocked transactions of a node without it.
     public void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> then) {
         supplies.recovery().resolve(coordinator, then);
     }

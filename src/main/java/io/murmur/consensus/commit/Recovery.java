@@ -44,12 +44,13 @@ final class Recovery {
     private final CoordinatorHost host;
     private final Termination termination;
     private final Supplier<Decisions> decisions;
-    private final CommitCounts counts;
+    private final CommitMeter counts;
     private final Safeguards safeguards;
     /// The transactions that this node works on, here or for a client.
     private final Set<TransactionId> busy = new LinkedHashSet<>();
 
     private final Map<TransactionId, Blocked> blocked = new LinkedHashMap<>();
+    private boolean isShowing;
     private long lookNanos;
     private long retryNanos;
 
@@ -58,7 +59,7 @@ final class Recovery {
             CoordinatorHost host,
             Termination termination,
             Supplier<Decisions> decisions,
-            CommitCounts counts,
+            CommitMeter counts,
             Safeguards safeguards) {
         this.self = self;
         this.host = host;
@@ -133,7 +134,7 @@ final class Recovery {
             @Override
             public void finished(boolean isComplete, Rounds.Round round) {
                 if (isComplete) {
-                    counts.count(CommitCounts.Event.RECOVERED);
+                    counts.count(CommitMeter.Event.RECOVERED);
                     blocked.remove(header.id());
                 }
                 then.accept(isComplete ? outcome : Resolution.UNDECIDED);
@@ -180,9 +181,7 @@ final class Recovery {
     }
 
     boolean needsTicks() {
-        return !blocked.isEmpty()
-                || !counts.blocked().isEmpty()
-                || !decisions.get().open().isEmpty();
+        return !blocked.isEmpty() || isShowing || !decisions.get().open().isEmpty();
     }
 
     void tick() {
@@ -203,6 +202,7 @@ final class Recovery {
     }
 
     private void show() {
+        isShowing = !blocked.isEmpty();
         counts.show(blocked.values().stream().map(Blocked::shown).toList());
     }
 }

@@ -27,5 +27,5 @@ record Supplies(
         RandomGenerator random,
         long changeBytesMax,
         int runMillisMax,
-        CommitCounts counts,
+        CommitMeter counts,
         Safeguards safeguards) {}

@@ -25,6 +25,8 @@ public record StagedChanges(Map<Key, @Nullable Item> rows, List<Notice> notices,
 
     static final StagedChanges NONE = new StagedChanges(Collections.emptyMap(), List.of(), false);
 
+    /// The changes of commands.
+    ///
     /// @param existed whether a key had a row before; null if that is not known
     public static StagedChanges of(
             Map<Key, @Nullable Item> rows, List<Notice> notices, Function<Key, @Nullable Boolean> existed) {

@@ -31,6 +31,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.shard.CommitCounts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -241,9 +242,10 @@ final class Scene {
         }
 
         void tick() {
-            for (long number : List.copyOf(open.keySet())) {
-                if (open.get(number).untilMillis() <= millis) {
-                    coordinator.gaveUp(open.remove(number).id(), true);
+            for (Open one : List.copyOf(open.values())) {
+                if (one.untilMillis() <= millis) {
+                    open.values().remove(one);
+                    coordinator.gaveUp(one.id(), true);
                 }
             }
             coordinator.tick();

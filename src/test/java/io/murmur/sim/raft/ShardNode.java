@@ -4,7 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
-import io.murmur.consensus.commit.CommitCounts;
+import io.murmur.consensus.commit.CommitMeter;
 import io.murmur.consensus.group.CallerSettings;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.Row;
@@ -205,8 +205,8 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             simulation.verdicts.add(ShardSimulation.SNAPSHOTS, all.counts().snapshots());
             simulation.verdicts.add(ShardSimulation.ELECTIONS, all.counts().elections());
             simulation.verdicts.add(
-                    CommitWorkload.RECOVERED, shard.commitCounts().of(CommitCounts.Event.RECOVERED));
-            simulation.verdicts.add(CommitWorkload.RETRIED, shard.commitCounts().of(CommitCounts.Event.RETRIED));
+                    CommitWorkload.RECOVERED, shard.commitCounts().of(CommitMeter.Event.RECOVERED));
+            simulation.verdicts.add(CommitWorkload.RETRIED, shard.commitCounts().of(CommitMeter.Event.RETRIED));
         }
     }
 
