@@ -84,15 +84,7 @@ final class CrossGroupPathTest {
                 nodes.plan(1, "commit").assertIs(0, "The last plan is done");
                 Clients.await(
                         "the setting is in force", () -> nodes.ask(2, apart).equals("OK"));
-                try (RawClient together = new RawClient(nodes.node(2).view().singlePort());
-                        RawClient spread = new RawClient(nodes.node(2).view().singlePort())) {
-                    for (String command : COMMANDS.lines().toList()) {
-                        assertEquals(
-                                ask(together, command, protocol + ":"),
-                                ask(spread, command, "spread:" + protocol),
-                                command);
-                    }
-                }
+                compareReplies(nodes, protocol);
                 wakesBlockedClient(nodes);
             }
 
@@ -101,6 +93,16 @@ final class CrossGroupPathTest {
             assertTrue(delays.matches("(?s).*path.*prepare.*decide.*commit.*"), delays);
             refusesTooLargeReply(nodes);
             assertEquals(List.of(), nodes.stops);
+        }
+    }
+
+    private static void compareReplies(OperatedNodes nodes, String protocol) throws IOException {
+        try (RawClient together = new RawClient(nodes.node(2).view().singlePort());
+                RawClient spread = new RawClient(nodes.node(2).view().singlePort())) {
+            for (String command : COMMANDS.lines().toList()) {
+                assertEquals(
+                        ask(together, command, protocol + ":"), ask(spread, command, "spread:" + protocol), command);
+            }
         }
     }
 

@@ -43,11 +43,17 @@ final class CommitEnumerationTest {
         for (int at = 0; at < DELIVERIES; at++) {
             for (Scene.Fault first : Scene.Fault.values()) {
                 all.add(Map.of(at, first));
-                for (int later = at + 1; pairs && later <= at + PAIR_DISTANCE_MAX; later++) {
-                    for (Scene.Fault second : Scene.Fault.values()) {
-                        all.add(Map.of(at, first, later, second));
-                    }
-                }
+                all.addAll(pairs ? pairsWith(at, first) : List.of());
+            }
+        }
+        return all;
+    }
+
+    private static List<Map<Integer, Scene.Fault>> pairsWith(int at, Scene.Fault first) {
+        List<Map<Integer, Scene.Fault>> all = new ArrayList<>();
+        for (int later = at + 1; later <= at + PAIR_DISTANCE_MAX; later++) {
+            for (Scene.Fault second : Scene.Fault.values()) {
+                all.add(Map.of(at, first, later, second));
             }
         }
         return all;
