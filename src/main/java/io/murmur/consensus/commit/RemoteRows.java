@@ -156,8 +156,8 @@ final class RemoteRows implements StoredKeys {
     private static Aborted notSupported() {
         return new Aborted(
                 "NOTSUPPORTED",
-                "locks and fences cannot be in a script or transaction in which a command has keys of several slots;"
-                        + " nothing was done");
+                "locks and fences cannot be combined with a script, or a command such as RENAME, whose keys are in"
+                        + " several slots; nothing was done");
     }
 
     private static Aborted tooLarge() {
