@@ -165,7 +165,8 @@ final class NodeMetricsTest {
                 metrics.operations().end(kind, new Outcome.Failed(failure), 1_000);
             }
         }
-        int series = seriesOf(name -> !name.startsWith("murmur_raft_") && !name.matches(OF_KEYS_AND_CLOCKS));
+        int series =
+                seriesOf(name -> !name.matches("murmur_(raft_|transactions).*") && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
     }
 
@@ -173,6 +174,11 @@ final class NodeMetricsTest {
     @Test
     void limitsTheNumberOfRaftSeries() {
         assertEquals(21 + 17 + 2, seriesOf(name -> name.startsWith("murmur_raft_")));
+    }
+
+    @Test
+    void limitsTheNumberOfSeriesOfTransactions() {
+        assertEquals(7, seriesOf(name -> name.startsWith("murmur_transactions")));
     }
 
     @Test
