@@ -335,7 +335,6 @@ final class NodeActors {
         var listeners = new MembershipActor.Listeners(
                 view -> {
                     tracker.update(view);
-                    greeter.setConfirmed(view.isConfirmed());
                     outages.update(view);
                     stuck.listenFor(portsOfSilent(view));
                 },

@@ -41,7 +41,6 @@ public final class FrameGreeter implements AddressSender {
     private volatile @Nullable FrameLinks links;
     private volatile @Nullable String address;
     private volatile int commonPort;
-    private volatile boolean isConfirmed;
     private volatile @Nullable FeatureTracker features;
     private volatile Supplier<List<Message>> company = List::of;
 
@@ -71,12 +70,6 @@ public final class FrameGreeter implements AddressSender {
         links = opened;
     }
 
-    /// Until this process is confirmed it may be the copy of a running node, and nodes of release `b0c0f80f` would
-    /// move their links to it. So it announces its port only if that is the same for all processes.
-    public void setConfirmed(boolean confirmed) {
-        isConfirmed = confirmed;
-    }
-
     /// Reports the feature level of this node with each heartbeat from now on.
     public void tell(FeatureTracker tracker) {
         features = tracker;
@@ -101,7 +94,7 @@ public final class FrameGreeter implements AddressSender {
         }
         messages.add(new FramedMessage(message, Timing.NONE));
         FrameLinks opened = links;
-        if (message instanceof Heartbeat && opened != null && (isConfirmed || commonPort != 0)) {
+        if (message instanceof Heartbeat && opened != null) {
             if (address != null) {
                 messages.add(new FramedMessage(new LinkAt(address, opened.port()), Timing.NONE));
             }
