@@ -61,7 +61,7 @@ final class ContextCommands {
             if (request.is(i, "W")) {
                 throw new CommandError(
                         "NOTSUPPORTED",
-                        "with protocol = raft each write waits for a majority; not executed. Leave W out.");
+                        "with protocol = raft or paxos each write waits for a majority; not executed. Leave W out.");
             } else if (request.is(i, "CONTEXT") && contextAt == 0 && i + 1 < request.size()) {
                 contextAt = ++i;
             } else if (request.is(i, "ID") && idAt == 0 && i + 1 < request.size()) {

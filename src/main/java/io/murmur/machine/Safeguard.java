@@ -336,5 +336,22 @@ public enum Safeguard {
     PRESUME_ABORT_IN_OWN_LINEAGE,
 
     /// A transaction takes its page numbers when it prepares, not when it commits. Keeps: collections stay intact.
-    TAKE_PAGE_NUMBERS_AT_PREPARE
+    TAKE_PAGE_NUMBERS_AT_PREPARE,
+    /// A Paxos read is answered only when a majority holds the same ballot. Keeps: linearizability.
+    READ_FROM_MAJORITY,
+    /// A proposer has the value that its prepare has found accepted again before it answers. Keeps: linearizability.
+    DECIDE_WHAT_WAS_FOUND,
+    /// After a restart an acceptor refuses all ballots that it may have promised. Keeps: durability.
+    PROMISE_OUTLIVES_PROCESS,
+    /// A proposer skips the prepare only within the epoch in which it has prepared. Keeps: durability.
+    PREPARE_IN_NEW_EPOCH,
+    /// An acceptor that has purged a register refuses the ballots up to its last one. Keeps: deletes stay deleted.
+    PURGE_RAISES_FLOOR,
+    /// A group keeps the command numbers and the fencing token of a purged register. Keeps: at most once.
+    REMEMBER_PURGED,
+    /// A replica copies a register only if a majority holds it. Keeps: linearizability.
+    COPY_ONLY_CHOSEN,
+    /// A majority refuses all earlier ballots before a replica is filled, which may have forgotten promises. Keeps:
+    /// durability.
+    NEW_ERA_BEFORE_FILL
 }

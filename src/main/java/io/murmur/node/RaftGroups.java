@@ -10,6 +10,8 @@ import io.murmur.consensus.commit.Resolution;
 import io.murmur.consensus.group.CallerSettings;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.paxos.PaxosNode;
+import io.murmur.consensus.paxos.PaxosSettings;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keys.ListingCommands;
@@ -41,6 +43,8 @@ import io.murmur.shard.ShardSettings;
 import io.murmur.shard.ShardStatistics;
 import io.murmur.shard.ShardSupplies;
 import io.murmur.shard.ShardView;
+import io.murmur.shard.paxos.PaxosProtocol;
+import io.murmur.shard.paxos.PaxosStatistics;
 import io.murmur.shard.raft.RaftNames;
 import io.murmur.shard.raft.RaftProtocol;
 import io.murmur.shard.raft.RaftStatistics;
@@ -117,6 +121,7 @@ final class RaftGroups implements AutoCloseable {
             Thread.ofPlatform().name("murmur-row-reader-", 0).daemon(true).factory());
     private final ClientCommands commands;
     private final RaftStatistics figures = new RaftStatistics();
+    private final PaxosStatistics paxosFigures = new PaxosStatistics();
     private final Map<NodeId, String> nodeNames = new ConcurrentHashMap<>();
     /// The groups as the shard knows them, and as clients do. Those of clients follow when the shard is open.
     private volatile GroupPlan plan;
@@ -205,7 +210,7 @@ final class RaftGroups implements AutoCloseable {
         ShardSupplies supplies = new ShardSupplies(
                 data.identity().node(),
                 plan.replicas(),
-                this::protocolsOf,
+                view -> protocolsOf(view, table),
                 disk,
                 linksOf(around),
                 commands,
@@ -259,14 +264,20 @@ final class RaftGroups implements AutoCloseable {
     }
 
     /// The protocols that the shard runs. Each says which groups are its own.
-    private List<GroupProtocol> protocolsOf(ShardView view) {
+    private List<GroupProtocol> protocolsOf(ShardView view, CommandTable table) {
         RaftNames names = new RaftNames(
                 group -> plan.namespaceOf(group).name(), node -> nodeNames.getOrDefault(node, node.toString()));
         Predicate<GroupId> isRaft = group -> switch (plan.namespaceOf(group).kind()) {
             case NamespaceKind.Raft _ -> true;
-            case NamespaceKind.Leaderless _ -> false;
+            case NamespaceKind.Leaderless _, NamespaceKind.Paxos _ -> false;
         };
-        return List.of(new RaftProtocol(view, isRaft, figures, names));
+        return List.of(
+                new RaftProtocol(view, isRaft, figures, names),
+                new PaxosProtocol(
+                        view,
+                        group -> plan.namespaceOf(group).isPaxos(),
+                        new PaxosNode(table, PaxosSettings.DEFAULT),
+                        paxosFigures));
     }
 
     private static boolean isWrite(@Nullable CommandFacts facts) {
@@ -376,6 +387,11 @@ final class RaftGroups implements AutoCloseable {
     /// For metrics; empty until the groups are open.
     RaftStatistics figures() {
         return figures;
+    }
+
+    /// The same for Paxos.
+    PaxosStatistics paxosFigures() {
+        return paxosFigures;
     }
 
     /// Sets the name of a node in logs and metrics.

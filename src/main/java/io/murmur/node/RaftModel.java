@@ -36,9 +36,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The `raft` namespaces as the rest of the node sees them. [RaftGroups] runs them. Thread-safe.
+/// The `raft` and `paxos` namespaces as the rest of the node sees them. [RaftGroups] runs them. Thread-safe.
 final class RaftModel implements ReplicationModel {
 
     private final RaftGroups groups;
@@ -67,7 +68,7 @@ final class RaftModel implements ReplicationModel {
     @Override
     public boolean stores(Namespace namespace) {
         return switch (namespace.kind()) {
-            case NamespaceKind.Raft _ -> true;
+            case NamespaceKind.Raft _, NamespaceKind.Paxos _ -> true;
             case NamespaceKind.Leaderless _ -> false;
         };
     }
@@ -222,7 +223,10 @@ final class RaftModel implements ReplicationModel {
 
     @Override
     public Set<Integer> partitionsShort() {
-        return groups.figures().view().withoutMajority().stream()
+        return Stream.of(
+                        groups.figures().view().withoutMajority(),
+                        groups.paxosFigures().view().withoutMajority())
+                .flatMap(Set::stream)
                 .map(groups.plan()::homeOf)
                 .collect(Collectors.toSet());
     }

@@ -65,7 +65,7 @@ final class AuditedReplica {
             Held held;
             try {
                 held = standing.condition() == Condition.WHOLE
-                        ? RowSummaries.held(ask, standing, rows)
+                        ? RowSummaries.held(ask, standing, rows, host.group().contents(rows))
                         : new Held(ask.question(), standing, List.of());
             } catch (UncheckedIOException damaged) {
                 held = new Held(ask.question(), unreadable(standing), List.of());

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Asks the replicas of groups what they hold, for operators. All its methods run on the thread of the shard.
@@ -40,6 +41,7 @@ public final class Audits implements Ticking {
 
     private final Peers peers;
     private final Batch batch;
+    private final Predicate<GroupId> hasLog;
     private final DialogueTable dialogues;
     private final List<Order<?>> orders = new ArrayList<>();
     /// The comparisons among `orders` that have a ticket.
@@ -48,7 +50,8 @@ public final class Audits implements Ticking {
     private record Ticket(long number, List<GroupId> groups, boolean reads) {}
 
     /// @param nanos tells the requests of this process from those of earlier ones
-    Audits(Peers peers, Batch batch, long nanos) {
+    Audits(Peers peers, Batch batch, Predicate<GroupId> hasLog, long nanos) {
+        this.hasLog = hasLog;
         this.peers = peers;
         this.batch = batch;
         this.dialogues = new DialogueTable(DialogueTable.askerOf(nanos, 0));
@@ -177,7 +180,7 @@ public final class Audits implements Ticking {
         Set<NodeId> away = awayOf(replicas);
         // Nobody waits for them again and again.
         earlier.forEach(report -> away.addAll(report.silent()));
-        return new ReplicaComparison(group, replicas, reads, away, dialogues.open());
+        return new ReplicaComparison(group, hasLog.test(group), replicas, reads, away, dialogues.open());
     }
 
     /// Asks what a key holds at each replica of its group.
@@ -186,7 +189,8 @@ public final class Audits implements Ticking {
         begin(
                 new Order<>(
                         List.of(group),
-                        (_, _) -> new KeyInquiry(group, key, replicas, awayOf(replicas), dialogues.open())),
+                        (_, _) -> new KeyInquiry(
+                                group, hasLog.test(group), key, replicas, awayOf(replicas), dialogues.open())),
                 MILLIS_MAX,
                 done);
     }

@@ -1,10 +1,10 @@
 package io.murmur.shard;
 
 import io.murmur.consensus.group.CallerStep;
-import io.murmur.consensus.group.GroupCaller;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.Requester;
 import io.murmur.consensus.group.Served;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Message;
@@ -17,7 +17,7 @@ import java.util.List;
 final class CalledGroup implements CallerStep, Ticking {
 
     private final GroupId group;
-    private final GroupCaller caller;
+    private final Requester caller;
     private final ShardView view;
     private final Batch batch;
     private final ShardClients clients;
@@ -27,7 +27,7 @@ final class CalledGroup implements CallerStep, Ticking {
     CalledGroup(
             GroupId group,
             List<NodeId> voters,
-            GroupCaller caller,
+            Requester caller,
             ShardView view,
             Batch batch,
             ShardClients clients,
@@ -52,6 +52,10 @@ final class CalledGroup implements CallerStep, Ticking {
     void follow(List<NodeId> next) {
         voters = next;
         caller.follow(next, this);
+    }
+
+    void drop() {
+        caller.drop();
     }
 
     void receive(NodeId from, GroupMessage.ToCaller answer) {

@@ -61,11 +61,13 @@ public final class GroupPlan {
     private List<Integer> homesOf(int place) {
         return switch (namespaces.all().get(place).kind()) {
             case NamespaceKind.Leaderless _ -> List.of();
-            case NamespaceKind.Raft(var together) ->
-                together
-                        ? List.of(homeOfAll(place, homes))
-                        : IntStream.range(0, homes.count()).boxed().toList();
+            case NamespaceKind.Raft(var together) -> together ? List.of(homeOfAll(place, homes)) : allHomes();
+            case NamespaceKind.Paxos _ -> allHomes();
         };
+    }
+
+    private List<Integer> allHomes() {
+        return IntStream.range(0, homes.count()).boxed().toList();
     }
 
     /// The home of a namespace that keeps its keys together. Neighbouring partitions often have the same leader, so
@@ -117,11 +119,11 @@ public final class GroupPlan {
         return namespaces.of(key);
     }
 
-    /// Where scripts and transactions without keys run: in the first namespace that has groups, which is `default` if
-    /// that has any. Null if there is none.
+    /// Where scripts and transactions without keys run: in the first `raft` namespace, which is `default` if that is
+    /// one. Null if there is none.
     public @Nullable GroupId groupWithoutKeys() {
         for (int place = 0; place < namespaces.all().size(); place++) {
-            if (!namespaces.all().get(place).isLeaderless()) {
+            if (namespaces.all().get(place).kind() instanceof NamespaceKind.Raft) {
                 return idOf(place, homesOf(place).getFirst());
             }
         }
@@ -177,7 +179,7 @@ public final class GroupPlan {
         return !namespaces.named().isEmpty();
     }
 
-    /// Whether some namespace has no leader.
+    /// Whether some namespace has no groups.
     public boolean hasOthers() {
         return namespaces.all().stream().anyMatch(Namespace::isLeaderless);
     }

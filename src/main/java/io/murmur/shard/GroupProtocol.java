@@ -2,8 +2,13 @@ package io.murmur.shard;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.CallerSettings;
+import io.murmur.consensus.group.GroupCaller;
 import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.Requester;
 import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
 import java.util.List;
 
@@ -30,6 +35,11 @@ public interface GroupProtocol {
 
     /// Reads a checkpoint. On any thread.
     StoredGroup restore(BytesReader checkpoint, ShardSettings settings);
+
+    /// Creates the way from the clients of this node to the replicas of a group.
+    default Requester requester(Caller self, List<NodeId> voters, CallerSettings settings) {
+        return new GroupCaller(self, voters, settings);
+    }
 
     /// Writes a message that one replica sends to another.
     void write(Message message, BytesWriter out);

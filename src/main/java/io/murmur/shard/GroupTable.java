@@ -2,10 +2,10 @@ package io.murmur.shard;
 
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.Caller;
-import io.murmur.consensus.group.GroupCaller;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupReplica;
+import io.murmur.consensus.group.Requester;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,7 +73,11 @@ final class GroupTable {
         this.protocols = protocols;
         this.caller = new Caller(supplies.self(), start);
         this.isDamaged = isDamaged;
-        this.audits = new Audits(peers, shared.batch(), shared.thread().nanos());
+        this.audits = new Audits(
+                peers,
+                shared.batch(),
+                group -> protocols.of(group).kind() == GroupProtocol.RAFT,
+                shared.thread().nanos());
         this.transactions = new HostedCoordinator(supplies, shared, this, caller, counts);
         ticking.add(transactions);
         peers.replicas().forEach(this::updateCaller);
@@ -134,8 +139,10 @@ final class GroupTable {
     private void updateCaller(GroupId group, Replicas replicas) {
         CalledGroup known = called.get(group);
         if (known == null) {
-            var fresh = new GroupCaller(
-                    caller, replicas.voters(), shared.files().settings().caller());
+            Requester fresh = protocols
+                    .of(group)
+                    .requester(
+                            caller, replicas.voters(), shared.files().settings().caller());
             called.put(
                     group,
                     new CalledGroup(
@@ -160,7 +167,7 @@ final class GroupTable {
     /// Forgets a group whose namespace has changed its protocol. Open requests end with their timeout.
     private void drop(GroupId group) {
         dropReplica(group);
-        called.remove(group);
+        Objects.requireNonNull(called.remove(group)).drop();
         caughtUp.remove(group);
     }
 

@@ -2,6 +2,8 @@ package io.murmur.shard;
 
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.RowSummaries;
+import io.murmur.consensus.group.Rows;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
@@ -89,6 +91,11 @@ public interface HostedGroup {
 
     /// How far it is, for comparisons of replicas.
     GroupMessage.Standing standing();
+
+    /// How its rows are read for a report.
+    default RowSummaries.Contents contents(Rows rows) {
+        return RowSummaries.plain(rows);
+    }
 
     boolean isLeader();
 

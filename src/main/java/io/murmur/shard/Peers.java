@@ -6,9 +6,11 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.dialogue.Quorums;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The nodes and groups of the cluster, and what this node hears of them. For the thread of the shard.
@@ -20,12 +22,15 @@ final class Peers implements ShardView {
 
     private final ShardSupplies supplies;
     private final ShardThread thread;
+    private final long beganNanos;
+    private final Map<NodeId, Long> heard = new TreeMap<>();
     private SortedMap<GroupId, Replicas> groups;
 
     Peers(ShardSupplies supplies, ShardThread thread) {
         this.supplies = supplies;
         this.thread = thread;
         this.groups = supplies.groups();
+        this.beganNanos = thread.nanos();
         this.links = new Detours(supplies.self(), nodes(), supplies.links());
         this.disks = new DiskStates(supplies.self(), this::nodes, links);
         this.busy = new BusyNodes(supplies.self(), this::nodes, links, thread.now());
@@ -35,6 +40,16 @@ final class Peers implements ShardView {
     void follow(SortedMap<GroupId, Replicas> next) {
         groups = next;
         links.follow(nodes());
+    }
+
+    /// A frame has arrived.
+    void heard(NodeId node) {
+        heard.put(node, thread.nanos());
+    }
+
+    @Override
+    public long heardNanos(NodeId node) {
+        return heard.getOrDefault(node, beganNanos);
     }
 
     /// The replicas of each group. The map does not change.

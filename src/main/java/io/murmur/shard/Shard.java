@@ -155,6 +155,7 @@ public final class Shard implements AutoCloseable {
 
     /// Takes a frame that the shard of another node has sent with [ShardLinks].
     public void receive(NodeId from, byte[] frame) {
+        peers.heard(from);
         if (frame.length == 1) {
             thread.run(() -> {
                 peers.disks.receive(from, frame[0], thread.now());

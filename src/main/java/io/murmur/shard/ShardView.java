@@ -22,6 +22,9 @@ public interface ShardView {
     /// Whether a node was heard from lately, directly or through another one.
     boolean isConnected(NodeId node);
 
+    /// When the last frame of a node has arrived, or else when this shard began.
+    long heardNanos(NodeId node);
+
     /// Whether the disk of a node lets its replicas take part.
     boolean takesPart(NodeId node);
 

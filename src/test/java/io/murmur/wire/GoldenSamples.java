@@ -244,7 +244,7 @@ final class GoldenSamples {
                         CORRELATION,
                         new Outcome.Counted(12),
                         Stream.of(Stage.values())
-                                // Commands of Raft groups are not forwarded in this way.
+                                // Commands of Raft and Paxos groups are not forwarded in this way.
                                 .filter(stage -> stage != Stage.MAJORITY && stage.compareTo(Stage.READ) < 0)
                                 .map(stage -> new Span(stage, new NodeId(0xA1), 300L))
                                 .toList(),

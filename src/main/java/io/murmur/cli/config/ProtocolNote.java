@@ -11,7 +11,8 @@ final class ProtocolNote {
 
     private static final String KEY = "murmur.namespaces.default.protocol";
     private static final String NEEDS_RAFT =
-            " Lists, streams, scripts, transactions and conditional writes such as SET NX need protocol = raft.";
+            " Lists, streams, scripts, transactions and conditional writes such as SET NX need protocol = raft."
+                    + " Except for transactions, they also work with protocol = paxos.";
 
     private ProtocolNote() {}
 
@@ -26,8 +27,8 @@ final class ProtocolNote {
         return List.of(
                 KEY + (isChosen ? " is " : " is not set, so it is ")
                         + protocol.name().toLowerCase(Locale.ROOT) + ": " + meaningOf(protocol),
-                "Once the cluster is formed, murmur plan namespace changes to or from raft only while the namespace"
-                        + " has no keys. The file has no say then; murmur status shows the protocols in force.");
+                "Once the cluster is formed, murmur plan namespace changes to or from raft or paxos only while the"
+                    + " namespace has no keys. The file has no say then; murmur status shows the protocols in force.");
     }
 
     private static String meaningOf(ReplicationProtocol protocol) {
@@ -35,6 +36,9 @@ final class ProtocolNote {
             case RAFT ->
                 "a leader orders all commands, as in a single Redis. Keys are served only while a majority of their"
                         + " replicas is reachable.";
+            case PAXOS ->
+                "a majority of its replicas decides each command on a key, without a leader. Transactions and atomic"
+                        + " commands on several keys need protocol = raft.";
             case ACTIVE -> "keys have no leader, and concurrent writes are merged." + NEEDS_RAFT;
             case PASSIVE -> "keys have no leader, and a write is acknowledged when one replica has it." + NEEDS_RAFT;
         };

@@ -93,7 +93,7 @@ public final class OutagesCommand implements Callable<Integer> {
         return cluster == null
                 ? List.of()
                 : cluster.namespaces().stream()
-                        .filter(namespace -> namespace.protocol().equals("raft"))
+                        .filter(namespace -> List.of("raft", "paxos").contains(namespace.protocol()))
                         .map(NodeStatus.Namespace::name)
                         .toList();
     }

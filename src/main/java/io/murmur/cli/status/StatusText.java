@@ -157,8 +157,8 @@ final class StatusText {
     }
 
     private static String rulesOf(NodeStatus.Namespace namespace) {
-        return "raft".equals(namespace.protocol())
-                ? " raft" + (namespace.commit() == null ? "" : " " + namespace.commit())
+        return "raft".equals(namespace.protocol()) || "paxos".equals(namespace.protocol())
+                ? " " + namespace.protocol() + (namespace.commit() == null ? "" : " " + namespace.commit())
                 : " W=" + namespace.writeOwners() + " R=" + namespace.readOwners()
                         + ("passive".equals(namespace.protocol()) ? " passive" : "")
                         + (namespace.sloppy() ? " sloppy" : "");

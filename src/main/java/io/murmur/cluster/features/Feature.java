@@ -30,6 +30,9 @@ public enum Feature {
     /// A spread `raft` namespace can have `commit = two-phase` or `commit = three-phase`.
     TRANSACTIONS(6),
 
+    /// A namespace can have `protocol = paxos`.
+    PAXOS(6),
+
     /// Locks with fencing tokens, and fenced commands.
     LOCKS(6);
 

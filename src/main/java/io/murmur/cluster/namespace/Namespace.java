@@ -46,22 +46,28 @@ public record Namespace(
     ///
     /// @param majority of the replicas
     public static Namespace raft(String name, int majority, boolean together) {
-        return raft(name, majority, together, CommitProtocol.OFF);
+        return ordered(name, majority, ReplicationProtocol.RAFT, together, CommitProtocol.OFF);
     }
 
     /// A namespace with `protocol = raft` and `together = off`.
     public static Namespace spread(String name, int majority, CommitProtocol commit) {
-        return raft(name, majority, false, commit);
+        return ordered(name, majority, ReplicationProtocol.RAFT, false, commit);
     }
 
-    private static Namespace raft(String name, int majority, boolean together, CommitProtocol commit) {
+    /// A namespace with `protocol = paxos`.
+    public static Namespace paxos(String name, int majority) {
+        return ordered(name, majority, ReplicationProtocol.PAXOS, false, CommitProtocol.OFF);
+    }
+
+    private static Namespace ordered(
+            String name, int majority, ReplicationProtocol protocol, boolean together, CommitProtocol commit) {
         return new Namespace(
                 name,
                 majority,
                 majority,
                 ConflictRule.SIBLINGS,
                 true,
-                ReplicationProtocol.RAFT,
+                protocol,
                 ReadRepair.BLOCKING,
                 false,
                 together,
@@ -75,6 +81,11 @@ public record Namespace(
     /// Whether the leaderless code serves its keys. That holds for no kind that is added later.
     public boolean isLeaderless() {
         return kind() instanceof NamespaceKind.Leaderless;
+    }
+
+    /// Whether each key is a Paxos register.
+    public boolean isPaxos() {
+        return protocol == ReplicationProtocol.PAXOS;
     }
 
     /// The name with the protocol, for messages.
@@ -94,7 +105,7 @@ public record Namespace(
     public boolean pushes(int replicas) {
         return switch (protocol) {
             // A write may still be under way when its namespace gets a leader. Replicas refuse it then.
-            case ACTIVE, RAFT -> true;
+            case ACTIVE, RAFT, PAXOS -> true;
             case PASSIVE -> replicas > 1;
         };
     }

@@ -11,4 +11,7 @@ public sealed interface NamespaceKind {
     ///
     /// @param together whether one group has all keys. Otherwise there is a group for each partition
     record Raft(boolean together) implements NamespaceKind {}
+
+    /// Each key is a Paxos register. The registers of one partition form a group.
+    record Paxos() implements NamespaceKind {}
 }

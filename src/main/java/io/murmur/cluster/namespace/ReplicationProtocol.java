@@ -13,7 +13,10 @@ public enum ReplicationProtocol {
     PASSIVE,
     /// One replica leads and decides the order of commands (Raft). It answers when a majority holds what they
     /// changed.
-    RAFT;
+    RAFT,
+
+    /// Each key is a register that a majority of its replicas decides, without a leader (Paxos).
+    PAXOS;
 
     /// The protocol that settings call so; null if this version has none.
     public static @Nullable ReplicationProtocol named(@Nullable String word) {
@@ -33,6 +36,7 @@ public enum ReplicationProtocol {
         return switch (this) {
             case ACTIVE, PASSIVE -> new NamespaceKind.Leaderless();
             case RAFT -> new NamespaceKind.Raft(together);
+            case PAXOS -> new NamespaceKind.Paxos();
         };
     }
 }

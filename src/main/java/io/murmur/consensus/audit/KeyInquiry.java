@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyInquiry implements Inquiry<ShownKey> {
 
     private final GroupId group;
+    private final boolean hasLog;
     private final Key key;
     private final Correlations correlations;
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
@@ -35,9 +36,17 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
     private boolean isSecondLook;
     private boolean isDone;
 
+    /// @param hasLog false for Paxos. Its replicas may differ until they have repaired each other
     /// @param away nodes that are not asked
-    public KeyInquiry(GroupId group, Key key, Collection<NodeId> members, Set<NodeId> away, Correlations correlations) {
+    public KeyInquiry(
+            GroupId group,
+            boolean hasLog,
+            Key key,
+            Collection<NodeId> members,
+            Set<NodeId> away,
+            Correlations correlations) {
         this.group = group;
+        this.hasLog = hasLog;
         this.key = key;
         this.correlations = correlations;
         for (NodeId member : members) {
@@ -60,7 +69,7 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
 
     private void ask(long applied, Now now, Outputs<?> out) {
         long number = correlations.next();
-        Question next = new Question(number, new AskHeld(number, List.of(key)), applied, asked, heard);
+        Question next = new Question(number, new AskHeld(number, List.of(key)), applied, hasLog, asked, heard);
         question = next;
         next.ask(now, out);
     }
@@ -114,6 +123,6 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
 
     @Override
     public ShownKey report() {
-        return new ShownKey(key, group, leader, replicas, seen.last(), seen.isContradictory());
+        return new ShownKey(key, group, leader, replicas, seen.last(), hasLog && seen.isContradictory());
     }
 }

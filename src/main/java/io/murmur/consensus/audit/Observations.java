@@ -6,18 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// What the replicas of a group have shown of one key. Mutable.
 final class Observations {
 
     /// @param applied the entry as of which it was seen
-    private record Seen(long applied, HeldRow row) {}
+    private record Seen(NodeId replica, long applied, HeldRow row) {}
 
     private final List<Seen> all = new ArrayList<>();
     private final SortedMap<NodeId, HeldRow> last = new TreeMap<>();
 
     void add(NodeId replica, long applied, HeldRow row) {
-        all.add(new Seen(applied, row));
+        all.add(new Seen(replica, applied, row));
         last.put(replica, row);
     }
 
@@ -30,6 +31,18 @@ final class Observations {
     boolean isSame() {
         List<HeldRow> rows = List.copyOf(last.values());
         return rows.stream().allMatch(row -> row.isSame(rows.getFirst()));
+    }
+
+    /// For a register: whether all replicas have shown one row at some time, or else all have changed it.
+    boolean isFollowing() {
+        return all.stream()
+                        .anyMatch(
+                                one -> last.keySet().stream().allMatch(replica -> hasShown(replica, one.row()::isSame)))
+                || last.entrySet().stream().allMatch(one -> hasShown(one.getKey(), row -> !row.isSame(one.getValue())));
+    }
+
+    private boolean hasShown(NodeId replica, Predicate<HeldRow> fits) {
+        return all.stream().anyMatch(one -> one.replica().equals(replica) && fits.test(one.row()));
     }
 
     /// Whether no order of events explains what was seen.

@@ -33,6 +33,7 @@ final class Question {
     private final long number;
     private final OfAudit message;
     private final long needed;
+    private final boolean hasLog;
     private final Set<NodeId> heard;
     private final Poll poll;
     private final SortedMap<NodeId, ToAuditor> answers = new TreeMap<>();
@@ -42,8 +43,11 @@ final class Question {
 
     /// @param number that of `message`
     /// @param needed the entry that a replica must have applied before its answer counts
+    /// @param hasLog false for Paxos, which has no leader to wait for
     /// @param heard replicas that have answered so far, or may
-    Question(long number, OfAudit message, long needed, Collection<NodeId> replicas, Set<NodeId> heard) {
+    Question(
+            long number, OfAudit message, long needed, boolean hasLog, Collection<NodeId> replicas, Set<NodeId> heard) {
+        this.hasLog = hasLog;
         this.heard = heard;
         this.number = number;
         this.message = message;
@@ -75,7 +79,7 @@ final class Question {
     }
 
     private boolean isLed(Standing standing) {
-        return standing.leader() != null && heard.contains(standing.leader());
+        return !hasLog || (standing.leader() != null && heard.contains(standing.leader()));
     }
 
     /// Whether it is an answer to this kind of question.

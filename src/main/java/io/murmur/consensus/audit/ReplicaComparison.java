@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 ///   them have applied, and once more where that leaves it open.
 /// - What no order of events explains is a difference.
 ///
+/// Paxos has no log to tell what is current. There a key differs if it still does after some seconds, although not all
+/// replicas have changed it.
+///
 /// Without rows it only looks whether all replicas apply the same log entries.
 public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
 
@@ -43,6 +46,9 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private static final int ASKED_MAX = 100;
     /// With so many differing keys the comparison ends: more of them tell no more.
     private static final int DIFFERING_MAX = 32;
+
+    /// Registers are looked at so often. The pause before a look doubles, from a millisecond to two seconds.
+    private static final int LOOKS_MAX = 12;
 
     /// What was asked last.
     private enum Phase {
@@ -52,6 +58,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     }
 
     private final GroupId group;
+    private final boolean hasLog;
     private final boolean reads;
     private final Correlations correlations;
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
@@ -62,6 +69,11 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private final SortedMap<Key, DifferingKey> differing = new TreeMap<>();
     private Phase phase = Phase.PAGE;
     private @Nullable Question question;
+    private int looks;
+
+    /// When the next look at registers is due; null unless the comparison pauses.
+    private @Nullable Long pausedUntilNanos;
+
     private long rows;
     private boolean isDone;
 
@@ -75,11 +87,18 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     /// The keys of it that have differed.
     private NavigableMap<Key, Observations> doubtful = new TreeMap<>();
 
+    /// @param hasLog false for Paxos
     /// @param reads whether to compare rows
     /// @param away nodes that are not asked
     public ReplicaComparison(
-            GroupId group, Collection<NodeId> members, boolean reads, Set<NodeId> away, Correlations correlations) {
+            GroupId group,
+            boolean hasLog,
+            Collection<NodeId> members,
+            boolean reads,
+            Set<NodeId> away,
+            Correlations correlations) {
         this.group = group;
+        this.hasLog = hasLog;
         this.reads = reads;
         this.correlations = correlations;
         this.leftMin = Math.min(2, members.size());
@@ -105,14 +124,14 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
 
     private void askForPage(Now now, Outputs<?> out) {
         long number = correlations.next();
-        ask(Phase.PAGE, new Question(number, new AskDigests(number, after), 0, left, heard), now, out);
+        ask(Phase.PAGE, new Question(number, new AskDigests(number, after), 0, hasLog, left, heard), now, out);
     }
 
     /// Asks what the doubtful keys hold.
     private void look(Phase next, long applied, Now now, Outputs<?> out) {
         long number = correlations.next();
         List<Key> keys = List.copyOf(doubtful.keySet());
-        ask(next, new Question(number, new AskHeld(number, keys), applied, left, heard), now, out);
+        ask(next, new Question(number, new AskHeld(number, keys), applied, hasLog, left, heard), now, out);
     }
 
     private void ask(Phase next, Question asked, Now now, Outputs<?> out) {
@@ -136,6 +155,9 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         if (asked != null) {
             asked.tick(now, out);
             goOn(asked, now, out);
+        } else if (pausedUntilNanos != null && now.hasReached(pausedUntilNanos)) {
+            pausedUntilNanos = null;
+            look(Phase.SECOND_LOOK, 0, now, out);
         }
     }
 
@@ -164,13 +186,17 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         boolean isSettled;
         if (phase == Phase.PAGE) {
             compare(pages);
+            looks = 0;
             isSettled = doubtful.isEmpty();
         } else {
+            looks++;
             judge(held);
-            isSettled = phase == Phase.SECOND_LOOK || (reads && doubtful.isEmpty());
+            isSettled = hasLog ? phase == Phase.SECOND_LOOK || (reads && doubtful.isEmpty()) : doubtful.isEmpty();
         }
         if (isSettled) {
             endPage(now, out);
+        } else if (!hasLog && phase != Phase.PAGE) {
+            pausedUntilNanos = now.nanosAfterMillis(1L << looks);
         } else {
             look(phase == Phase.PAGE ? Phase.FIRST_LOOK : Phase.SECOND_LOOK, applied, now, out);
         }
@@ -232,10 +258,10 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
                 Held said = answer.getValue();
                 seen.add(answer.getKey(), said.standing().applied(), said.rows().get(place));
             }
-            if (seen.isContradictory()) {
+            if (hasLog ? seen.isContradictory() : looks >= LOOKS_MAX && !seen.isFollowing()) {
                 differing.put(one.getKey(), new DifferingKey(one.getKey(), seen.last()));
                 keys.remove();
-            } else if (seen.isSame()) {
+            } else if (hasLog ? seen.isSame() : seen.isFollowing()) {
                 keys.remove();
             }
         }

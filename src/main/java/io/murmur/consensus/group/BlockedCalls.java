@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// and then since messages may be lost. Its time ends between attempts only, so nothing is taken for a client that
 /// was told nil. No attempt begins for one that has left, or whose node has ended; one that is under way by then
 /// may still take an element.
-final class BlockedCalls {
+public final class BlockedCalls {
     /// Without being woken a command is tried again after this time at the latest.
     static final int AGAIN_MILLIS_MAX = 6_000;
 
@@ -33,7 +33,7 @@ final class BlockedCalls {
 
     /// Makes an attempt.
     @FunctionalInterface
-    interface Attempts {
+    public interface Attempts {
         void make(GroupRequest call, GroupMessage.Waiter waiter, int timeoutMillis, CallerStep step);
     }
 
@@ -57,18 +57,18 @@ final class BlockedCalls {
         }
     }
 
-    private final Attempts attempts;
+    public final Attempts attempts;
     private final Safeguards safeguards;
     private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
     private long lookNanos;
 
-    BlockedCalls(Attempts attempts, Safeguards safeguards) {
+    public BlockedCalls(Attempts attempts, Safeguards safeguards) {
         this.safeguards = safeguards;
         this.attempts = attempts;
     }
 
     /// What the leader answers to an attempt that has found nothing.
-    static Reply replyTo(Blocked blocked) {
+    public static Reply replyTo(Blocked blocked) {
         List<Reply> parts = new ArrayList<>(List.of(NOTHING_YET, Reply.number(blocked.timeoutMillis())));
         for (int i = 0; i < blocked.again().size(); i++) {
             parts.add(Reply.bulk(blocked.again().at(i)));
@@ -76,11 +76,11 @@ final class BlockedCalls {
         return new Reply.Listing(parts);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return waiting.isEmpty();
     }
 
-    void begin(GroupRequest call, int attemptMillis, CallerStep step) {
+    public void begin(GroupRequest call, int attemptMillis, CallerStep step) {
         lookNanos = waiting.isEmpty() ? step.now().nanos() : lookNanos;
         waiting.put(call.id(), new Waiting(call, attemptMillis, step.now().nanos()));
         attempts.make(call, new GroupMessage.Waiter(call.id(), 0), attemptMillis, step);
@@ -89,7 +89,7 @@ final class BlockedCalls {
     /// An attempt was answered.
     ///
     /// @param wasResent then the answer may come from the log, and the leader does not know who waits
-    void answered(long id, Reply reply, Served served, boolean wasResent, CallerStep step) {
+    public void answered(long id, Reply reply, Served served, boolean wasResent, CallerStep step) {
         Waiting one = Objects.requireNonNull(waiting.get(id));
         if (!(reply instanceof Reply.Listing(var parts))
                 || parts.isEmpty()
@@ -109,11 +109,11 @@ final class BlockedCalls {
         goOn(one, step);
     }
 
-    void end(long id) {
+    public void end(long id) {
         waiting.remove(id);
     }
 
-    void wake(long id, CallerStep step) {
+    public void wake(long id, CallerStep step) {
         Waiting one = waiting.get(id);
         if (one != null) {
             one.isWoken = true;
@@ -122,7 +122,7 @@ final class BlockedCalls {
     }
 
     /// @param leader to whom commands are sent now
-    void tick(NodeId leader, CallerStep step) {
+    public void tick(NodeId leader, CallerStep step) {
         if (!waiting.isEmpty() && step.now().hasReached(lookNanos)) {
             lookNanos = step.now().nanosAfterMillis(LOOK_MILLIS);
             for (Waiting one : List.copyOf(waiting.values())) {

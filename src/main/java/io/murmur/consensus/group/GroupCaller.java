@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// The timeout of a command runs while nothing moves. It starts anew when the oldest open command is answered, and it
 /// rests while the leader is busy. A command that has timed out may still be on its way. The next commands are logged
 /// with a floor above its number, so it takes effect before them or never.
-public final class GroupCaller {
+public final class GroupCaller implements Requester {
 
     /// A call without an answer. Those of one connection are linked.
     private static final class Open {
@@ -125,7 +125,7 @@ public final class GroupCaller {
         this.blocked = new BlockedCalls(this::begin, settings.safeguards());
     }
 
-    /// The group has other replicas now.
+    @Override
     public void follow(List<NodeId> next, CallerStep step) {
         members = List.copyOf(next);
         if (!members.contains(target)) {
@@ -133,11 +133,12 @@ public final class GroupCaller {
         }
     }
 
-    /// Whether it wants to be told that time passes.
+    @Override
     public boolean needsTicks() {
         return !open.isEmpty() || !blocked.isEmpty() || lastLarge != 0;
     }
 
+    @Override
     public void submit(GroupRequest call, int timeoutMillis, CallerStep step) {
         if (call.mayBlock()) {
             blocked.begin(call, timeoutMillis, step);
@@ -204,11 +205,13 @@ public final class GroupCaller {
         busyNanos = progressNanos;
     }
 
+    @Override
     public void receive(NodeId from, GroupMessage.ToCaller message, CallerStep step) {
         if (from.equals(target)) {
             heardNanos = step.now().nanos();
         }
         switch (message) {
+            case GroupMessage.Decided _ -> {}
             case GroupMessage.Woken(var waiter) -> blocked.wake(waiter, step);
             case GroupMessage.Announced entry -> deliver(entry, step);
             case GroupMessage.Found(var leader) -> {
@@ -351,6 +354,7 @@ public final class GroupCaller {
         }
     }
 
+    @Override
     public void tick(CallerStep step) {
         if (step.isDelayed(target)) {
             busyNanos = step.now().nanos();

@@ -44,6 +44,7 @@ public final class GroupFormat {
     private static final int ANNOUNCED = 10;
     private static final int ANSWERED_IN_DETAIL = 11;
     private static final int IN_DOUBT = 20;
+    private static final int DECIDED = 21;
 
     private static final int MAY_HAVE_RUN = 1;
     private static final int IS_TRANSACTION = 2;
@@ -70,6 +71,7 @@ public final class GroupFormat {
                     out.varint(queued).varint(ran);
                 }
             }
+            case GroupMessage.Decided decided -> writeDecided(decided, out);
             case GroupMessage.Outdated(var name, var mayHaveRun, var start) -> {
                 // Written as the answer to attempt 0, which earlier versions ignore.
                 writeName(ANSWERED, new Name(name.caller(), name.number(), 0), out);
@@ -99,6 +101,13 @@ public final class GroupFormat {
             case Found(var leader) -> out.u8(FOUND).i64(leader.bits());
             case GroupMessage.OfAudit audit -> AuditFormat.write(audit, out.u8(OF_AUDIT));
         }
+    }
+
+    private static void writeDecided(GroupMessage.Decided decided, BytesWriter out) {
+        writeName(DECIDED, decided.name(), out);
+        ReplyFormat.write(decided.reply(), out);
+        out.varint(decided.micros()).varint(decided.ranMicros());
+        out.varint(decided.readMicros()).varint(decided.prepareMicros()).varint(decided.acceptMicros());
     }
 
     private static void writeSubmit(Submit submit, BytesWriter out) {
@@ -248,6 +257,9 @@ public final class GroupFormat {
             case ANSWERED ->
                 name.attempt() == 0 ? readOutdated(name, in) : new Answered(name, ReplyFormat.read(in), in.varint());
             case ANSWERED_IN_DETAIL -> new Answered(name, ReplyFormat.read(in), in.varint(), in.varint(), in.varint());
+            case DECIDED ->
+                new GroupMessage.Decided(
+                        name, ReplyFormat.read(in), in.varint(), in.varint(), in.varint(), in.varint(), in.varint());
             case DECLINED -> {
                 int flags = in.u8();
                 @Nullable NodeId leader = (flags & HAS_LEADER) != 0 ? new NodeId(in.i64()) : null;

@@ -62,6 +62,13 @@ public sealed interface GroupMessage extends Message {
         }
     }
 
+    /// The answer of a Paxos proposer.
+    ///
+    /// @param micros how long the command was at the proposer. The other times are parts of it
+    record Decided(
+            Name name, Reply reply, long micros, long ranMicros, long readMicros, long prepareMicros, long acceptMicros)
+            implements ToCaller {}
+
     /// Another replica leads, or none. The caller sends the commands again.
     ///
     /// @param mayHaveRun whether this attempt may have run or still run

@@ -60,7 +60,10 @@ public final class KeyPages {
         return answer(at.hash() + 1, false, isList, keys, counts);
     }
 
-    private static Reply answer(long next, boolean isLast, boolean isList, List<Reply> keys, long[] counts) {
+    /// The answer to a request.
+    ///
+    /// @param next the hash behind the page
+    public static Reply answer(long next, boolean isLast, boolean isList, List<Reply> keys, long[] counts) {
         List<Reply> parts = new ArrayList<>();
         parts.add(Reply.number(next));
         parts.add(new Reply.Truth(isLast));

@@ -613,7 +613,7 @@ final class LeaderTerm {
             batchBytes = 0;
         }
         replies.endBatch(step);
-        lines.wake(() -> open(true, settings.changeBytesMax(), step), step);
+        lines.wake(_ -> open(true, settings.changeBytesMax(), step), step.now(), step::send);
         raft.flush(step);
     }
 

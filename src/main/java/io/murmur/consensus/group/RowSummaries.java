@@ -9,6 +9,7 @@ import io.murmur.consensus.group.GroupMessage.HeldRow;
 import io.murmur.consensus.group.GroupMessage.RowDigest;
 import io.murmur.consensus.group.GroupMessage.Standing;
 import io.murmur.engine.keyspace.Content;
+import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.StoredString;
 import io.murmur.engine.keyspace.Workspace;
@@ -22,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 public final class RowSummaries {
 
     private static final int START_BYTES = 64;
+
+    /// Finds the item of a key and its pages, given the row of that key.
+    @FunctionalInterface
+    public interface Contents {
+        StoredKeys of(Key key, Row row);
+    }
 
     private RowSummaries() {}
 
@@ -49,12 +56,12 @@ public final class RowSummaries {
     }
 
     /// What keys hold.
-    public static Held held(AskHeld ask, Standing standing, Rows rows) {
+    public static Held held(AskHeld ask, Standing standing, Rows rows, Contents contents) {
         List<HeldRow> held = new ArrayList<>(ask.keys().size());
         long bytes = 0;
         for (Key key : ask.keys()) {
             Row row = rows.find(key);
-            held.add(row == null ? HeldRow.NONE : held(key, row, rows));
+            held.add(row == null ? HeldRow.NONE : held(key, row, contents.of(key, row)));
             bytes += row == null ? 0 : row.item().weight();
             if (bytes >= Rows.PAGE_BYTES) {
                 break;
@@ -63,23 +70,31 @@ public final class RowSummaries {
         return new Held(ask.question(), standing, held);
     }
 
-    private static HeldRow held(Key key, Row row, Rows rows) {
-        Content content = row.item().content();
+    /// For a group in which each key and each page is a row.
+    public static Contents plain(Rows rows) {
+        return (key, row) -> wanted -> {
+            Row found = wanted.equals(key) ? row : rows.find(wanted);
+            return found == null ? null : found.item();
+        };
+    }
+
+    private static HeldRow held(Key key, Row row, StoredKeys stored) {
+        Item item = stored.find(key);
+        if (item == null) {
+            return HeldRow.NONE;
+        }
+        Content content = item.content();
         return new HeldRow(
                 row.index(),
                 digestOf(row),
                 content.typeName(),
                 StoredString.lengthOf(content),
                 // The head of a collection tells people nothing.
-                content.isString() ? startOf(key, row, rows) : Value.EMPTY,
-                row.item().expiresAt());
+                content.isString() ? startOf(key, stored) : Value.EMPTY,
+                item.expiresAt());
     }
 
-    private static Value startOf(Key key, Row row, Rows rows) {
-        StoredKeys stored = wanted -> {
-            Row found = wanted.equals(key) ? row : rows.find(wanted);
-            return found == null ? null : found.item();
-        };
+    private static Value startOf(Key key, StoredKeys stored) {
         // At this time nothing has expired.
         StoredString string = new StoredString(new Workspace(stored, Long.MIN_VALUE), key, START_BYTES);
         try {

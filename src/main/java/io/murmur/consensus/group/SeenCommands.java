@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// So a message that comes twice is handled once. A command that changed nothing stands in no log, though; its
 /// answer is kept here for the case that a later command of the same connection does change something: then both
 /// answers go to the log, or the earlier command would be run after the later one when it is sent again.
-final class SeenCommands {
+public final class SeenCommands {
 
     private static final class Seen {
         private int attempt;
@@ -56,7 +56,7 @@ final class SeenCommands {
     /// Notes a command.
     ///
     /// @return false if this or a later attempt was here before, or nobody waits for it any more
-    boolean add(Submit submit) {
+    public boolean add(Submit submit) {
         Name name = submit.name();
         OfCaller process = processes.get(name.caller().node());
         if (process == null || process.commands.start < name.caller().start()) {
@@ -81,7 +81,7 @@ final class SeenCommands {
     }
 
     /// The reply to a command if another process of its node has used a greater start number; else null.
-    GroupMessage.@Nullable Outdated outdated(Name name) {
+    public GroupMessage.@Nullable Outdated outdated(Name name) {
         OfCaller process = processes.get(name.caller().node());
         long start = name.caller().start();
         return process == null || process.commands.start <= start
@@ -104,7 +104,7 @@ final class SeenCommands {
     /// A command has run.
     ///
     /// @param isLogged whether its answer stands in a log entry
-    void ran(Name name, long term, Reply answer, boolean isLogged) {
+    public void ran(Name name, long term, Reply answer, boolean isLogged) {
         OfCaller process = processes.get(name.caller().node());
         Seen seen = find(name.caller(), name.number());
         if (process != null && seen != null) {
@@ -117,7 +117,7 @@ final class SeenCommands {
     }
 
     /// How much the answers take up that the caller has not confirmed yet by a higher floor.
-    long unconfirmedBytes(Caller caller) {
+    public long unconfirmedBytes(Caller caller) {
         OfCaller process = processes.get(caller.node());
         return process == null || process.commands.start != caller.start() ? 0 : process.answerBytes;
     }

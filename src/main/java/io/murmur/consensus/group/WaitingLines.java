@@ -9,6 +9,7 @@ import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
+import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import java.util.ArrayList;
@@ -19,14 +20,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Who waits for which keys, in the order of arrival. Belongs to a leader for one term. Not thread-safe.
+/// Who waits for which keys, in the order of arrival. Belongs to a leader for one term, or to a Paxos
+/// proposer. Not thread-safe.
 ///
 /// When a key changes, the commands in its line run on trial, and those that would be served are woken. So one
 /// element wakes one of a thousand clients. Only how soon somebody is served depends on this: see [BlockedCalls].
-final class WaitingLines {
+public final class WaitingLines {
     /// Clients that are not back so long after they were woken may be gone. Then all others are woken.
     private static final int RETURN_MILLIS = 100;
 
@@ -53,7 +57,7 @@ final class WaitingLines {
 
     private long lastNumber;
 
-    WaitingLines(Engine engine) {
+    public WaitingLines(Engine engine) {
         this.engine = engine;
     }
 
@@ -71,7 +75,7 @@ final class WaitingLines {
     /// An attempt has run.
     ///
     /// @param blocked null if it was served
-    void attempted(NodeId node, GroupMessage.Waiter waiter, @Nullable Blocked blocked, Client client, Now now) {
+    public void attempted(NodeId node, GroupMessage.Waiter waiter, @Nullable Blocked blocked, Client client, Now now) {
         Name name = new Name(node, waiter.id());
         Offer offer = woken.remove(name);
         if (offer != null && offer.away().remove(name) && offer.away().isEmpty()) {
@@ -123,39 +127,39 @@ final class WaitingLines {
     }
 
     /// A key has changed.
-    void note(Key key) {
+    public void note(Key key) {
         if (lines.contains(key) && !offered.containsKey(key)) {
             changed.add(key);
         }
     }
 
-    boolean needsTicks() {
+    public boolean needsTicks() {
         return !offered.isEmpty();
     }
 
     /// Wakes who would be served now.
     ///
-    /// @param trials opens a workspace whose changes are dropped
-    void wake(Supplier<Workspace> trials, GroupStep step) {
-        while (!byEnd.isEmpty() && step.now().hasReached(byEnd.first().untilNanos())) {
+    /// @param trials opens a workspace for a key, whose changes are dropped
+    public void wake(Function<Key, Workspace> trials, Now now, BiConsumer<NodeId, Message> sender) {
+        while (!byEnd.isEmpty() && now.hasReached(byEnd.first().untilNanos())) {
             remove(byEnd.first());
         }
         for (Key key = changed.pollFirst(); key != null; key = changed.pollFirst()) {
-            Workspace shared = trials.get();
-            wake(key, () -> shared, step);
+            Workspace shared = trials.apply(key);
+            wake(key, () -> shared, now, sender);
         }
         if (!offered.isEmpty()) {
             for (Offer late : offered.values().stream()
-                    .filter(one -> step.now().hasReached(one.untilNanos()))
+                    .filter(one -> now.hasReached(one.untilNanos()))
                     .toList()) {
                 offered.remove(late.key());
                 late.away().forEach(woken::remove);
-                wake(late.key(), trials, step);
+                wake(late.key(), () -> trials.apply(late.key()), now, sender);
             }
         }
     }
 
-    private void wake(Key key, Supplier<Workspace> trials, GroupStep step) {
+    private void wake(Key key, Supplier<Workspace> trials, Now now, BiConsumer<NodeId, Message> sender) {
 
         TreeSet<Waiting> line = lines.get(key);
         if (line == null) {
@@ -184,20 +188,20 @@ final class WaitingLines {
                 .map(Waiting::name)
                 .toList();
         if (!takers.isEmpty()) {
-            Offer offer = new Offer(key, new LinkedHashSet<>(takers), step.now().nanosAfterMillis(RETURN_MILLIS));
+            Offer offer = new Offer(key, new LinkedHashSet<>(takers), now.nanosAfterMillis(RETURN_MILLIS));
             offered.put(key, offer);
             offer.away().forEach(name -> woken.put(name, offer));
         }
-        served.forEach(one -> wake(one, step));
+        served.forEach(one -> wake(one, sender));
     }
 
-    private void wake(Waiting one, GroupStep step) {
+    private void wake(Waiting one, BiConsumer<NodeId, Message> sender) {
         remove(one);
-        step.send(one.name().node(), new GroupMessage.Woken(one.name().id()));
+        sender.accept(one.name().node(), new GroupMessage.Woken(one.name().id()));
     }
 
     /// Sends everybody to the next leader.
     void wakeAll(GroupStep step) {
-        List.copyOf(byEnd).forEach(one -> wake(one, step));
+        List.copyOf(byEnd).forEach(one -> wake(one, step::send));
     }
 }

@@ -16,6 +16,7 @@ public final class HiddenKeys {
     private static final int TRANSACTIONS = ANSWERS + 4;
     private static final int REFUSED_TRANSACTIONS = ANSWERS + 5;
     private static final int FOREIGN = ANSWERS + 6;
+    private static final int REGISTERS = ANSWERS + 10;
 
     /// The set of databases with the rows of [#transaction] and [#refusedTransactions].
     public static final int OF_TRANSACTIONS = (1 << TRANSACTIONS) | (1 << REFUSED_TRANSACTIONS);
@@ -26,6 +27,9 @@ public final class HiddenKeys {
     /// Holds the last fencing token that was issued, a varint in an [Item#text]. It is not there before the first
     /// one.
     public static final Key LAST_TOKEN = numbered(TOKENS, 0);
+
+    /// The Paxos register of commands without a key. It holds the scripts of `SCRIPT LOAD`.
+    public static final Key KEYLESS = Key.in(REGISTERS, new byte[0]);
 
     private HiddenKeys() {}
 

@@ -29,17 +29,17 @@ public enum Stage {
     MAJORITY(TimeKind.NETWORK),
     /// Waiting for nodes that did not answer, until a timeout.
     SILENCE(TimeKind.WAITING),
-    /// A round in which a transaction across groups reads without changing anything.
+    /// A round that reads without changing anything: of Paxos, or of a transaction across groups.
     READ(TimeKind.NETWORK),
     /// A round in which a transaction locks the keys that its coordinator has to read.
     LOCK(TimeKind.NETWORK),
-    /// The first round of a transaction, until the votes are on enough disks.
+    /// The first round of a transaction or of Paxos, until the votes or promises are on enough disks.
     PREPARE(TimeKind.NETWORK),
     /// Until the decision of a transaction is on the coordinator's disk, or on those of a majority.
     DECIDE(TimeKind.NETWORK),
     /// The round in which the participants apply a transaction. Only `KV.DELAYS` waits for it.
     COMMIT(TimeKind.NETWORK),
-    /// A round until a majority has a proposed value on disk. No protocol reports it; its wire code is reserved.
+    /// The second round of Paxos, until a majority has the value on disk.
     ACCEPT(TimeKind.NETWORK);
 
     private final TimeKind part;

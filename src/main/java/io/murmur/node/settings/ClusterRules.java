@@ -229,12 +229,10 @@ public final class ClusterRules {
             after.put(NamespaceReader.COMMIT, CommitProtocol.OFF.word());
         }
         ReplicationProtocol known = ReplicationProtocol.named(protocol);
-        if (before != null && known != null && !hasQuorums(known)) {
+        if (before != null && known != null) {
             given.forEach((key, value) -> {
-                if (!List.of(PROTOCOL, TOGETHER, NamespaceReader.COMMIT).contains(key)
-                        && !value.equals(before.get(key))) {
-                    throw new PlanRefused(
-                            key + " has no meaning with protocol = " + protocol + ", only together and commit have");
+                if (!key.equals(PROTOCOL) && !value.equals(before.get(key))) {
+                    requireMeaning(key, known);
                 }
             });
         }
@@ -242,12 +240,16 @@ public final class ClusterRules {
         return rulesOf(values, rules.replicas(), rules);
     }
 
-    /// Whether quorums and the other settings of leaderless replication apply.
-    private static boolean hasQuorums(ReplicationProtocol protocol) {
-        return switch (protocol.kind(true)) {
-            case NamespaceKind.Leaderless _ -> true;
-            case NamespaceKind.Raft _ -> false;
+    /// Refuses a setting that the protocol would ignore. [NamespaceReader] checks `commit`.
+    private static void requireMeaning(String key, ReplicationProtocol protocol) {
+        String ignored = switch (protocol.kind(true)) {
+            case NamespaceKind.Leaderless _ -> null;
+            case NamespaceKind.Raft _ -> key.equals(TOGETHER) ? null : "only together and commit have";
+            case NamespaceKind.Paxos _ -> "which has no settings";
         };
+        if (ignored != null && !key.equals(NamespaceReader.COMMIT)) {
+            throw new PlanRefused(key + " has no meaning with protocol = " + protocol.word() + ", " + ignored);
+        }
     }
 
     /// Refuses rules that some member could not read.
@@ -256,11 +258,17 @@ public final class ClusterRules {
     public static void requireSupport(FormedCluster.Rules rules, CommonFeatures features) {
         for (Map<String, String> namespace : valuesOf(rules).values()) {
             String commit = namespace.get(NamespaceReader.COMMIT);
-            if (!CommitProtocol.OFF.word().equals(commit) && !features.has(Feature.TRANSACTIONS)) {
-                throw new PlanRefused("not all members run a version that supports commit = " + commit
-                        + "; upgrade all of them first");
+            if (ReplicationProtocol.PAXOS.word().equals(namespace.get(PROTOCOL)) && !features.has(Feature.PAXOS)) {
+                throw unsupported("protocol = paxos");
+            } else if (!CommitProtocol.OFF.word().equals(commit) && !features.has(Feature.TRANSACTIONS)) {
+                throw unsupported("commit = " + commit);
             }
         }
+    }
+
+    private static PlanRefused unsupported(String setting) {
+        return new PlanRefused(
+                "not all members run a version that supports " + setting + "; upgrade all of them first");
     }
 
     private static Map<String, String> pairsIn(List<String> settings, Set<String> keys) {

@@ -96,6 +96,7 @@ final class NamespaceReader {
             // What it inherits from the default namespace has no meaning for it.
             case NamespaceKind.Raft _ ->
                 together ? Namespace.raft(name, majority, true) : Namespace.spread(name, majority, commit);
+            case NamespaceKind.Paxos _ -> Namespace.paxos(name, majority);
             case NamespaceKind.Leaderless _ ->
                 leaderless(name, one, protocol, writeQuorum, readQuorum, conflict, synced);
         };

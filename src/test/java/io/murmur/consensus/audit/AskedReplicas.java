@@ -81,7 +81,7 @@ final class AskedReplicas {
                 }
                 case AskHeld held ->
                     condition == Condition.WHOLE
-                            ? RowSummaries.held(held, standing, rows)
+                            ? RowSummaries.held(held, standing, rows, RowSummaries.plain(rows))
                             : new Held(held.question(), standing, List.of());
                 default -> null;
             };

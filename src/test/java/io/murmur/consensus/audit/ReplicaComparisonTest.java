@@ -35,7 +35,7 @@ final class ReplicaComparisonTest {
 
     private ComparedReplicas compare(boolean reads) {
         return replicas.run(
-                new ReplicaComparison(new GroupId(7), replicas.nodes, reads, new TreeSet<>(), replicas.numbers));
+                new ReplicaComparison(new GroupId(7), true, replicas.nodes, reads, new TreeSet<>(), replicas.numbers));
     }
 
     private static List<String> keysOf(ComparedReplicas found) {
@@ -157,7 +157,7 @@ final class ReplicaComparisonTest {
         last.leader = new NodeId(1);
         TreeSet<NodeId> away = new TreeSet<>(List.of(first.node));
         ComparedReplicas found =
-                replicas.run(new ReplicaComparison(new GroupId(7), replicas.nodes, true, away, replicas.numbers));
+                replicas.run(new ReplicaComparison(new GroupId(7), true, replicas.nodes, true, away, replicas.numbers));
         assertEquals(State.SILENT, stateOf(found, first));
         assertEquals(State.WITHOUT_LEADER, stateOf(found, last));
     }
@@ -175,14 +175,14 @@ final class ReplicaComparisonTest {
 
     @Test
     void showsOneKey() {
-        ShownKey shown = replicas.run(
-                new KeyInquiry(new GroupId(7), Key.of("key3"), replicas.nodes, new TreeSet<>(), replicas.numbers));
+        ShownKey shown = replicas.run(new KeyInquiry(
+                new GroupId(7), true, Key.of("key3"), replicas.nodes, new TreeSet<>(), replicas.numbers));
         assertFalse(shown.isContradictory());
         assertEquals(first.node, shown.leader());
         assertEquals(3, shown.heldBy(last.node).index());
         last.rows.remove(Key.of("key3"));
-        shown = replicas.run(
-                new KeyInquiry(new GroupId(7), Key.of("key3"), replicas.nodes, new TreeSet<>(), replicas.numbers));
+        shown = replicas.run(new KeyInquiry(
+                new GroupId(7), true, Key.of("key3"), replicas.nodes, new TreeSet<>(), replicas.numbers));
         assertTrue(shown.isContradictory());
         assertFalse(shown.heldBy(last.node).exists());
     }

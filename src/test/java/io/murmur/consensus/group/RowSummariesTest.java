@@ -19,10 +19,12 @@ final class RowSummariesTest {
     private final TreeMap<Key, Row> rows = new TreeMap<>();
 
     private HeldRow held(String key) {
+        Rows stored = new MemoryRows(rows, _ -> false);
         return RowSummaries.held(
                         new AskHeld(1, List.of(Key.of(key))),
                         new Standing(1, Condition.WHOLE, null),
-                        new MemoryRows(rows, _ -> false))
+                        stored,
+                        RowSummaries.plain(stored))
                 .rows()
                 .getFirst();
     }

@@ -98,6 +98,7 @@ final class Modules {
                 "log",
                 "storage");
         module("shard.raft", "shard", "bytes", "machine", "cluster.ring", "engine", "consensus", "storage");
+        module("shard.paxos", "shard", "bytes", "machine", "cluster.ring", "engine", "consensus", "storage");
         module("access.rules", "bytes", "machine", "resp");
         module("access.exchange", "access.rules", "bytes", "machine");
         module("access", "access.rules", "bytes", "machine", "resp");

@@ -39,7 +39,7 @@ final class ManyArgumentsTest {
             assertEquals("1", client.ask(repeating("x", 70_000, "KV.ONCE", "id", "SADD", "raft:set")));
 
             String refusal = "-ERR a request of 65537 arguments is too large, at most 65536 are allowed outside"
-                    + " namespaces with protocol = raft: send it in parts";
+                    + " namespaces with protocol = raft or paxos: send it in parts";
             assertEquals("OK", client.ask("SET", "plain", "stays"));
             assertEquals(refusal, client.ask(repeating("plain", 65_536, "DEL")));
             assertTrue(

@@ -101,7 +101,7 @@ public record NodeStatus(
     ///
     /// @param writeOwners W, the write quorum
     /// @param readOwners R, the read quorum
-    /// @param protocol active (synchronous), passive (asynchronous) or raft
+    /// @param protocol active (synchronous), passive (asynchronous), raft or paxos
     /// @param commit two-phase or three-phase; null if the namespace has no transactions across Raft groups
     public record Namespace(
             String name,

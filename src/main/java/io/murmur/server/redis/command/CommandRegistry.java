@@ -267,7 +267,7 @@ public final class CommandRegistry {
             return refusal(
                     UNKNOWN,
                     Reply.error("a request of " + request.size() + " arguments is too large, at most " + argumentsMax
-                            + " are allowed outside namespaces with protocol = raft: send it in parts"));
+                            + " are allowed outside namespaces with protocol = raft or paxos: send it in parts"));
         }
         Served known = served.get(request.at(0));
         if (known != null && !(known.isContainer() && request.size() > 1)) {

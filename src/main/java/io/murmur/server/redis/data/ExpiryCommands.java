@@ -24,8 +24,8 @@ final class ExpiryCommands {
 
     private static final Reply CONDITIONS = new Reply.Failure(
             "NOTSUPPORTED",
-            "NX, XX, GT and LT need a key of a namespace with protocol = raft: they compare with an end that replicas"
-                    + " may see differently. Of concurrent ends the longest counts. Nothing was written.");
+            "NX, XX, GT and LT need a key of a namespace with protocol = raft or paxos: they compare with an end that"
+                    + " replicas may see differently. Of concurrent ends the longest counts. Nothing was written.");
 
     private static final Reply NO_KEY = Reply.number(-2);
     private static final Reply NO_END = Reply.number(-1);

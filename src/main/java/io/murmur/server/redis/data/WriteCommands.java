@@ -21,8 +21,8 @@ final class WriteCommands {
 
     private static final Reply ONE_WINNER = new Reply.Failure(
             "NOTSUPPORTED",
-            "SET with NX, XX, GET or IFEQ needs a key of a namespace with protocol = raft: only one client may win."
-                    + " KV.SET with the CONTEXT of KV.GET shows concurrent writes. Nothing was written.");
+            "SET with NX, XX, GET or IFEQ needs a key of a namespace with protocol = raft or paxos: only one client"
+                    + " may win. KV.SET with the CONTEXT of KV.GET shows concurrent writes. Nothing was written.");
     private static final NameTable<Reply> REFUSED_OPTIONS = new NameTable<>(16);
 
     static {

@@ -26,7 +26,7 @@ public final class FencedCommands {
 
     private static final Reply NOT_FENCED = new Reply.Failure(
             "NOTSUPPORTED",
-            "KV.FENCE wraps one command on keys of a namespace with protocol = raft, outside of a transaction;"
+            "KV.FENCE wraps one command on keys of a namespace with protocol = raft or paxos, outside of a transaction;"
                     + " not executed. Use a script for several commands, and put KV.ONCE before KV.FENCE.");
     private static final Reply APART = new Reply.Failure(
             "CROSSSLOT", "the keys of a fenced command must share a slot, unless their namespace has together = on");

@@ -40,7 +40,7 @@ public final class GroupRouter implements CommandRoute {
 
     private static final Reply NOT_ONCE = new Reply.Failure(
             "NOTSUPPORTED",
-            "KV.ONCE is for single commands on keys of namespaces with protocol = raft; not executed."
+            "KV.ONCE is for single commands on keys of namespaces with protocol = raft or paxos; not executed."
                     + " Elsewhere KV.SET and KV.DEL take an ID.");
 
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
@@ -91,7 +91,7 @@ public final class GroupRouter implements CommandRoute {
     private void noteLeaderless(CommandFacts facts, Request request, Session session, GroupPlan plan) {
         placesOfKeys(facts, request).stream()
                 .map(at -> plan.namespaceOf(arguments.key(request, at, 0)))
-                .filter(namespace -> namespace.isLeaderless())
+                .filter(namespace -> namespace.isLeaderless() || namespace.isPaxos())
                 .findFirst()
                 .ifPresent(namespace -> session.noteLeaderless(namespace.sentenceForErrors()));
     }
@@ -112,6 +112,14 @@ public final class GroupRouter implements CommandRoute {
         placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
         if (keys.isEmpty()) {
             return isKnown ? withoutKeys(facts, request, session) : null;
+        }
+        if (facts.name().equals(WATCH)
+                && open == null
+                && plan.namespaceOf(keys.getFirst()).isPaxos()) {
+            // As for leaderless keys, EXEC fails and names the namespace.
+            return null;
+        } else if (PaxosCommands.takes(plan, keys, session)) {
+            return PaxosCommands.entryOf(facts, keys, session, plan, sender);
         }
         GroupId group = plan.groupOf(keys.getFirst());
         if (group != null
@@ -192,14 +200,16 @@ public final class GroupRouter implements CommandRoute {
     }
 
     private CommandRegistry.@Nullable Entry withoutKeys(CommandFacts facts, Request request, Session session) {
-        if (session.transaction() != null) {
-            return queued(facts, null);
+        GroupId group = sender.plan().groupWithoutKeys();
+        if (group == null && facts.group().equals("scripting") && facts.keys().hasAny()) {
+            return refusal(facts, NamespaceErrors.scriptWithoutKeys());
+        } else if (session.transaction() != null) {
+            return group == null ? null : queued(facts, null);
         } else if (facts.state() != CommandState.RAFT) {
             return null;
         } else if (facts.isSubcommand()) {
             return new CommandRegistry.Entry(facts, facts.shownName(), this::sendToAll, true, false);
         }
-        GroupId group = sender.plan().groupWithoutKeys();
         return facts.keys().hasAny() && group != null ? plain(facts, request, group) : null;
     }
 
@@ -252,7 +262,7 @@ public final class GroupRouter implements CommandRoute {
         return namesDatabase ? NamespaceErrors.otherDatabase(namespace) : null;
     }
 
-    private static CommandRegistry.Entry refusal(CommandFacts facts, Reply reply) {
+    static CommandRegistry.Entry refusal(CommandFacts facts, Reply reply) {
         return entry(facts, call -> call.answer(call.session().refuse(reply)));
     }
 

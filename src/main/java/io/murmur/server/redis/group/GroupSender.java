@@ -95,7 +95,7 @@ public final class GroupSender {
     void send(Call call, GroupId group, boolean isRead, GroupRequest sent, Consumer<Reply> then) {
         Session session = call.session();
         long read = System.nanoTime();
-        boolean keepsOrder = !(sent.operation() instanceof CrossGroup);
+        boolean keepsOrder = !plan().namespaceOf(group).isPaxos() && !(sent.operation() instanceof CrossGroup);
         session.order().submit(group, isRead, keepsOrder, () -> {
             long began = System.nanoTime();
             meter.begun();

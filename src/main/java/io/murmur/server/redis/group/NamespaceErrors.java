@@ -29,9 +29,10 @@ public final class NamespaceErrors {
         if (one.equals(other)) {
             return Transaction.SPREAD;
         }
-        String reason = !one.isLeaderless() && !other.isLeaderless()
+        String reason = one.protocol() == other.protocol()
                 ? Transaction.SPREAD.sentence()
-                : "some of the keys are in a namespace with protocol = raft, others are not; not executed";
+                : "some of the keys are in a namespace with protocol = "
+                        + (one.isLeaderless() ? other : one).protocol().word() + ", others are not; not executed";
         return new Reply.Failure(
                 "CROSSSLOT",
                 reason + ". They are in the namespaces " + one.described() + " and " + other.described() + ".");
@@ -44,8 +45,30 @@ public final class NamespaceErrors {
     static Reply notServed(CommandFacts facts, Namespace namespace) {
         return new Reply.Failure(
                 "NOTSUPPORTED",
-                facts.name() + " is not served in namespaces with protocol = raft. Use a key of another namespace. "
+                facts.name() + " is not served in namespaces with protocol = "
+                        + namespace.protocol().word() + ". Use a key of another namespace. "
                         + namespace.sentenceForErrors());
+    }
+
+    static Reply severalKeys(CommandFacts facts, Namespace paxos) {
+        return new Reply.Failure(
+                "NOTSUPPORTED",
+                facts.name() + " on several keys cannot be atomic with protocol = paxos; not executed. Send a command"
+                        + " for each key, or use a namespace with protocol = raft. " + paxos.sentenceForErrors());
+    }
+
+    static Reply noTransactions(Namespace paxos) {
+        return new Reply.Failure(
+                "NOTSUPPORTED",
+                "a transaction needs keys of a namespace with protocol = raft. Send the commands without MULTI, or"
+                        + " use a script for several commands on one key. " + paxos.sentenceForErrors());
+    }
+
+    static Reply scriptWithoutKeys() {
+        return new Reply.Failure(
+                "NOTSUPPORTED",
+                "a script without keys needs a namespace with protocol = raft, and this cluster has none. Declare the"
+                        + " key that the script uses.");
     }
 
     static Reply otherDatabase(Namespace namespace) {

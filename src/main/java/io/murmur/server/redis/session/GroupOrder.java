@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// For the event loop of the connection.
 ///
 /// A Raft group keeps the order of what it is sent. So a command for another one waits until those before it are
-/// answered, unless all of them only read. A transaction across groups keeps no order, so only reads
-/// overlap there.
+/// answered, unless all of them only read. A Paxos group keeps no order, nor does a transaction across groups, so
+/// only reads overlap there.
 public final class GroupOrder {
 
     private record Waiting(GroupId group, boolean isRead, boolean keepsOrder, Runnable start) {}

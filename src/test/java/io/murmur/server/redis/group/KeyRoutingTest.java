@@ -11,15 +11,18 @@ import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the router does with locks and fences.
+/// What the router does with locks, fences and `paxos` keys. All groups of this server run Raft, which the router
+/// cannot tell.
 final class KeyRoutingTest {
 
+    private static final Namespace PAXOS = Namespace.paxos("p", 1);
     private static final Namespace ACTIVE = TestNamespace.active("default", 1, 1);
 
     @TempDir
@@ -30,9 +33,11 @@ final class KeyRoutingTest {
 
     @BeforeEach
     void open() throws IOException {
-        List<Namespace> named =
-                List.of(Namespace.raft("raft", 1, true), Namespace.spread("bank", 1, CommitProtocol.THREE_PHASE));
-        server = new RaftServer(folder, new Namespaces(ACTIVE, named));
+        open("all", PAXOS, Namespace.raft("raft", 1, true), Namespace.spread("bank", 1, CommitProtocol.THREE_PHASE));
+    }
+
+    private void open(String name, Namespace... named) throws IOException {
+        server = new RaftServer(folder.resolve(name), new Namespaces(ACTIVE, List.of(named)));
         client = server.connect();
     }
 
@@ -49,6 +54,56 @@ final class KeyRoutingTest {
     private void assertSays(String part, String line) throws IOException {
         String reply = ask(line);
         assertTrue(reply.contains(part), line + ": " + reply);
+    }
+
+    @Test
+    void readsAndDeletesPaxosKeysOneByOne() throws IOException {
+        StringBuilder keys = new StringBuilder();
+        List<String> values = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            keys.append(" p:").append(i);
+            values.add(i % 2 == 0 ? '"' + ask("INCRBY p:" + i + " " + i) + '"' : "nil");
+        }
+        assertEquals(values.toString(), ask("MGET" + keys));
+        assertEquals("51", ask("EXISTS p:0" + keys));
+        assertEquals("2", ask("TOUCH p:0 p:0"));
+        assertEquals("50", ask("DEL p:0" + keys));
+        assertEquals("0", ask("DBSIZE"));
+    }
+
+    @Test
+    void refusesWhatOneRegisterCannotDo() throws IOException {
+        for (String line : List.of(
+                "MSET p:{a}1 1 p:{a}2 2",
+                "RENAME p:a p:b",
+                "EVAL return 2 p:a p:b",
+                "KV.ONCE id DEL p:a p:b",
+                "KV.FENCE 1 DEL p:{a}1 p:{a}2")) {
+            assertSays("on several keys cannot be atomic with protocol = paxos", line);
+        }
+        assertSays("p (protocol = paxos) and raft (protocol = raft)", "DEL p:a raft:a");
+        assertSays("CROSSSLOT", "MOVE p:a 1");
+        assertEquals("OK", ask("MSET p:a 1 p:a 2"));
+
+        ask("MULTI");
+        assertEquals("QUEUED", ask("LPUSH p:list a"));
+        assertSays("Send the commands without MULTI", "EXEC");
+        ask("WATCH p:a");
+        ask("MULTI");
+        ask("SET raft:a 1");
+        assertSays("The key is in the namespace p (protocol = paxos)", "EXEC");
+        assertEquals("[\"p:a\"]", ask("KEYS *"));
+    }
+
+    @Test
+    void runsScriptsWithoutKeysOnlyInRaftNamespaces() throws IOException {
+        assertEquals("OK", client.ask("EVAL", "return redis.call('set', 'raft:a', 1)", "0"));
+        close();
+        open("paxos", PAXOS);
+        assertSays("Declare the key", "EVAL return 0");
+        ask("MULTI");
+        ask("PING");
+        assertSays("PING cannot be in one", "EXEC");
     }
 
     @Test
@@ -79,6 +134,7 @@ final class KeyRoutingTest {
         assertSays("-NOPERM", "KV.FENCE 9 GET raft:a");
         assertSays("-NOPERM", "KV.FENCE 9 DEL raft:own");
         assertSays("-NOPERM", "KV.LOCK raft:a ann 100");
+        assertSays("-NOPERM", "MGET p:a p:b");
         assertEquals("OK", ask("KV.FENCE 9 SET raft:own 1"));
     }
 

@@ -1,0 +1,64 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.machine.NodeId;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+
+/// A command at its proposer. It also measures where its time goes. Mutable.
+final class Command {
+
+    private static final long NANOS_PER_MICRO = 1_000;
+
+    final GroupMessage.Submit submit;
+    final Target.Use use;
+
+    /// The result of its last execution.
+    Execution.Outcome outcome = new Execution.Outcome(Replies.NULL, false, null);
+
+    /// Whether an accept with its changes was sent.
+    boolean isProposed;
+
+    private final long arrivedNanos;
+    private long ranNanos;
+    private long readNanos;
+    private long prepareNanos;
+    private long acceptNanos;
+
+    Command(GroupMessage.Submit submit, Target.Use use, long arrivedNanos) {
+        this.submit = submit;
+        this.use = use;
+        this.arrivedNanos = arrivedNanos;
+    }
+
+    NodeId node() {
+        return submit.name().caller().node();
+    }
+
+    void ran(long nanos) {
+        ranNanos += nanos;
+    }
+
+    void waited(PaxosMessage.Ask round, long nanos) {
+        switch (round) {
+            case PaxosMessage.Read _ -> readNanos += nanos;
+            case PaxosMessage.Prepare _ -> prepareNanos += nanos;
+            case PaxosMessage.Accept _ -> acceptNanos += nanos;
+        }
+    }
+
+    GroupMessage.Decided decided(Reply reply, long nowNanos) {
+        return new GroupMessage.Decided(
+                submit.name(),
+                reply,
+                microsOf(nowNanos - arrivedNanos),
+                microsOf(ranNanos),
+                microsOf(readNanos),
+                microsOf(prepareNanos),
+                microsOf(acceptNanos));
+    }
+
+    private static long microsOf(long nanos) {
+        return Math.max(0, nanos) / NANOS_PER_MICRO;
+    }
+}

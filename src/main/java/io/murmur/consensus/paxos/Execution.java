@@ -1,0 +1,214 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.consensus.group.BlockedCalls;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupSettings;
+import io.murmur.engine.CommandDefect;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Blocked;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Lookups;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.Pages;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Runs commands on the private keyspace of a register. Not thread-safe.
+///
+/// Scripts are the only thing that a command reads outside of its register. Those of `SCRIPT LOAD` are in the register
+/// [HiddenKeys#KEYLESS], and those of `EVAL` in the memory of the node.
+final class Execution {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /// What a command has come to.
+    ///
+    /// @param hasEffect whether it must not run again
+    /// @param blocked what it waits for, if it is a blocking command that has found nothing
+    record Outcome(Reply reply, boolean hasEffect, @Nullable Blocked blocked) {}
+
+    /// What has to be published or counted when a value is chosen.
+    record Effects(List<Notice> notices, List<Lookups> lookups) {
+        Effects() {
+            this(new ArrayList<>(), new ArrayList<>());
+        }
+    }
+
+    private final Engine engine;
+    private final GroupSettings settings;
+    private final RandomGenerator random;
+    private final PaxosNode node;
+    private final Registers registers;
+    private final PaxosStep step;
+
+    private Ballot loadedBallot = Ballot.NONE;
+    private Register loaded = new Register(HiddenKeys.KEYLESS, Proposal.NONE);
+
+    Execution(PaxosSupplies supplies, Registers registers, PaxosStep step) {
+        this.engine = supplies.engine();
+        this.settings = supplies.settings();
+        this.random = supplies.random();
+        this.node = supplies.node();
+        this.registers = registers;
+        this.step = step;
+    }
+
+    /// Whether clients may use a key at the moment. They may not while its namespace is being changed.
+    boolean isOpen(Key key) {
+        return HiddenKeys.isHidden(key) || settings.surroundings().holds(key);
+    }
+
+    /// Whether a key belongs to this group, and not to a namespace that was added later.
+    boolean isHere(Key key) {
+        return isOpen(key) || settings.surroundings().isReserved(key);
+    }
+
+    /// Runs an operation, and puts its changes into the register unless it is aborted.
+    ///
+    /// @param token the last fencing token, if the register has none
+    Outcome run(GroupMessage.Submit submit, Register register, long token, Effects effects) {
+        Workspace keys = open(register, token);
+        try {
+            Reply reply = submit.operation() instanceof GroupOperation.Command(var command)
+                    ? engine.runKnown(command, keys, submit.client())
+                    : engine.runAll(submit.operation().commands(), keys, submit.client());
+            keys.requireRoom(Replies.weightOf(reply));
+            Map<Key, @Nullable Item> changes = changesOf(keys, register.key());
+            if (!register.hasRoomFor(changes)) {
+                throw new Aborted(
+                        "TOOLARGE",
+                        "with protocol = paxos a key holds at most " + Register.BYTES_MAX
+                                + " bytes, including the replies that KV.ONCE keeps; nothing was done");
+            }
+            if (isScriptFlush(submit.operation()) && reply.equals(Replies.OK)) {
+                node.forgetScripts();
+            }
+            keep(changes, keys, register, effects);
+            Blocked blocked = submit.waiter() == null ? null : keys.takeBlocked();
+            return new Outcome(
+                    blocked == null ? reply : BlockedCalls.replyTo(blocked),
+                    !changes.isEmpty() || !keys.notices().isEmpty(),
+                    blocked);
+        } catch (CommandDefect defect) {
+            return new Outcome(defect.reply(), false, null);
+        } catch (Aborted aborted) {
+            return new Outcome(aborted.reply(), false, null);
+        }
+    }
+
+    private static boolean isScriptFlush(GroupOperation operation) {
+        return operation instanceof GroupOperation.Command(var command)
+                && command.is(0, "SCRIPT")
+                && command.size() > 1
+                && command.is(1, "FLUSH");
+    }
+
+    /// The changes that belong into the register of a key.
+    private Map<Key, @Nullable Item> changesOf(Workspace keys, Key key) {
+        Map<Key, @Nullable Item> changes = new LinkedHashMap<>();
+        keys.changes().forEach((row, item) -> {
+            requireOwn(key, row);
+            if (isOutside(key, row)) {
+                node.putScript(row, item);
+            } else {
+                changes.put(row, item);
+            }
+        });
+        return changes;
+    }
+
+    private static boolean isOutside(Key key, Key row) {
+        return HiddenKeys.isScript(row) && !key.equals(HiddenKeys.KEYLESS);
+    }
+
+    /// Deletes the rows that have expired, and so the pages of deleted collections, level by level.
+    void expire(Register register, Effects effects) {
+        long millis = step.now().wallMillis();
+        for (List<Key> ended = register.endedBy(millis); !ended.isEmpty(); ended = register.endedBy(millis)) {
+            Workspace keys = new Workspace(register::find, millis, settings.surroundings(), random, Long.MAX_VALUE);
+            ended.forEach(keys::has);
+            keep(keys.changes(), keys, register, effects);
+        }
+    }
+
+    private static void keep(Map<Key, @Nullable Item> changes, Workspace keys, Register register, Effects effects) {
+        changes.forEach(register::put);
+        effects.notices().addAll(keys.notices());
+        effects.lookups().add(keys.lookups());
+    }
+
+    private static void requireOwn(Key key, Key row) {
+        if (!row.equals(key) && !HiddenKeys.isHidden(row)) {
+            throw new Aborted(
+                    "CROSSSLOT", "with protocol = paxos a command works on one declared key; nothing was done");
+        }
+    }
+
+    /// Whether an operation names a script that this replica does not have.
+    boolean lacksScript(GroupOperation operation) {
+        Request command = Target.innerOf(operation);
+        return (command.is(0, "EVALSHA") || command.is(0, "EVALSHA_RO"))
+                && command.size() > 1
+                && findScript(HiddenKeys.script(Value.of(command.text(1).toLowerCase(Locale.ROOT))
+                                .bytes()))
+                        == null;
+    }
+
+    private @Nullable Item findScript(Key row) {
+        Item item = node.findScript(row);
+        if (item != null) {
+            return item;
+        }
+        Proposal held = registers.find(HiddenKeys.KEYLESS);
+        if (!held.ballot().equals(loadedBallot)) {
+            loadedBallot = held.ballot();
+            loaded = new Register(HiddenKeys.KEYLESS, held);
+        }
+        return loaded.find(row);
+    }
+
+    /// A workspace on the value that this replica has accepted. Its changes are dropped.
+    Workspace openTrial(Key key) {
+        return open(new Register(key, registers.find(key)), 0);
+    }
+
+    private Workspace open(Register register, long token) {
+        StoredKeys stored = new StoredKeys() {
+            private boolean isTimed;
+            private long sinceNanos;
+
+            @Override
+            public @Nullable Item find(Key row) {
+                requireOwn(register.key(), row);
+                Item item = isOutside(register.key(), row) ? findScript(row) : register.find(row);
+                return item == null && row.equals(HiddenKeys.LAST_TOKEN) ? Pages.counterAt(token) : item;
+            }
+
+            @Override
+            public void checkTime() {
+                sinceNanos = isTimed ? sinceNanos : step.runningNanos();
+                isTimed = true;
+                if ((step.runningNanos() - sinceNanos) / NANOS_PER_MILLI > settings.runMillisMax()) {
+                    throw Aborted.afterMillis(settings.runMillisMax());
+                }
+            }
+        };
+        return new Workspace(
+                stored, step.now().wallMillis(), settings.surroundings(), random, settings.changeBytesMax());
+    }
+}

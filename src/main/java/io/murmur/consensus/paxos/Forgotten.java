@@ -1,0 +1,66 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.Caller;
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// What a group keeps of all the registers that it has purged.
+///
+/// @param marks one for each node, in the order of the nodes
+/// @param token the greatest fencing token that one of the registers had issued
+record Forgotten(List<Mark> marks, long token) {
+
+    static final Forgotten NONE = new Forgotten(List.of(), 0);
+
+    /// The commands of a caller below this number may have run, and so may those of earlier processes of its node.
+    record Mark(Caller caller, long below) {
+
+        boolean covers(Caller other, long number) {
+            return caller.start() > other.start() || (caller.start() == other.start() && number < below);
+        }
+    }
+
+    @Nullable
+    Mark markOf(NodeId node) {
+        for (Mark mark : marks) {
+            if (mark.caller().node().equals(node)) {
+                return mark;
+            }
+        }
+        return null;
+    }
+
+    Forgotten with(Forgotten other) {
+        if (equals(other)) {
+            return this;
+        }
+        Map<NodeId, Mark> all = new TreeMap<>();
+        for (List<Mark> some : List.of(marks, other.marks)) {
+            some.forEach(mark -> all.merge(
+                    mark.caller().node(), mark, (one, two) -> one.covers(two.caller(), two.below()) ? one : two));
+        }
+        return new Forgotten(List.copyOf(all.values()), Math.max(token, other.token));
+    }
+
+    BytesWriter writeTo(BytesWriter out) {
+        out.varint(marks.size());
+        marks.forEach(mark -> out.i64(mark.caller().node().bits())
+                .varint(mark.caller().start())
+                .varint(mark.below()));
+        return out.varint(token);
+    }
+
+    static Forgotten readFrom(BytesReader in) {
+        List<Mark> marks = new ArrayList<>();
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            marks.add(new Mark(new Caller(new NodeId(in.i64()), in.varint()), in.varint()));
+        }
+        return new Forgotten(marks, in.varint());
+    }
+}

@@ -1,0 +1,160 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.KeyPages;
+import io.murmur.consensus.group.WantedRows;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Answers one [GroupOperation.Walk] from the pages of a majority. A key on which that majority does not agree, or
+/// which has expired, is read through the proposer. Not thread-safe.
+final class Listing {
+
+    private static final int PAGE_ROWS_MIN = 250;
+    private static final int GIVE_UP_MILLIS = 10_000;
+
+    private final Site site;
+    private final Proposer proposer;
+    private final Execution execution;
+    private final Command command;
+    private final boolean isList;
+    private final long keysMax;
+    private final int rowsMax;
+    private final int databases;
+    private final long giveUpNanos;
+
+    private final List<Reply> keys = new ArrayList<>();
+    private final long[] counts = new long[Key.DATABASES];
+
+    /// The registers of the current page, and whether each has a key.
+    private final NavigableMap<Key, Boolean> page = new TreeMap<>();
+
+    private @Nullable Survey survey;
+    private Key at;
+    private int looked;
+    private int reading;
+    private boolean isDone;
+
+    Listing(Site site, Proposer proposer, Execution execution, Command command, GroupOperation.Walk walk) {
+        this.site = site;
+        this.proposer = proposer;
+        this.execution = execution;
+        this.command = command;
+        this.at = Key.beforeHash(walk.fromHash());
+        this.giveUpNanos = site.step.now().nanosAfterMillis(GIVE_UP_MILLIS);
+        switch (walk) {
+            case GroupOperation.ListKeys(_, var limit, var database) -> {
+                this.isList = true;
+                this.keysMax = limit;
+                this.rowsMax = KeyPages.ROWS_MAX;
+                this.databases = (1 << (int) database) & Key.ALL_DATABASES;
+            }
+            case GroupOperation.CountKeys(_, var rows, var wanted) -> {
+                this.isList = false;
+                this.keysMax = Long.MAX_VALUE;
+                this.rowsMax = (int) Math.min(rows, KeyPages.ROWS_MAX);
+                this.databases = wanted;
+            }
+        }
+    }
+
+    boolean isDone() {
+        return isDone;
+    }
+
+    /// Has the caller send its request again.
+    void decline() {
+        if (!isDone) {
+            isDone = true;
+            site.step.send(command.node(), new GroupMessage.Declined(command.submit.name(), false, site.self));
+        }
+    }
+
+    void take(NodeId from, PaxosMessage.Page answer) {
+        if (survey != null) {
+            survey.take(from, answer);
+        }
+    }
+
+    void tick() {
+        isDone |= site.step.now().hasReached(giveUpNanos);
+        if (survey != null) {
+            survey.tick();
+        }
+    }
+
+    void proceed() {
+        Survey current = survey;
+        boolean needsMajority = site.safeguards.has(Safeguard.LIST_FROM_ENOUGH);
+        if (current != null && (needsMajority ? current.hasMajority() : current.has(site.self))) {
+            survey = null;
+            current.registers()
+                    .forEach((key, copies) ->
+                            look(key, needsMajority ? copies.agreedBy(site.replicas()) : copies.at(site.self)));
+            if (page.isEmpty()) {
+                answer(0, true);
+            }
+        }
+        if (isDone || survey != null || reading > 0) {
+            return;
+        }
+        while (!page.isEmpty() && hasRoom()) {
+            add(page.pollFirstEntry());
+        }
+        if (hasRoom()) {
+            int rows = (int) Math.min(rowsMax - looked, Math.max(keysMax, PAGE_ROWS_MIN));
+            survey = new Survey(site, PaxosMessage.Terms.NONE, new WantedRows(at, rows, databases), List.of());
+        } else {
+            answer(at.hash() + 1, false);
+        }
+    }
+
+    private boolean hasRoom() {
+        return looked < rowsMax && keys.size() < keysMax;
+    }
+
+    private void look(Key key, @Nullable Proposal agreed) {
+        boolean hasExpired = agreed != null
+                && agreed.expiresAt() != 0
+                && agreed.expiresAt() <= site.step.now().wallMillis();
+        page.put(key, agreed != null && agreed.expiresAt() != 0);
+        if (agreed == null || hasExpired) {
+            reading++;
+            proposer.read(key, chosen -> {
+                reading--;
+                if (chosen == null) {
+                    decline();
+                } else {
+                    page.put(key, chosen.expiresAt() != 0);
+                }
+            });
+        }
+    }
+
+    private void add(Map.Entry<Key, Boolean> register) {
+        at = register.getKey();
+        looked++;
+        if (register.getValue() && execution.isHere(at)) {
+            counts[at.database()]++;
+            if (isList) {
+                keys.add(Reply.bulk(at.bytes()));
+            }
+        }
+    }
+
+    private void answer(long next, boolean isLast) {
+        isDone = true;
+        site.step.send(
+                command.node(),
+                command.decided(KeyPages.answer(next, isLast, isList, keys, counts), site.step.runningNanos()));
+    }
+}

@@ -1,0 +1,131 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.consensus.group.StepFormat;
+import io.murmur.consensus.group.WantedRows;
+import io.murmur.machine.Key;
+import io.murmur.machine.Message;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// The messages of Paxos as bytes.
+public final class PaxosFormat {
+
+    private static final int READ = 1;
+    private static final int PREPARE = 2;
+    private static final int ACCEPT = 3;
+    private static final int PURGE = 4;
+    private static final int HOLDS = 5;
+    private static final int PROMISED = 6;
+    private static final int ACCEPTED = 7;
+    private static final int REFUSED = 8;
+    private static final int ASK_PAGE = 9;
+    private static final int PAGE = 10;
+    private static final int SUMMARY = 11;
+
+    private PaxosFormat() {}
+
+    public static void write(Message message, BytesWriter out) {
+        switch ((PaxosMessage) message) {
+            case PaxosMessage.Read ask -> begin(READ, ask, out);
+            case PaxosMessage.Prepare ask -> ask.known().writeTo(ask.ballot().writeTo(begin(PREPARE, ask, out)));
+            case PaxosMessage.Accept ask -> ask.proposal().writeTo(begin(ACCEPT, ask, out));
+            case PaxosMessage.Purge(var epoch, var key, var ballot, var forgotten) ->
+                forgotten.writeTo(ballot.writeTo(out.u8(PURGE).varint(epoch).bytes(key.bytes())));
+            case PaxosMessage.Holds(var question, var ballot) ->
+                ballot.writeTo(out.u8(HOLDS).i64(question));
+            case PaxosMessage.Promised(var question, var newer, var forgotten) ->
+                forgotten.writeTo(newer.writeTo(out.u8(PROMISED).i64(question)));
+            case PaxosMessage.Accepted(var question) -> out.u8(ACCEPTED).i64(question);
+            case PaxosMessage.Refused(var question, var ballot) ->
+                ballot.writeTo(out.u8(REFUSED).i64(question));
+            case PaxosMessage.AskPage ask -> writeAskPage(ask, out);
+            case PaxosMessage.Page page -> writePage(page, out);
+            case PaxosMessage.Summary(var epoch, var isQuestion, var isSweeping, var digests) -> {
+                out.u8(SUMMARY).varint(epoch).u8(isQuestion ? 1 : 0).u8(isSweeping ? 1 : 0);
+                digests.forEach(out::i64);
+            }
+        }
+    }
+
+    private static BytesWriter begin(int kind, PaxosMessage.Ask ask, BytesWriter out) {
+        return out.u8(kind)
+                .i64(ask.question())
+                .varint(ask.epoch())
+                .bytes(ask.key().bytes());
+    }
+
+    private static void writeAskPage(PaxosMessage.AskPage ask, BytesWriter out) {
+        PaxosMessage.Terms terms = ask.terms();
+        out.u8(ASK_PAGE)
+                .i64(ask.question())
+                .varint(ask.epoch())
+                .varint(terms.reserved())
+                .varint(terms.active());
+        Key after = Objects.requireNonNullElse(ask.rows().key(), Key.beforeHash(0));
+        terms.forgotten().writeTo(out).i64(after.hash()).bytes(after.bytes());
+        out.varint(ask.rows().limit()).i64(ask.rows().databases()).u8(ask.withValues() ? 1 : 0);
+    }
+
+    private static void writePage(PaxosMessage.Page page, BytesWriter out) {
+        page.forgotten()
+                .writeTo(out.u8(PAGE)
+                        .i64(page.question())
+                        .u8(page.isVoter() ? 1 : 0)
+                        .varint(page.era()));
+        StepFormat.writeList(
+                page.registers(),
+                (one, to) -> one.proposal().writeTo(to.bytes(one.key().bytes())),
+                out);
+    }
+
+    public static Message read(BytesReader in) {
+        int kind = in.u8();
+        return switch (kind) {
+            case READ -> new PaxosMessage.Read(in.i64(), in.varint(), Key.ofOwned(in.bytes()));
+            case PREPARE ->
+                new PaxosMessage.Prepare(
+                        in.i64(), in.varint(), Key.ofOwned(in.bytes()), Ballot.readFrom(in), Ballot.readFrom(in));
+            case ACCEPT ->
+                new PaxosMessage.Accept(in.i64(), in.varint(), Key.ofOwned(in.bytes()), Proposal.readFrom(in));
+            case PURGE ->
+                new PaxosMessage.Purge(
+                        in.varint(), Key.ofOwned(in.bytes()), Ballot.readFrom(in), Forgotten.readFrom(in));
+            case HOLDS -> new PaxosMessage.Holds(in.i64(), Ballot.readFrom(in));
+            case PROMISED -> new PaxosMessage.Promised(in.i64(), Proposal.readFrom(in), Forgotten.readFrom(in));
+            case ACCEPTED -> new PaxosMessage.Accepted(in.i64());
+            case REFUSED -> new PaxosMessage.Refused(in.i64(), Ballot.readFrom(in));
+            case ASK_PAGE ->
+                new PaxosMessage.AskPage(
+                        in.i64(),
+                        in.varint(),
+                        new PaxosMessage.Terms(in.varint(), in.varint(), Forgotten.readFrom(in)),
+                        new WantedRows(readPlace(in), in.count(Integer.MAX_VALUE), (int) in.i64()),
+                        in.u8() != 0);
+            case PAGE ->
+                new PaxosMessage.Page(
+                        in.i64(),
+                        in.u8() != 0,
+                        in.varint(),
+                        Forgotten.readFrom(in),
+                        StepFormat.readList(
+                                in, one -> new PaxosMessage.Listed(Key.ofOwned(one.bytes()), Proposal.readFrom(one))));
+            case SUMMARY ->
+                new PaxosMessage.Summary(
+                        in.varint(),
+                        in.u8() != 0,
+                        in.u8() != 0,
+                        Stream.generate(in::i64).limit(Ledger.RANGES).toList());
+            default -> throw new MalformedBytes("no message of Paxos has the number " + kind);
+        };
+    }
+
+    /// A key, or the place before a hash.
+    private static Key readPlace(BytesReader in) {
+        long hash = in.i64();
+        byte[] bytes = in.bytes();
+        return bytes.length == 0 ? Key.beforeHash(hash) : Key.ofOwned(bytes);
+    }
+}

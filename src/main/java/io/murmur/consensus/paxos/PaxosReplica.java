@@ -1,0 +1,288 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.RowOnDisk;
+import io.murmur.consensus.group.WantedRows;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.machine.Key;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.resp.CommandTable;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// One replica of a group: an acceptor and a proposer for all its keys. It passes messages to its parts, and holds
+/// back those that wait for the disk. Not thread-safe.
+public final class PaxosReplica {
+
+    private static final int ASK_EVERY_TICKS = 3;
+
+    /// An answer that is sent when so many entries of the ledger are on the disk.
+    private record Deferred(NodeId to, Message answer, long entries) {}
+
+    /// Work that waits for rows from the disk.
+    private record Parked(WantedRows rows, Runnable work) {}
+
+    private final Site site;
+    private final Ledger ledger;
+    private final CommandTable table;
+    private final Registers registers;
+    private final Acceptor acceptor;
+    private final Execution execution;
+    private final Commands commands;
+    private final Proposer proposer;
+    private final Upkeep upkeep;
+    private final Cleanup cleanup;
+
+    private final List<Listing> listings = new ArrayList<>();
+    private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
+    private final ArrayDeque<Parked> parked = new ArrayDeque<>();
+    private long synced;
+
+    public PaxosReplica(PaxosSupplies supplies, Replicas replicas, PaxosStep step) {
+        RandomGenerator random = supplies.random();
+        this.site = new Site(
+                supplies.self(),
+                replicas,
+                step,
+                supplies.node().settings,
+                supplies.settings().safeguards(),
+                random.nextLong());
+        this.ledger = supplies.ledger();
+        this.table = supplies.node().table;
+        this.synced = ledger.entries();
+        this.registers = new Registers(supplies.rows(), ledger, step);
+        this.acceptor = new Acceptor(registers, ledger, site);
+        this.execution = new Execution(supplies, registers, step);
+        this.commands = new Commands(site, execution, supplies.engine());
+        this.proposer = new Proposer(site, acceptor, ask -> answer(site.self, ask), commands, random);
+        this.upkeep = new Upkeep(new Sweep.Parts(site, acceptor, proposer, supplies.node()), ledger);
+        this.cleanup = new Cleanup(site, registers, acceptor, proposer);
+    }
+
+    /// Whether it has recovered from any loss of data, durably.
+    public boolean isVoter() {
+        return acceptor.isVoter() && upkeep.isDurable(synced);
+    }
+
+    /// The private keyspace in the row of a key.
+    public static StoredKeys contentOf(Key key, Row row) {
+        return new Register(key, Proposal.of(row))::find;
+    }
+
+    // Messages.
+
+    public void receive(NodeId from, Message message) {
+        switch (message) {
+            case PaxosMessage.InEpoch request -> runInMemory(() -> serve(from, request));
+            case PaxosMessage.Answer answer -> {
+                proposer.answered(from, answer);
+                if (answer instanceof PaxosMessage.Holds holds) {
+                    cleanup.answered(from, holds);
+                }
+            }
+            case PaxosMessage.Page page -> {
+                upkeep.take(from, page);
+                listings.forEach(listing -> listing.take(from, page));
+            }
+            case GroupMessage.Submit submit when commands.admit(submit) -> submit(submit);
+            case GroupMessage.Seek _ -> site.step.send(from, new GroupMessage.Found(site.self));
+            default -> {}
+        }
+    }
+
+    private void serve(NodeId from, PaxosMessage.InEpoch request) {
+        if (request.epoch() != site.epoch() && site.safeguards.has(Safeguard.REFUSE_OTHER_EPOCH)) {
+            return;
+        }
+        boolean votes = acceptor.isVoter() || !site.safeguards.has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
+        switch (request) {
+            case PaxosMessage.Ask ask -> {
+                if (votes) {
+                    acceptor.requireInMemory(ask.key());
+                    answer(from, ask);
+                }
+            }
+            case PaxosMessage.Purge purge -> {
+                if (votes) {
+                    acceptor.requireInMemory(purge.key());
+                    acceptor.purge(purge);
+                }
+            }
+            case PaxosMessage.AskPage ask -> sendWhenDurable(from, acceptor.page(ask));
+            case PaxosMessage.Summary summary -> upkeep.take(from, summary);
+        }
+    }
+
+    private PaxosMessage.Answer answer(NodeId to, PaxosMessage.Ask ask) {
+        PaxosMessage.Answer answer = acceptor.on(ask);
+        if (ask instanceof PaxosMessage.Prepare prepare) {
+            proposer.observe(prepare.ballot());
+        } else if (answer instanceof PaxosMessage.Accepted) {
+            commands.changed(ask.key());
+        }
+        sendWhenDurable(to, answer);
+        return answer;
+    }
+
+    private void sendWhenDurable(NodeId to, Message answer) {
+        if (ledger.entries() <= synced || !site.safeguards.has(Safeguard.ANSWER_AFTER_SYNC)) {
+            site.step.send(to, answer);
+        } else {
+            deferred.add(new Deferred(to, answer, ledger.entries()));
+        }
+    }
+
+    /// So many entries of the ledger are on the disk.
+    public void synced(long entries) {
+        synced = entries;
+        while (!deferred.isEmpty() && deferred.getFirst().entries() <= synced) {
+            Deferred one = deferred.remove();
+            site.step.send(one.to(), one.answer());
+        }
+    }
+
+    private void submit(GroupMessage.Submit submit) {
+        Target target = Target.of(submit.operation(), submit.client().database(), table);
+        Command command = new Command(submit, target.use(), site.step.arrivedNanos());
+        if (!acceptor.isVoter() || !site.reachesMajority()) {
+            site.step.send(command.node(), new GroupMessage.Declined(submit.name(), false, null));
+        } else if (submit.operation() instanceof GroupOperation.Walk walk) {
+            listings.add(new Listing(site, proposer, execution, command, walk));
+        } else if (target.use() != Target.Use.WRITE && execution.lacksScript(submit.operation())) {
+            // This replica may have missed the SCRIPT LOAD.
+            proposer.read(HiddenKeys.KEYLESS, scripts -> {
+                if (scripts != null) {
+                    proposer.submit(target.key(), command);
+                }
+            });
+        } else {
+            runInMemory(() -> {
+                acceptor.requireInMemory(target.key());
+                proposer.submit(target.key(), command);
+            });
+        }
+    }
+
+    /// Runs work now, or again when the rows are loaded that it needs.
+    private void runInMemory(Runnable work) {
+        try {
+            work.run();
+        } catch (RowOnDisk missing) {
+            parked.add(new Parked(missing.wanted(), work));
+            site.step.load(missing.wanted());
+        }
+    }
+
+    /// Rows have arrived from the disk.
+    ///
+    /// @return false if the batch had no room for all the work that waited for them
+    public boolean loaded() {
+        for (int left = parked.size(); left > 0; left--) {
+            if (!site.step.hasRoom()) {
+                return false;
+            }
+            Parked one = parked.remove();
+            if (site.step.isLoading(one.rows())) {
+                parked.add(one);
+            } else {
+                runInMemory(one.work());
+            }
+        }
+        return true;
+    }
+
+    /// Whether work waits for a page of rows.
+    public boolean waitsForPage() {
+        return parked.stream().anyMatch(one -> one.rows().isPage());
+    }
+
+    // Time.
+
+    /// Begins what the messages of this batch have made possible.
+    public void endBatch() {
+        upkeep.proceed();
+        cleanup.proceed();
+        if (!listings.isEmpty()) {
+            listings.forEach(Listing::proceed);
+            listings.removeIf(Listing::isDone);
+        }
+        proposer.endBatch();
+        commands.endBatch();
+        registers.endBatch();
+    }
+
+    public boolean needsTicks() {
+        return !proposer.isIdle()
+                || upkeep.needsTicks()
+                || cleanup.needsTicks()
+                || !listings.isEmpty()
+                || commands.needsTicks();
+    }
+
+    public void tick() {
+        proposer.tick();
+        upkeep.tick();
+        listings.forEach(Listing::tick);
+    }
+
+    /// Starts the background work: expiry, purges and repairs. Call it about once a second.
+    public void look() {
+        acceptor.age();
+        cleanup.look();
+        upkeep.look();
+    }
+
+    // Moves, starts and recovery.
+
+    /// The partition map has changed. This replica is still among the replicas.
+    public void follow(Replicas next) {
+        boolean isNew = next.epoch() != site.epoch() || !next.all().equals(site.all());
+        site.follow(next);
+        if (isNew) {
+            proposer.restart();
+            upkeep.restart();
+            cleanup.restart();
+            listings.forEach(Listing::decline);
+            listings.clear();
+        }
+    }
+
+    /// This node has no replica any more.
+    public void leave() {
+        upkeep.cancel();
+    }
+
+    /// Whether a move may go to its next stage. If not, the replica works on that.
+    public boolean hasCaughtUp() {
+        return upkeep.hasCaughtUp() && upkeep.isDurable(synced);
+    }
+
+    /// Whether it has learned what it missed while the node was down.
+    public boolean isUpToDate() {
+        return upkeep.isUpToDate() && isVoter();
+    }
+
+    /// Asks for what it has missed, and returns whether it is getting on. Call it ten times a second.
+    ///
+    /// @param stalled how many calls in a row have returned false
+    public boolean catchUp(int stalled) {
+        return upkeep.catchUp(stalled % ASK_EVERY_TICKS == 0);
+    }
+
+    /// An operator has declared all data lost but that of some nodes.
+    ///
+    /// @param left null when that recovery has filled this node
+    public void recover(@Nullable Set<NodeId> left) {
+        upkeep.recover(left);
+    }
+}

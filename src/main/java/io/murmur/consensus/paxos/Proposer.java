@@ -1,0 +1,316 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Decides commands, one batch for each key at a time. Not thread-safe.
+///
+/// | the batch | rounds |
+/// |---|---|
+/// | changes nothing, and a majority holds the same ballot as this replica | read |
+/// | changes a key that this proposer has written last | accept |
+/// | any other | prepare, accept |
+final class Proposer {
+
+    private static final int GIVE_UP_MILLIS = 10_000;
+    private static final int BACKOFF_MILLIS = 60;
+
+    /// After more failures in a row a batch pauses, so that two proposers do not outdo each other forever.
+    private static final int QUICK_RETRIES = 2;
+
+    private static final int BATCH_COMMANDS_MAX = 1_000;
+
+    /// The acceptor of this replica. Its answers arrive as messages too, and count only then, when they are
+    /// durable.
+    @FunctionalInterface
+    interface OwnAcceptor {
+        PaxosMessage.Answer ask(PaxosMessage.Ask ask);
+    }
+
+    /// A part of the replica that needs the chosen value of a register.
+    ///
+    /// @param rewrites whether the value is decided again in any case, so that all replicas get it
+    /// @param then gets null if no majority has answered
+    private record Reader(boolean rewrites, Consumer<@Nullable Proposal> then) {}
+
+    /// The work on one key.
+    private static final class Line {
+        private final Key key;
+        private final ArrayDeque<Command> waiting = new ArrayDeque<>(2);
+        private final List<Reader> waitingReaders = new ArrayList<>();
+        private final List<Command> batch = new ArrayList<>();
+        private final List<Reader> readers = new ArrayList<>();
+        private Execution.Effects effects = new Execution.Effects();
+
+        /// The last ballot under which the batch was proposed.
+        private @Nullable Ballot proposed;
+
+        /// Null between rounds.
+        private PaxosMessage.@Nullable Ask ask;
+
+        private Round round = Round.begin(Proposal.NONE);
+        private boolean isPaused;
+        private int failures;
+        private int resends;
+        private long askedNanos;
+        private long againNanos;
+        private long giveUpNanos;
+
+        private Line(Key key) {
+            this.key = key;
+        }
+
+        private boolean rewrites() {
+            return !readers.isEmpty() && readers.stream().anyMatch(Reader::rewrites);
+        }
+    }
+
+    private final Site site;
+    private final Acceptor acceptor;
+    private final OwnAcceptor own;
+    private final Commands commands;
+    private final RandomGenerator random;
+
+    private final Map<Key, Line> lines = new LinkedHashMap<>();
+    private final LookupTable<Long, Line> asked = new LookupTable<>();
+    private final ArrayDeque<Line> ready = new ArrayDeque<>();
+
+    private Ballot highest = Ballot.NONE;
+    private Forgotten forgotten = Forgotten.NONE;
+    private long id;
+
+    Proposer(Site site, Acceptor acceptor, OwnAcceptor own, Commands commands, RandomGenerator random) {
+        this.site = site;
+        this.acceptor = acceptor;
+        this.own = own;
+        this.commands = commands;
+        this.random = random;
+        this.id = random.nextLong();
+    }
+
+    boolean isIdle() {
+        return lines.isEmpty();
+    }
+
+    /// Another acceptor or proposer has used a ballot.
+    void observe(Ballot ballot) {
+        highest = highest.max(ballot);
+    }
+
+    /// A new epoch has begun. Its majorities have promised nothing, so every key is prepared again.
+    void restart() {
+        if (site.safeguards.has(Safeguard.PREPARE_IN_NEW_EPOCH)) {
+            id = random.nextLong();
+        }
+        lines.values().stream().filter(line -> line.ask != null).toList().forEach(this::fail);
+    }
+
+    void submit(Key key, Command command) {
+        lineOf(key).waiting.add(command);
+    }
+
+    /// Finds out the chosen value of a register, and deletes what has expired in it.
+    void read(Key key, Consumer<@Nullable Proposal> then) {
+        lineOf(key).waitingReaders.add(new Reader(false, then));
+    }
+
+    /// The same, and has the value accepted under a ballot after `seen`.
+    void rewrite(Key key, Ballot seen, Consumer<@Nullable Proposal> then) {
+        observe(seen);
+        lineOf(key).waitingReaders.add(new Reader(true, then));
+    }
+
+    private Line lineOf(Key key) {
+        return lines.computeIfAbsent(key, _ -> {
+            ready.add(new Line(key));
+            return ready.getLast();
+        });
+    }
+
+    /// Begins the rounds that are due, while the log has room.
+    void endBatch() {
+        while (!ready.isEmpty() && site.step.hasRoom()) {
+            begin(ready.remove());
+        }
+    }
+
+    private void begin(Line line) {
+        if (line.failures == 0) {
+            line.giveUpNanos = site.step.now().nanosAfterMillis(GIVE_UP_MILLIS);
+        }
+        while (!line.waiting.isEmpty() && line.batch.size() < BATCH_COMMANDS_MAX) {
+            line.batch.add(line.waiting.remove());
+        }
+        line.readers.addAll(line.waitingReaders);
+        line.waitingReaders.clear();
+        Proposal held = acceptor.isVoter() ? acceptor.held(line.key) : Proposal.NONE;
+        if (line.failures > 0 || line.rewrites() || !beginSingleRound(line, held)) {
+            observe(acceptor.floor().max(held.ballot()));
+            highest = new Ballot(highest.era(), highest.round() + 1, id, 0);
+            site.step.count(PaxosMeter.Event.PREPARE);
+            ask(
+                    line,
+                    new PaxosMessage.Prepare(site.nextQuestion(), site.epoch(), line.key, highest, held.ballot()),
+                    held);
+        }
+    }
+
+    /// Returns false if the batch needs a prepare.
+    private boolean beginSingleRound(Line line, Proposal held) {
+        boolean isOwn = held.exists() && held.ballot().proposer() == id;
+        if (!isOwn && line.batch.stream().anyMatch(one -> one.use == Target.Use.WRITE)) {
+            return false;
+        }
+        Register register = execute(line, held);
+        if (!register.isChanged()) {
+            site.step.count(PaxosMeter.Event.READ);
+            ask(line, new PaxosMessage.Read(site.nextQuestion(), site.epoch(), line.key), held);
+        } else if (isOwn) {
+            accept(line, register, held.ballot().nextStep(), held);
+        }
+        return isOwn || !register.isChanged();
+    }
+
+    /// If the base is the batch's own earlier proposal, its commands do not run again, and their effects stay.
+    private Register execute(Line line, Proposal base) {
+        if (!base.ballot().equals(line.proposed)) {
+            line.effects = new Execution.Effects();
+        }
+        return commands.execute(line.batch, line.key, base, forgotten, line.effects);
+    }
+
+    private void accept(Line line, Register register, Ballot ballot, Proposal base) {
+        line.batch.forEach(one -> one.isProposed |= one.outcome.hasEffect());
+        line.proposed = ballot;
+        long purgeMillis = site.step.now().wallMillis() + site.settings.purgeMillis();
+        Proposal next = register.propose(ballot, base.version() + 1, purgeMillis);
+        site.step.count(PaxosMeter.Event.ACCEPT);
+        ask(line, new PaxosMessage.Accept(site.nextQuestion(), site.epoch(), line.key, next), next);
+    }
+
+    /// The own acceptor goes first, so its row is always the last proposal of this proposer, or a later one.
+    private void ask(Line line, PaxosMessage.Ask ask, Proposal known) {
+        line.ask = ask;
+        line.round = Round.begin(known);
+        line.resends = 0;
+        line.askedNanos = site.step.runningNanos();
+        asked.put(ask.question(), line);
+        if (acceptor.isVoter() && own.ask(ask) instanceof PaxosMessage.Refused refused) {
+            answered(site.self, refused);
+        } else {
+            sendToOthers(line, ask);
+        }
+    }
+
+    private void sendToOthers(Line line, PaxosMessage.Ask ask) {
+        line.againNanos = site.resendNanos(line.resends++);
+        List<NodeId> all = site.all();
+        for (int place = 0; place < all.size(); place++) {
+            if (!all.get(place).equals(site.self) && !line.round.hasAgreed(place)) {
+                site.step.send(all.get(place), ask);
+            }
+        }
+    }
+
+    void answered(NodeId from, PaxosMessage.Answer answer) {
+        if (answer instanceof PaxosMessage.Refused refused) {
+            observe(refused.promised());
+        } else if (answer instanceof PaxosMessage.Promised promised) {
+            forgotten = forgotten.with(promised.forgotten());
+        }
+        Line line = asked.get(answer.question());
+        if (line == null) {
+            return;
+        } else if (answer instanceof PaxosMessage.Refused) {
+            site.step.count(PaxosMeter.Event.CONFLICT);
+        }
+        line.round = line.round.on(from, answer, site.replicas(), site.safeguards);
+        switch (line.round.state()) {
+            case OPEN -> {}
+            case FAILED -> fail(line);
+            case SUCCEEDED -> succeed(line, endRound(line));
+        }
+    }
+
+    private PaxosMessage.Ask endRound(Line line) {
+        PaxosMessage.Ask ask = Objects.requireNonNull(line.ask);
+        asked.remove(ask.question());
+        line.ask = null;
+        long nanos = Math.max(0, site.step.arrivedNanos() - line.askedNanos);
+        line.batch.forEach(one -> one.waited(ask, nanos));
+        return ask;
+    }
+
+    private void fail(Line line) {
+        endRound(line);
+        line.isPaused = ++line.failures > QUICK_RETRIES;
+        if (line.isPaused) {
+            line.againNanos = site.step.now().nanosAfterMillis(random.nextInt(BACKOFF_MILLIS));
+        } else {
+            ready.add(line);
+        }
+    }
+
+    private void succeed(Line line, PaxosMessage.Ask ask) {
+        Proposal latest = line.round.latest();
+        if (ask instanceof PaxosMessage.Prepare prepare) {
+            Register register = execute(line, latest);
+            // A value that was found may not be chosen yet, so it is decided again even if nothing changes.
+            boolean isFound = latest.exists() && site.safeguards.has(Safeguard.DECIDE_WHAT_WAS_FOUND);
+            if (register.isChanged() || isFound || line.rewrites()) {
+                accept(line, register, prepare.ballot(), latest);
+                return;
+            }
+        }
+        commands.answer(line.batch, line.key, line.effects, ask.question());
+        end(line, latest);
+    }
+
+    private void end(Line line, @Nullable Proposal chosen) {
+        List<Reader> readers = List.copyOf(line.readers);
+        line.readers.clear();
+        line.batch.clear();
+        line.failures = 0;
+        line.isPaused = false;
+        line.proposed = null;
+        if (line.waiting.isEmpty() && line.waitingReaders.isEmpty()) {
+            lines.remove(line.key);
+        } else {
+            ready.add(line);
+        }
+        readers.forEach(reader -> reader.then().accept(chosen));
+    }
+
+    void tick() {
+        Now now = site.step.now();
+        for (Line line : List.copyOf(lines.values())) {
+            PaxosMessage.Ask ask = line.ask;
+            if ((ask == null && !line.isPaused) || !now.hasReached(line.againNanos)) {
+                continue;
+            }
+            if (now.hasReached(line.giveUpNanos)) {
+                if (ask != null) {
+                    endRound(line);
+                }
+                end(line, null);
+            } else if (ask == null) {
+                line.isPaused = false;
+                ready.add(line);
+            } else {
+                sendToOthers(line, ask);
+            }
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.WantedRows;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import java.util.Collection;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// One page of registers as several replicas hold it. Mutable.
+final class Survey {
+
+    private final Site site;
+    private final PaxosMessage.AskPage ask;
+    private final Collection<NodeId> withValues;
+    private final Map<NodeId, PaxosMessage.Page> pages = new TreeMap<>();
+    private int sends;
+    private long againNanos;
+
+    /// Asks all replicas, this one included.
+    ///
+    /// @param withValues the replicas that also send the values
+    Survey(Site site, PaxosMessage.Terms terms, WantedRows rows, Collection<NodeId> withValues) {
+        this.site = site;
+        this.ask = new PaxosMessage.AskPage(site.nextQuestion(), site.epoch(), terms, rows, false);
+        this.withValues = withValues;
+        send();
+    }
+
+    /// A replica that does not vote is asked again, since it may have been filled meanwhile.
+    private void send() {
+        againNanos = site.resendNanos(sends++);
+        for (NodeId node : site.all()) {
+            if (site.isReachable(node) && !(isVoter(node) || (node.equals(site.self) && has(node)))) {
+                site.step.send(
+                        node,
+                        new PaxosMessage.AskPage(
+                                ask.question(), ask.epoch(), ask.terms(), ask.rows(), withValues.contains(node)));
+            }
+        }
+    }
+
+    void tick() {
+        if (site.step.now().hasReached(againNanos)) {
+            send();
+        }
+    }
+
+    void take(NodeId from, PaxosMessage.Page page) {
+        if (page.question() == ask.question() && site.all().contains(from) && !isVoter(from)) {
+            pages.put(from, page);
+        }
+    }
+
+    /// Whether the request had to be sent again.
+    boolean isLate() {
+        return sends > 1;
+    }
+
+    boolean has(NodeId node) {
+        return pages.containsKey(node);
+    }
+
+    /// Whether a replica has answered as a voter.
+    boolean isVoter(NodeId node) {
+        PaxosMessage.Page page = pages.get(node);
+        return page != null && page.isVoter();
+    }
+
+    boolean hasMajority() {
+        return site.replicas().isMajority(this::isVoter);
+    }
+
+    Collection<PaxosMessage.Page> pages() {
+        return pages.values();
+    }
+
+    /// The last key up to which all pages are complete; null if no replica has further keys.
+    @Nullable
+    Key upTo() {
+        return pages.values().stream()
+                .filter(page -> !page.registers().isEmpty())
+                .map(page -> page.registers().getLast().key())
+                .min(Key::compareTo)
+                .orElse(null);
+    }
+
+    /// The registers up to [#upTo] that any replica has.
+    NavigableMap<Key, Copies> registers() {
+        NavigableMap<Key, Copies> all = new TreeMap<>();
+        pages.forEach((node, page) -> page.registers()
+                .forEach(one ->
+                        all.computeIfAbsent(one.key(), _ -> new Copies()).held.put(node, one.proposal())));
+        Key last = upTo();
+        return last == null ? all : all.headMap(last, true);
+    }
+
+    /// One register at the replicas that have answered.
+    final class Copies {
+
+        private final Map<NodeId, Proposal> held = new TreeMap<>();
+
+        Proposal at(NodeId node) {
+            return held.getOrDefault(node, Proposal.NONE);
+        }
+
+        /// The latest proposal of some replicas, with its value if any replica has sent that.
+        Proposal latestAt(Predicate<NodeId> nodes) {
+            Ballot latest = Ballot.NONE;
+            for (NodeId node : held.keySet()) {
+                latest = nodes.test(node) ? latest.max(at(node).ballot()) : latest;
+            }
+            return under(latest);
+        }
+
+        /// The proposal that a majority of some voters holds; null if there is none.
+        @Nullable
+        Proposal agreedBy(Replicas voters) {
+            for (NodeId node : pages.keySet()) {
+                Ballot ballot = at(node).ballot();
+                if (voters.isMajority(
+                        other -> isVoter(other) && at(other).ballot().equals(ballot))) {
+                    return under(ballot);
+                }
+            }
+            return null;
+        }
+
+        private Proposal under(Ballot ballot) {
+            Proposal found = Proposal.NONE;
+            for (Proposal one : held.values()) {
+                found = one.ballot().equals(ballot) && (one.isComplete() || !found.exists()) ? one : found;
+            }
+            return found;
+        }
+    }
+}

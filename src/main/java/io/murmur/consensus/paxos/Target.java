@@ -1,0 +1,68 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.engine.keys.KeyCommands;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.lock.LockCommands;
+import io.murmur.machine.Key;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.Request;
+import java.util.List;
+
+/// The register of a request, and what the request may do with it.
+record Target(Key key, Use use) {
+
+    private static final int WRAPPED_AT = 2;
+
+    enum Use {
+        /// It can be repeated, so its reply is never stored.
+        READ,
+        /// It probably changes the register.
+        WRITE,
+        /// Only running it tells, as with a script.
+        EITHER
+    }
+
+    static Target of(GroupOperation operation, int database, CommandTable table) {
+        if (operation instanceof GroupOperation.Walk) {
+            return new Target(HiddenKeys.KEYLESS, Use.READ);
+        }
+        Request command = innerOf(operation);
+        if (command.is(0, KeyCommands.FLUSH_KEY) && command.size() > 1) {
+            return new Target(Key.in(database, command.at(1)), Use.WRITE);
+        }
+        CommandFacts facts = table.find(command.at(0));
+        facts = facts != null && table.isContainer(facts) ? table.findSubcommand(command) : facts;
+        List<Integer> places = facts == null ? List.of() : placesIn(command, facts);
+        if (facts == null || places.isEmpty()) {
+            return new Target(HiddenKeys.KEYLESS, Use.EITHER);
+        }
+        boolean isPlain = operation instanceof GroupOperation.Command(var sent) && sent.size() == command.size();
+        return new Target(
+                Key.in(database, command.at(places.getFirst())),
+                facts.flags().contains("write")
+                        ? Use.WRITE
+                        : isPlain && facts.flags().contains("readonly") ? Use.READ : Use.EITHER);
+    }
+
+    /// The first command of an operation, without `KV.ONCE` and `KV.FENCE`.
+    static Request innerOf(GroupOperation operation) {
+        List<Request> commands = operation.commands();
+        Request command = commands.isEmpty() ? Request.of("PING") : commands.getFirst();
+        while ((command.is(0, "KV.ONCE") || command.is(0, LockCommands.FENCE)) && command.size() > WRAPPED_AT) {
+            command = command.from(WRAPPED_AT);
+        }
+        return command;
+    }
+
+    private static List<Integer> placesIn(Request command, CommandFacts facts) {
+        try {
+            return facts.accepts(command.size()) ? facts.keys().in(command) : List.of();
+        } catch (MalformedBytes _) {
+            // The engine reports the error.
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.machine.Key;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.shard.GroupPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Executes `MGET`, `EXISTS`, `TOUCH`, `DEL` or `UNLINK` as one command for each key, and combines the replies. It
+/// stops at the first error. For the event loop of the connection.
+final class KeyByKey {
+
+    private static final int READS_AT_ONCE = 32;
+    private static final long REPLY_BYTES_MAX = 29L << 20;
+    private static final Reply TOO_LARGE = new Reply.Failure(
+            "TOOLARGE", "the values of these keys exceed " + (REPLY_BYTES_MAX >> 20) + " MiB; read fewer at once");
+    private static final Reply PARTLY_DONE = new Reply.Failure(
+            "UNKNOWN", "some of the keys were deleted, and the others may not have been; repeat the command");
+
+    private final Call call;
+    private final List<Key> keys;
+    private final GroupPlan plan;
+    private final GroupSender sender;
+    private final boolean isRead;
+    private final List<Reply> replies = new ArrayList<>();
+    private int open;
+    private long bytes;
+    private @Nullable Reply failure;
+
+    KeyByKey(Call call, CommandFacts facts, List<Key> keys, GroupPlan plan, GroupSender sender) {
+        this.call = call;
+        this.keys = keys;
+        this.plan = plan;
+        this.sender = sender;
+        this.isRead = facts.flags().contains("readonly");
+    }
+
+    void proceed() {
+        while (failure == null && replies.size() < keys.size() && open < (isRead ? READS_AT_ONCE : 1)) {
+            int index = replies.size();
+            replies.add(Replies.NULL);
+            open++;
+            Key key = keys.get(index);
+            var command =
+                    new GroupOperation.Command(Request.ofBytes(call.request().at(0), key.name()));
+            sender.send(
+                    call,
+                    Objects.requireNonNull(plan.groupOf(key)),
+                    isRead,
+                    GroupSender.requestOf(call, command),
+                    reply -> take(index, reply));
+        }
+        if (open == 0) {
+            call.answer(failure == null ? combined() : failure);
+        }
+    }
+
+    private void take(int index, Reply reply) {
+        open--;
+        if (failure == null) {
+            replies.set(index, reply instanceof Reply.Listing(var values) ? values.getFirst() : reply);
+            bytes += Replies.weightOf(reply);
+            if (reply instanceof Reply.Failure) {
+                failure = isRead || count() == 0 ? reply : PARTLY_DONE;
+            } else if (bytes > REPLY_BYTES_MAX && call.request().is(0, "MGET")) {
+                failure = TOO_LARGE;
+            } else if (!call.renew() && replies.size() < keys.size()) {
+                failure = isRead ? FailureReplies.of(Failure.TRY_AGAIN) : PARTLY_DONE;
+            }
+        }
+        proceed();
+    }
+
+    private Reply combined() {
+        return call.request().is(0, "MGET") ? new Reply.Listing(replies) : Reply.number(count());
+    }
+
+    private long count() {
+        return replies.stream()
+                .mapToLong(reply -> reply instanceof Reply.Whole(var number) ? number : 0)
+                .sum();
+    }
+}

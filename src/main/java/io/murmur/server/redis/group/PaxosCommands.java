@@ -1,0 +1,52 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.machine.Key;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.CommandHandler;
+import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.InnerCall;
+import io.murmur.server.redis.session.Session;
+import io.murmur.shard.GroupPlan;
+import java.util.List;
+
+/// What `paxos` namespaces do with commands that one register cannot execute. A few commands on several keys are
+/// executed key by key, as in leaderless namespaces. All others, and transactions, are refused.
+final class PaxosCommands {
+
+    private static final List<String> KEY_BY_KEY = List.of("DEL", "UNLINK", "EXISTS", "TOUCH", "MGET");
+
+    private PaxosCommands() {}
+
+    /// Whether a command on these keys needs [#entryOf]: all are in `paxos` namespaces, and they differ or are part of
+    /// a transaction.
+    static boolean takes(GroupPlan plan, List<Key> keys, Session session) {
+        if (!plan.namespaceOf(keys.getFirst()).isPaxos()) {
+            return false;
+        }
+        return (session.transaction() != null || keys.stream().anyMatch(key -> !key.equals(keys.getFirst())))
+                && keys.stream().allMatch(key -> plan.namespaceOf(key).isPaxos());
+    }
+
+    static CommandRegistry.Entry entryOf(
+            CommandFacts facts, List<Key> keys, Session session, GroupPlan plan, GroupSender sender) {
+        Namespace namespace = plan.namespaceOf(keys.getFirst());
+        if (session.transaction() != null) {
+            return GroupRouter.refusal(facts, NamespaceErrors.noTransactions(namespace));
+        }
+        Reply refusal = NamespaceErrors.severalKeys(facts, namespace);
+        if (!KEY_BY_KEY.contains(facts.name())) {
+            return GroupRouter.refusal(facts, refusal);
+        }
+        CommandHandler handler = call -> {
+            if (call instanceof InnerCall) {
+                // KV.ONCE and KV.FENCE promise something about the whole command.
+                call.answer(refusal);
+            } else {
+                new KeyByKey(call, facts, keys, plan, sender).proceed();
+            }
+        };
+        return new CommandRegistry.Entry(facts, facts.shownName(), new GroupRouter.Routed(handler), true, false);
+    }
+}

@@ -1,0 +1,263 @@
+package io.murmur.shard.paxos;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupSettings;
+import io.murmur.consensus.group.RowSummaries;
+import io.murmur.consensus.group.Rows;
+import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.paxos.Ledger;
+import io.murmur.consensus.paxos.PaxosMeter;
+import io.murmur.consensus.paxos.PaxosNode;
+import io.murmur.consensus.paxos.PaxosReplica;
+import io.murmur.consensus.paxos.PaxosStep;
+import io.murmur.consensus.paxos.PaxosSupplies;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.shard.GroupHost;
+import io.murmur.shard.HostedGroup;
+import io.murmur.shard.ShardSettings;
+import io.murmur.storage.rows.StoredRows;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// A Paxos replica on the shard. It passes the calls of the shard to [PaxosReplica], and what that decides to the
+/// [GroupHost].
+final class HostedPaxosGroup implements HostedGroup, PaxosStep {
+
+    private final GroupHost host;
+    private final Ledger ledger;
+    private final PaxosMeter meter;
+    private final PaxosReplica replica;
+
+    /// How many entries the ledger had when the last batch was appended.
+    private long appended;
+
+    /// Whether rows have arrived from the disk for which messages wait.
+    private boolean hasLoaded;
+
+    private boolean hasLeft;
+
+    HostedPaxosGroup(GroupHost host, Replicas replicas, Ledger ledger, PaxosNode node, PaxosMeter meter) {
+        this.host = host;
+        this.ledger = ledger;
+        this.meter = meter;
+        ShardSettings all = host.settings();
+        var settings = new GroupSettings(
+                all.changeBytesMax(),
+                all.runMillisMax(),
+                host.surroundings(),
+                all.raft().safeguards());
+        var supplies = new PaxosSupplies(
+                host.view().self(), node, host.rows(), ledger, host.engine(), settings, host.random());
+        this.replica = new PaxosReplica(supplies, replicas, this);
+    }
+
+    GroupId id() {
+        return host.id();
+    }
+
+    @Override
+    public void receive(NodeId from, Message message) {
+        replica.receive(from, message);
+    }
+
+    @Override
+    public void endBatch() {
+        if (hasLeft) {
+            return;
+        }
+        if (hasLoaded) {
+            hasLoaded = !replica.loaded();
+            if (!hasLoaded) {
+                host.forgetLoaded(replica.waitsForPage());
+            }
+        }
+        replica.endBatch();
+    }
+
+    @Override
+    public void appended() {
+        appended = ledger.entries();
+    }
+
+    @Override
+    public void synced() {
+        if (!hasLeft) {
+            replica.synced(appended);
+        }
+    }
+
+    @Override
+    public boolean needsTicks() {
+        return !hasLeft && (hasLoaded || replica.needsTicks());
+    }
+
+    @Override
+    public void tick() {
+        replica.tick();
+    }
+
+    @Override
+    public void expire() {
+        replica.look();
+    }
+
+    @Override
+    public boolean needsFlush() {
+        return false;
+    }
+
+    @Override
+    public StoredRows.State beginCheckpoint() {
+        return ledger.checkpoint()::accept;
+    }
+
+    @Override
+    public void endCheckpoint() {}
+
+    @Override
+    public long neededFrom(long synced) {
+        // A checkpoint includes all that was logged.
+        return Long.MAX_VALUE;
+    }
+
+    @Override
+    public void rewrite(long bytesMax) {}
+
+    @Override
+    public void follow(Replicas replicas) {
+        replica.follow(replicas);
+    }
+
+    @Override
+    public void leave() {
+        replica.leave();
+        hasLeft = true;
+    }
+
+    @Override
+    public boolean hasCaughtUp() {
+        return replica.hasCaughtUp();
+    }
+
+    @Override
+    public boolean isVoter() {
+        return replica.isVoter();
+    }
+
+    @Override
+    public boolean isUpToDate() {
+        return replica.isUpToDate();
+    }
+
+    @Override
+    public int catchUp(Replicas replicas, long ticks, int stalled) {
+        host.touch();
+        return replica.catchUp(stalled) ? 0 : stalled + 1;
+    }
+
+    @Override
+    public boolean isSoleAndRestored(Replicas replicas) {
+        return replicas.all().size() == 1 && ledger.isRestored();
+    }
+
+    @Override
+    public void recover(Set<NodeId> left) {
+        replica.recover(left);
+    }
+
+    @Override
+    public void recovered(Set<NodeId> left) {
+        replica.recover(null);
+    }
+
+    @Override
+    public GroupMessage.Standing standing() {
+        return new GroupMessage.Standing(
+                0, isVoter() ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING, null);
+    }
+
+    @Override
+    public RowSummaries.Contents contents(Rows rows) {
+        return PaxosReplica::contentOf;
+    }
+
+    @Override
+    public boolean isLeader() {
+        return false;
+    }
+
+    @Override
+    public long newestMillis() {
+        return ledger.newestMillis();
+    }
+
+    @Override
+    public Now now() {
+        return host.view().now();
+    }
+
+    @Override
+    public long runningNanos() {
+        return host.runningNanos();
+    }
+
+    @Override
+    public long arrivedNanos() {
+        return host.arrivedNanos();
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return host.view().isReachable(node);
+    }
+
+    @Override
+    public void send(NodeId to, Message message) {
+        host.send(to, message);
+    }
+
+    @Override
+    public void announce(Message message) {
+        host.announce(message);
+    }
+
+    @Override
+    public void write(Consumer<BytesWriter> record) {
+        host.write(record);
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return host.hasRoom();
+    }
+
+    @Override
+    public void load(WantedRows wanted) {
+        host.load(wanted, () -> hasLoaded = true);
+    }
+
+    @Override
+    public boolean isLoading(WantedRows wanted) {
+        return host.isLoading(wanted);
+    }
+
+    @Override
+    public boolean mayCopy() {
+        return host.mayCopy();
+    }
+
+    @Override
+    public void copied(long bytes) {
+        host.copied(bytes);
+    }
+
+    @Override
+    public void count(Event event) {
+        meter.count(event);
+    }
+}

@@ -1,0 +1,128 @@
+package io.murmur.shard.paxos;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.CallerSettings;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.Requester;
+import io.murmur.consensus.paxos.Ledger;
+import io.murmur.consensus.paxos.PaxosCaller;
+import io.murmur.consensus.paxos.PaxosFormat;
+import io.murmur.consensus.paxos.PaxosMeter;
+import io.murmur.consensus.paxos.PaxosNode;
+import io.murmur.consensus.paxos.Suspects;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.shard.GroupHost;
+import io.murmur.shard.GroupProtocol;
+import io.murmur.shard.HostedGroup;
+import io.murmur.shard.ShardSettings;
+import io.murmur.shard.ShardView;
+import io.murmur.shard.StoredGroup;
+import io.murmur.storage.rows.StoredRows;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Paxos as a protocol of the shard.
+public final class PaxosProtocol implements GroupProtocol {
+
+    private static final int KIND = KIND_MIN + 1;
+
+    private final ShardView view;
+    private final Predicate<GroupId> runs;
+    private final PaxosNode node;
+    private final PaxosStatistics figures;
+    private final Suspects suspects;
+
+    /// @param runs which groups are Paxos groups
+    public PaxosProtocol(ShardView view, Predicate<GroupId> runs, PaxosNode node, PaxosStatistics figures) {
+        this.view = view;
+        this.runs = runs;
+        this.node = node;
+        this.figures = figures;
+        this.suspects = new Suspects(view::heardNanos);
+    }
+
+    @Override
+    public int kind() {
+        return KIND;
+    }
+
+    @Override
+    public boolean runs(GroupId group) {
+        return runs.test(group);
+    }
+
+    @Override
+    public StoredRows.State blank(boolean isVoter) {
+        return new Ledger(isVoter).checkpoint()::accept;
+    }
+
+    @Override
+    public StoredGroup restore(BytesReader checkpoint, ShardSettings settings) {
+        return new Stored(new Ledger(checkpoint), node, figures);
+    }
+
+    @Override
+    public Requester requester(Caller self, List<NodeId> voters, CallerSettings settings) {
+        return new PaxosCaller(self, voters, settings, node, suspects, figures);
+    }
+
+    @Override
+    public void write(Message message, BytesWriter out) {
+        PaxosFormat.write(message, out);
+    }
+
+    @Override
+    public Message read(BytesReader in) {
+        return PaxosFormat.read(in);
+    }
+
+    @Override
+    public void report(List<HostedGroup> hosted) {
+        Set<GroupId> filling = new TreeSet<>();
+        for (HostedGroup one : hosted) {
+            if (one instanceof HostedPaxosGroup paxos && !paxos.isVoter()) {
+                filling.add(paxos.id());
+            }
+        }
+        Set<GroupId> withoutMajority = view.groups().stream()
+                .filter(runs)
+                .filter(group -> !view.reachesMajority(group) || view.lacksRoom(group))
+                .collect(Collectors.toCollection(TreeSet::new));
+        figures.publish(new PaxosStatistics.View(withoutMajority, filling));
+    }
+
+    @Override
+    public void close() {}
+
+    /// A replica while the log is replayed behind its checkpoint.
+    private record Stored(Ledger ledger, PaxosNode node, PaxosMeter meter) implements StoredGroup {
+
+        @Override
+        public void replay(BytesReader in, long record) {
+            ledger.replay(in);
+        }
+
+        @Override
+        public boolean hasGap() {
+            return ledger.hasGap();
+        }
+
+        @Override
+        public Consumer<BytesWriter> suspend() {
+            return ledger.suspend();
+        }
+
+        @Override
+        public HostedGroup start(GroupHost host, Replicas replicas) {
+            return new HostedPaxosGroup(host, replicas, ledger, node, meter);
+        }
+    }
+}
