@@ -4,14 +4,11 @@ import io.murmur.engine.Engine;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
+import io.murmur.resp.CommandTables;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +17,7 @@ import java.util.Set;
 /// What the command table says about the commands of a history.
 final class Facts {
 
-    private static final CommandTable TABLE = read();
+    private static final CommandTable TABLE = CommandTables.ALL;
 
     /// Commands that are answered with 0 only if they have changed nothing.
     private static final NameTable<Boolean> ZERO_IF_UNCHANGED = new NameTable<>(8);
@@ -32,14 +29,6 @@ final class Facts {
     }
 
     private Facts() {}
-
-    private static CommandTable read() {
-        try (InputStream in = CommandTable.class.getResourceAsStream(CommandTable.RESOURCE)) {
-            return CommandTable.parse(new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     /// Refuses what the engine cannot run, or what reaches keys that a history does not have.
     ///

@@ -8,6 +8,7 @@ import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandTable;
+import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
@@ -15,15 +16,13 @@ import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.ReplyReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.TreeMap;
 
 /// An engine with scripts over keys in memory.
 final class ScriptedKeys {
-    private static final CommandTable TABLE = readTable();
+    private static final CommandTable TABLE = CommandTables.ALL;
     /// Fewer steps than by default, so that endless scripts end soon.
     static final WorkLimits LIMITS = new WorkLimits(30_000, 20_000_000, 64 << 20);
 
@@ -38,14 +37,6 @@ final class ScriptedKeys {
 
     ScriptedKeys(WorkLimits limits) {
         this.engine = new Engine(16 << 20, new ScriptCommands(TABLE, limits));
-    }
-
-    private static CommandTable readTable() {
-        try (InputStream in = Objects.requireNonNull(CommandTable.class.getResourceAsStream(CommandTable.RESOURCE))) {
-            return CommandTable.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException fault) {
-            throw new UncheckedIOException(fault);
-        }
     }
 
     String eval(String script) {

@@ -94,6 +94,13 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.SNAPSHOTS, 60L),
                     Map.entry(ShardSimulation.ELECTIONS, 190L)));
 
+    static final RaftSeeds WITH_PAXOS = new RaftSeeds(
+            30,
+            seed -> ShardSimulation.runWithPaxos(seed, Safeguards.ALL),
+            50,
+            Map.ofEntries(
+                    Map.entry(RaftWorkload.LINEARIZABLE, 1L)));
+
     /// Runs the seeds of the build, or those that `murmur.seed`, `murmur.seeds` and `murmur.from` name.
     public void check() {
         Long one = Long.getLong("murmur.seed");

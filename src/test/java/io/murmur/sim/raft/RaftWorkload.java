@@ -94,9 +94,13 @@ final class RaftWorkload {
         }
     }
 
+    void stop() {
+        isOver = true;
+    }
+
     /// Stops the clients, and reads through each node. After the faults all must reply, and know the same.
     void finish() {
-        isOver = true;
+        stop();
         for (int place = 0; place < nodes.count(); place++) {
             if (nodes.processOf(place) > 0) {
                 String name = "last client of node " + place;

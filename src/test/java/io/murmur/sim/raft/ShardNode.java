@@ -9,15 +9,22 @@ import io.murmur.consensus.group.CallerSettings;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.Row;
 import io.murmur.consensus.group.Served;
+import io.murmur.consensus.paxos.PaxosMeter;
+import io.murmur.consensus.paxos.PaxosNode;
+import io.murmur.consensus.paxos.PaxosSettings;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.lock.LockCommands;
 import io.murmur.log.LogSettings;
 import io.murmur.log.TornDisk;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
 import io.murmur.shard.NodeDisk;
 import io.murmur.shard.Shard;
@@ -26,6 +33,8 @@ import io.murmur.shard.ShardContext;
 import io.murmur.shard.ShardLinks;
 import io.murmur.shard.ShardSettings;
 import io.murmur.shard.ShardSupplies;
+import io.murmur.shard.paxos.PaxosProtocol;
+import io.murmur.shard.paxos.PaxosStatistics;
 import io.murmur.shard.raft.RaftFigures;
 import io.murmur.shard.raft.RaftNames;
 import io.murmur.shard.raft.RaftProtocol;
@@ -52,12 +61,17 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     private static final int CHECKPOINT_MILLIS = 200;
     private static final long BACKGROUND_NANOS_MAX = 20 * World.MILLI;
 
+    private static final CommandTable COMMANDS = CommandTables.ALL;
+    /// Short pages and early purges, so that a run has many of them.
+    private static final PaxosSettings PAXOS = new PaxosSettings(40, 300, 4);
+
     private final ShardSimulation simulation;
     private final World world;
     private final SplittableRandom random;
     private final int place;
     private final NodeId self;
     private final RaftStatistics figures = new RaftStatistics();
+    private final PaxosStatistics rounds = new PaxosStatistics();
     private final @Nullable SimSteward steward;
     private SimShardDisk disk;
     private @Nullable SimShardDisk backup;
@@ -111,7 +125,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         var supplies = new ShardSupplies(
                 self,
                 simulation.groupsOf(steward == null ? null : steward.formed()),
-                view -> List.of(new RaftProtocol(view, _ -> true, figures, names)),
+                view -> List.of(
+                        new RaftProtocol(view, group -> !simulation.isPaxos(group), figures, names),
+                        new PaxosProtocol(view, simulation::isPaxos, new PaxosNode(COMMANDS, PAXOS), rounds)),
                 new NodeDisk(incarnation, incarnation == 1, lacksData()),
                 this,
                 this,
@@ -210,6 +226,13 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         }
     }
 
+    /// Adds what all its processes have done in Paxos groups to the verdicts.
+    void countRounds() {
+        for (PaxosMeter.Event event : PaxosMeter.Event.values()) {
+            simulation.verdicts.add(event.name(), rounds.of(event));
+        }
+    }
+
     /// Copies what is durable on the disk.
     void takeBackup() {
         backup = disk.copy();
@@ -273,7 +296,8 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
 
     @Override
     public Engine.Extension extension() {
-        return (_, _) -> {};
+        // Tokens that do not follow the time show every fault of the counter.
+        return new LockCommands(COMMANDS, Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME));
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.murmur.sim.World;
 import io.murmur.sim.epochs.SimEpochs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -34,14 +35,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One run of real shards with three Raft groups. Only threads, clocks, the network and the disk are simulated.
+/// One run of real shards with three groups. Only threads, clocks, the network and the disk are simulated.
 ///
 /// 1. Clients work while faults happen. In every third seed an operator moves replicas, too.
 /// 2. Liveness, without moves: all nodes but one are healed, and that one stays broken. Each of the others must get a
 ///    write into each group.
 /// 3. All faults end. Everything that clients were told must fit into one order, and replicas must be equal.
 ///
-/// The clients are those of a [RaftWorkload] for each group, or else those of a [CommitWorkload].
+/// The clients are those of a [RaftWorkload] or [PaxosWorkload] for each group, or else those of a [CommitWorkload].
 final class ShardSimulation {
 
     // The situations that a run counts.
@@ -60,9 +61,13 @@ final class ShardSimulation {
     private static final long LIVENESS_NANOS = 10_000 * World.MILLI;
 
     private static final long MOVES_NANOS = 24_000 * World.MILLI;
+    /// A purge is postponed by as long as a replica has been away.
+    private static final long PURGES_NANOS = 60_000 * World.MILLI;
+
     private static final long STEP_NANOS = 50 * World.MILLI;
     private static final int WRITE_MILLIS = 2_000;
     private static final int MOVING_NODES = 5;
+    private static final int PAXOS_SEEDS_PER_BUSY_RAFT = 16;
     private static final Partitions PARTITIONS = new Partitions(2);
 
     /// Each workload has this many numbers for its requests.
@@ -86,14 +91,17 @@ final class ShardSimulation {
     private final long seed;
     private final SplittableRandom random;
     private final List<RaftWorkload> workloads = new ArrayList<>();
+    private final Map<GroupId, PaxosWorkload> registers = new TreeMap<>();
     private final @Nullable CommitWorkload transactions;
+    private final boolean hasPaxos;
     private boolean mayLoseDisk;
 
     /// The node that is not started again during the liveness phase.
     private @Nullable ShardNode broken;
 
-    private ShardSimulation(long seed, Safeguards safeguards, @Nullable CommitProtocol commit) {
+    private ShardSimulation(long seed, Safeguards safeguards, @Nullable CommitProtocol commit, boolean hasPaxos) {
         this.seed = seed;
+        this.hasPaxos = hasPaxos;
         this.safeguards = safeguards;
         this.world = new World(seed);
         this.random = world.stream();
@@ -121,13 +129,22 @@ final class ShardSimulation {
     }
 
     static RaftResult run(long seed, Safeguards safeguards) {
-        return new ShardSimulation(seed, safeguards, null).run("ShardSimulationTest");
+        return new ShardSimulation(seed, safeguards, null, false).run("ShardSimulationTest");
     }
 
     /// Even seeds commit in two phases, and odd ones in three.
     static RaftResult runWithTransactions(long seed, Safeguards safeguards) {
         CommitProtocol commit = seed % 2 == 0 ? CommitProtocol.TWO_PHASE : CommitProtocol.THREE_PHASE;
-        return new ShardSimulation(seed, safeguards, commit).run("CommitSimulationTest");
+        return new ShardSimulation(seed, safeguards, commit, false).run("CommitSimulationTest");
+    }
+
+    /// The two groups of the spread namespace run Paxos. The third one runs Raft on the same shards.
+    static RaftResult runWithPaxos(long seed, Safeguards safeguards) {
+        return new ShardSimulation(seed, safeguards, null, true).run("PaxosSimulationTest");
+    }
+
+    boolean isPaxos(GroupId group) {
+        return hasPaxos && group.range(PARTITIONS) == 0;
     }
 
     boolean hasTransactions() {
@@ -160,13 +177,15 @@ final class ShardSimulation {
             }
             endFaults();
             world.runUntil(world.nanos() + QUIET_NANOS);
-            workloads.forEach(RaftWorkload::finish);
+            groups.stream().filter(group -> !isPaxos(group)).forEach(group -> workloadOf(group).finish());
+            registers.values().forEach(PaxosWorkload::finish);
             if (transactions != null) {
                 transactions.finish();
                 // Leaders take some seconds to drop the decisions that nobody has told them to forget.
                 world.runUntil(world.nanos() + QUIET_NANOS);
             }
             world.runUntil(world.nanos() + QUIET_NANOS);
+            awaitPurges();
             judge();
         } catch (InvariantViolation failed) {
             violations.add(failed.toString());
@@ -183,7 +202,11 @@ final class ShardSimulation {
             long number = workloads.size();
             workloads.add(
                     new RaftWorkload(world, new OfGroup(group), seed + number, number * NUMBERS, violations, verdicts));
-            if (transactions == null) {
+            if (isPaxos(group)) {
+                PaxosWorkload clients = new PaxosWorkload(workloads.getLast(), violations);
+                registers.put(group, clients);
+                clients.begin(options.connections(), seed + number);
+            } else if (transactions == null && (!hasPaxos || seed % PAXOS_SEEDS_PER_BUSY_RAFT == 0)) {
                 workloads.getLast().begin((options.connections() + 1) / 2);
             }
         }
@@ -328,16 +351,34 @@ final class ShardSimulation {
         }
     }
 
+    private void awaitPurges() {
+        long end = world.nanos() + PURGES_NANOS;
+        while (world.nanos() < end
+                && !registers.keySet().stream().allMatch(group -> PaxosWorkload.isSettled(copiesOf(group)))) {
+            world.runUntil(world.nanos() + QUIET_NANOS / 3);
+        }
+    }
+
+    /// The rows of each voter of a group.
+    private List<NavigableMap<Key, Row>> copiesOf(GroupId group) {
+        return groupsOf(epochs == null ? null : epochs.latest()).get(group).voters().stream()
+                .map(node -> nodes.get(members.indexOf(node)).rowsOf(group))
+                .toList();
+    }
+
     private void judge() {
         nodes.forEach(ShardNode::count);
+        nodes.forEach(ShardNode::countRounds);
         SortedMap<GroupId, NavigableMap<Key, Row>> rows = new TreeMap<>();
-        groupsOf(epochs == null ? null : epochs.latest()).forEach((group, replicas) -> {
-            List<NavigableMap<Key, Row>> copies = replicas.voters().stream()
-                    .map(node -> nodes.get(members.indexOf(node)).rowsOf(group))
-                    .toList();
-            workloadOf(group).judge(copies);
+        for (GroupId group : groups) {
+            List<NavigableMap<Key, Row>> copies = copiesOf(group);
+            if (isPaxos(group)) {
+                registers.get(group).judge(copies);
+            } else {
+                workloadOf(group).judge(copies);
+            }
             rows.put(group, copies.getFirst());
-        });
+        }
         if (transactions != null) {
             transactions.judge(rows);
         }
