@@ -343,8 +343,6 @@ public enum Safeguard {
     DECIDE_WHAT_WAS_FOUND,
     /// After a restart an acceptor refuses all ballots that it may have promised. Keeps: durability.
     PROMISE_OUTLIVES_PROCESS,
-    /// A proposer skips the prepare only within the epoch in which it has prepared. Keeps: durability.
-    PREPARE_IN_NEW_EPOCH,
     /// An acceptor that has purged a register refuses the ballots up to its last one. Keeps: deletes stay deleted.
     PURGE_RAISES_FLOOR,
     /// A group keeps the command numbers and the fencing token of a purged register. Keeps: at most once.

@@ -17,7 +17,7 @@ final class Acceptor {
     private static final long CEILING_ROUNDS = 1 << 16;
 
     /// A promise that no accept has followed for so many calls of [#age] becomes part of a floor.
-    private static final int AGE_MAX = 5;
+    static final int AGE_MAX = 5;
 
     /// @param mayHaveRow false if the register does not exist
     private record Promise(Ballot ballot, boolean mayHaveRow, long age) {}

@@ -111,9 +111,7 @@ final class Proposer {
 
     /// A new epoch has begun. Its majorities have promised nothing, so every key is prepared again.
     void restart() {
-        if (site.safeguards.has(Safeguard.PREPARE_IN_NEW_EPOCH)) {
-            id = random.nextLong();
-        }
+        id = random.nextLong();
         lines.values().stream().filter(line -> line.ask != null).toList().forEach(this::fail);
     }
 

@@ -79,8 +79,7 @@ final class Sweep {
         this.purpose = purpose;
         this.left = left;
         this.ranges = ranges;
-        boolean needsEra = purpose != Purpose.REPAIR && site.safeguards.has(Safeguard.NEW_ERA_BEFORE_FILL);
-        this.phase = needsEra ? Phase.READ_ERA : Phase.PAGES;
+        this.phase = purpose == Purpose.REPAIR ? Phase.PAGES : Phase.READ_ERA;
         this.after = Ledger.startOf(Integer.numberOfTrailingZeros(ranges));
         this.next = after;
         this.withValues = purpose == Purpose.FILL;
@@ -159,7 +158,8 @@ final class Sweep {
             after = next;
             purgesBefore = acceptor.purges();
             var rows = new WantedRows(after, site.settings.pageRows());
-            survey = new Survey(site, new PaxosMessage.Terms(era, era, forgotten), rows, sourcesOfValues());
+            long active = site.safeguards.has(Safeguard.NEW_ERA_BEFORE_FILL) ? era : 0;
+            survey = new Survey(site, new PaxosMessage.Terms(era, active, forgotten), rows, sourcesOfValues());
         }
     }
 

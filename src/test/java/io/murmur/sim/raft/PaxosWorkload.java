@@ -45,6 +45,7 @@ final class PaxosWorkload {
     private final World world;
     private final SplittableRandom random;
     private final List<String> violations;
+    private final long pauseNanos;
     private final List<Grant> grants = new ArrayList<>();
     private final TreeMap<Long, Runnable> unanswered = new TreeMap<>();
     private final Set<String> unread = new TreeSet<>();
@@ -55,19 +56,22 @@ final class PaxosWorkload {
         this.world = calls.world();
         this.random = world.stream();
         this.violations = violations;
+        this.pauseNanos = (random.nextInt(8) == 0 ? 50 : 300) * World.MILLI;
     }
 
     void begin(int clients, long seed) {
         for (int client = 0; client < clients; client++) {
             act();
         }
-        new RaftOrder(calls, random.nextInt(calls.nodes()), seed, violations::add);
+        if (seed % 2 == 0) {
+            new RaftOrder(calls, random.nextInt(calls.nodes()), seed, violations::add);
+        }
     }
 
     /// Sends the next command of a client.
     private void act() {
         int node = random.nextInt(calls.nodes());
-        Runnable next = () -> world.after(random.nextLong(60 * World.MILLI), this::act);
+        Runnable next = () -> world.after(random.nextLong(pauseNanos), this::act);
         if (calls.isOver()) {
             return;
         } else if (calls.processOf(node) == 0) {

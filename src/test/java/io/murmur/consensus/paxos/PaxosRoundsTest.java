@@ -1,0 +1,146 @@
+package io.murmur.consensus.paxos;
+
+import static io.murmur.consensus.paxos.PlayedGroup.A;
+import static io.murmur.consensus.paxos.PlayedGroup.B;
+import static io.murmur.consensus.paxos.PlayedGroup.C;
+import static io.murmur.consensus.paxos.PlayedGroup.UPKEEP_MILLIS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.paxos.PaxosMeter.Event;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Reply;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What commands cost in a Paxos group, and what the group does by itself.
+final class PaxosRoundsTest {
+
+    private final PlayedGroup group = new PlayedGroup(Safeguards.ALL);
+
+    private List<Event> roundsOf(NodeId proposer, String... command) {
+        group.events.clear();
+        assertNotNull(group.ask(proposer, command));
+        return List.copyOf(group.events);
+    }
+
+    @Test
+    void repeatedWriteAndUncontendedReadTakeOneRound() {
+        assertEquals(List.of(Event.PREPARE, Event.ACCEPT), roundsOf(A, "INCR", "k"));
+        assertEquals(List.of(Event.ACCEPT), roundsOf(A, "INCR", "k"));
+        assertEquals(List.of(Event.READ), roundsOf(B, "GET", "k"));
+        assertEquals(List.of(Event.READ), roundsOf(B, "GET", "absent"));
+        assertEquals(List.of(Event.ACCEPT), roundsOf(A, "INCR", "k"));
+        assertEquals(List.of(Event.PREPARE, Event.ACCEPT), roundsOf(B, "INCR", "k"));
+    }
+
+    @Test
+    void purgeCostsOtherKeysNoRound() {
+        group.ask(A, "SET", "k", "1");
+        group.ask(A, "SET", "deleted", "1");
+        group.ask(A, "DEL", "deleted");
+        group.pass(UPKEEP_MILLIS);
+
+        assertEquals(Set.of(Key.of("k")), group.node(C).rows.keySet());
+        assertEquals(List.of(Event.ACCEPT), roundsOf(A, "INCR", "k"));
+    }
+
+    @Test
+    void commandsThatWaitForOneKeyShareOneRound() {
+        group.ask(A, "SET", "k", "0");
+        group.events.clear();
+        group.connect(A);
+        List<GroupMessage.Submit> all =
+                Stream.generate(() -> group.submit(A, "INCR", "k")).limit(100).toList();
+        group.heal();
+
+        assertEquals(List.of(Event.ACCEPT, Event.ACCEPT), group.events);
+        assertEquals(
+                LongStream.rangeClosed(1, 100).mapToObj(Reply::number).toList(),
+                all.stream().map(group::replyTo).toList());
+    }
+
+    /// The time is simulated.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void callerTakesOverFromSilentProposerAndCommandRunsOnce(boolean hasRun) {
+        PlayedCaller caller = new PlayedCaller(group);
+        group.hold(one -> hasRun
+                ? one.from().equals(A) && one.to().equals(PlayedCaller.SELF)
+                : one.from().equals(A) || one.to().equals(A));
+
+        assertEquals(Reply.number(1), caller.ask(150, "INCR", "k"));
+        assertEquals(Reply.number(2), caller.ask(PlayedGroup.TICK_MILLIS, "INCR", "k"));
+        group.heal();
+        assertEquals(Reply.number(3), caller.ask(1_000, "INCR", "k"));
+        assertEquals(1, Collections.frequency(group.events, Event.TAKEOVER));
+    }
+
+    @Test
+    void expiredKeyIsPurgedWithoutAnyCommand() {
+        group.ask(A, "SET", "k", "1", "PX", "100");
+        group.pass(UPKEEP_MILLIS);
+
+        group.replicas.voters().forEach(id -> assertEquals(Map.of(), group.node(id).rows));
+    }
+
+    @Test
+    void purgeWaitsForReplicaThatIsDown() {
+        group.ask(A, "SET", "k", "1");
+        group.node(C).stop();
+        group.ask(A, "DEL", "k");
+        group.pass(UPKEEP_MILLIS);
+        assertEquals(1, group.node(A).rows.size());
+
+        group.restart(C);
+        group.pass(2 * UPKEEP_MILLIS);
+        group.replicas.voters().forEach(id -> assertEquals(Map.of(), group.node(id).rows));
+    }
+
+    @Test
+    void idleReplicasSendNothing() {
+        group.ask(A, "SET", "k", "1");
+        group.pass(UPKEEP_MILLIS);
+        group.sent.clear();
+        group.pass(UPKEEP_MILLIS);
+
+        assertEquals(List.of(), group.sent);
+    }
+
+    @Test
+    void blankReplicaIsFilledWithoutDecidingKeysAgain() {
+        IntStream.range(0, 500).forEach(key -> group.submit(A, "SET", "k" + key, "v"));
+        group.node(C).loseDisk();
+        group.restart(C);
+        group.events.clear();
+        group.settle();
+
+        assertTrue(group.node(C).replica().isVoter());
+        assertEquals(group.node(A).rows, group.node(C).rows);
+        assertEquals(Collections.nCopies(500, Event.REPAIR), group.events);
+    }
+
+    @Test
+    void keyCannotOutgrowItsLimit() {
+        String part = "v".repeat((int) Register.BYTES_MAX / 3);
+        group.ask(A, "RPUSH", "k", part, part);
+
+        Reply refused = group.ask(A, "RPUSH", "k", part, part);
+
+        assertEquals("TOOLARGE", assertInstanceOf(Reply.Failure.class, refused).code());
+        assertEquals(Reply.number(2), group.ask(B, "LLEN", "k"));
+    }
+}

@@ -1,0 +1,93 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.CallerSettings;
+import io.murmur.consensus.group.CallerStep;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.Served;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.resp.CommandTables;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// A real caller on a node without a replica of a [PlayedGroup].
+final class PlayedCaller implements CallerStep {
+
+    static final NodeId SELF = new NodeId(9);
+
+    private final Map<Long, Reply> replies = new TreeMap<>();
+
+    private final PlayedGroup group;
+    private final Map<NodeId, Long> heardNanos = new TreeMap<>();
+    private final PaxosCaller caller;
+    private long requests;
+
+    PlayedCaller(PlayedGroup group) {
+        this.group = group;
+        this.caller = new PaxosCaller(
+                new Caller(SELF, 1),
+                group.replicas.voters(),
+                new CallerSettings(10, 1_000, group.safeguards),
+                new PaxosNode(CommandTables.ALL, PlayedGroup.SETTINGS),
+                new Suspects(node -> heardNanos.getOrDefault(node, 0L)),
+                group.events::add);
+        group.outside = one -> {
+            if (one.to().equals(SELF)) {
+                heardNanos.put(one.from(), now().nanos());
+                caller.receive(one.from(), (GroupMessage.ToCaller) one.message(), this);
+            }
+        };
+    }
+
+    /// Sends a command, and returns its reply or the error that its timeout causes.
+    Reply ask(int timeoutMillis, String... words) {
+        long id = ++requests;
+        caller.submit(new GroupRequest(id, id, 0, new GroupOperation.Command(Request.of(words))), timeoutMillis, this);
+        group.settle();
+        while (!replies.containsKey(id)) {
+            caller.tick(this);
+            group.pass(PlayedGroup.TICK_MILLIS);
+        }
+        return replies.get(id);
+    }
+
+    @Override
+    public Now now() {
+        return group.now();
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return group.isReachable(node);
+    }
+
+    @Override
+    public void send(NodeId to, Message message) {
+        group.send(SELF, to, message);
+    }
+
+    @Override
+    public void answer(long id, Reply reply, Served served) {
+        replies.put(id, reply);
+    }
+
+    @Override
+    public void giveUp(long id, boolean mayHaveRun) {
+        replies.put(id, new Reply.Failure(mayHaveRun ? "UNKNOWN" : "TRYAGAIN", "timeout"));
+    }
+
+    @Override
+    public boolean isAwaited(long id) {
+        return true;
+    }
+
+    @Override
+    public void deliver(Notice notice) {}
+}

@@ -1,0 +1,253 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.Key;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Real replicas on the nodes [#A], [#B] and [#C], with [#D] as a spare. A test decides which messages arrive, and when
+/// time passes.
+final class PlayedGroup {
+
+    static final NodeId A = new NodeId(1);
+    static final NodeId B = new NodeId(2);
+    static final NodeId C = new NodeId(3);
+    static final NodeId D = new NodeId(4);
+    static final PaxosSettings SETTINGS = new PaxosSettings(100, 500, 50);
+    /// Enough for a repair or a purge.
+    static final int UPKEEP_MILLIS = 4_000;
+
+    static final int TICK_MILLIS = 10;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long FIRST_MILLIS = 1_800_000_000_000L;
+    private static final long FIRST_CLIENT = 100;
+
+    record Sent(NodeId from, NodeId to, Message message) {}
+
+    final Safeguards safeguards;
+    final SplittableRandom random = new SplittableRandom(1);
+    final List<PaxosMeter.Event> events = new ArrayList<>();
+    /// Every message so far.
+    final List<Sent> sent = new ArrayList<>();
+
+    final Set<Key> reserved = new TreeSet<>();
+    final Surroundings surroundings = new Surroundings() {
+        @Override
+        public boolean holds(Key key) {
+            return !reserved.contains(key);
+        }
+
+        @Override
+        public boolean isReserved(Key key) {
+            return reserved.contains(key);
+        }
+    };
+    /// Gets the messages for nodes without a replica.
+    Consumer<Sent> outside = _ -> {};
+
+    Replicas replicas = Replicas.first(List.of(A, B, C));
+
+    private final Map<NodeId, PlayedNode> nodes = new TreeMap<>();
+    private final ArrayDeque<Sent> network = new ArrayDeque<>();
+    private final List<Sent> held = new ArrayList<>();
+    private final Map<Caller, Reply> replies = new LinkedHashMap<>();
+    private Predicate<Sent> holds = _ -> false;
+    private long millis;
+    private long clients = FIRST_CLIENT;
+
+    PlayedGroup(Safeguards safeguards) {
+        this.safeguards = safeguards;
+        List.of(A, B, C, D).forEach(id -> nodes.put(id, new PlayedNode(this, id, replicas.has(id))));
+        replicas.voters().forEach(this::restart);
+    }
+
+    PlayedNode node(NodeId id) {
+        return Objects.requireNonNull(nodes.get(id));
+    }
+
+    void restart(NodeId id) {
+        node(id).start(replicas);
+    }
+
+    Now now() {
+        return new Now(millis * NANOS_PER_MILLI, FIRST_MILLIS + millis);
+    }
+
+    boolean isReachable(NodeId id) {
+        return node(id).isRunning();
+    }
+
+    // The network.
+
+    void send(NodeId from, NodeId to, Message message) {
+        Sent one = new Sent(from, to, message instanceof PaxosMessage ? throughBytes(message) : message);
+        sent.add(one);
+        network.add(one);
+    }
+
+    private static Message throughBytes(Message message) {
+        BytesWriter out = new BytesWriter(64);
+        PaxosFormat.write(message, out);
+        return PaxosFormat.read(new BytesReader(out.toByteArray()));
+    }
+
+    /// From now on these messages are held back. Those that were held and do not match arrive now.
+    void hold(Predicate<Sent> which) {
+        holds = which;
+        network.addAll(held);
+        held.clear();
+        settle();
+    }
+
+    /// Of the messages between replicas, only those between these nodes arrive.
+    void connect(NodeId... ids) {
+        List<NodeId> side = List.of(ids);
+        hold(one -> one.message() instanceof PaxosMessage && !(side.contains(one.from()) && side.contains(one.to())));
+    }
+
+    void loseHeld() {
+        held.clear();
+    }
+
+    void heal() {
+        hold(_ -> false);
+    }
+
+    /// Delivers messages until there are no more. No time passes.
+    void settle() {
+        do {
+            for (int left = network.size(); left > 0; left--) {
+                deliver(network.remove());
+            }
+            running().forEach(PlayedNode::endBatch);
+        } while (!network.isEmpty());
+    }
+
+    private void deliver(Sent one) {
+        PlayedNode receiver = nodes.get(one.to());
+        if (!one.from().equals(one.to()) && holds.test(one)) {
+            held.add(one);
+        } else if (receiver == null) {
+            if (one.message() instanceof GroupMessage.Decided decided) {
+                replies.put(decided.name().caller(), decided.reply());
+            }
+            outside.accept(one);
+        } else if (receiver.isRunning()) {
+            receiver.replica().receive(one.from(), one.message());
+        }
+    }
+
+    private List<PlayedNode> running() {
+        return nodes.values().stream().filter(PlayedNode::isRunning).toList();
+    }
+
+    void pass(int duration) {
+        for (long end = millis + duration; millis < end; ) {
+            millis += TICK_MILLIS;
+            running().forEach(node -> node.replica().tick());
+            if (millis % 1_000 == 0) {
+                running().forEach(node -> node.replica().look());
+            }
+            settle();
+        }
+    }
+
+    // Clients.
+
+    /// The first attempt of a command, from a client's node that has sent nothing else.
+    GroupMessage.Submit command(String... words) {
+        var name = new GroupMessage.Name(new Caller(new NodeId(++clients), 1), 1, 1);
+        GroupOperation operation = GroupOperation.of(false, List.of(), List.of(Request.of(words)));
+        return new GroupMessage.Submit(name, 1, 0, false, Client.in(0), null, operation);
+    }
+
+    GroupMessage.Submit submit(NodeId proposer, GroupMessage.Submit command) {
+        replies.remove(command.name().caller());
+        send(command.name().caller().node(), proposer, command);
+        settle();
+        return command;
+    }
+
+    GroupMessage.Submit submit(NodeId proposer, String... words) {
+        return submit(proposer, command(words));
+    }
+
+    /// Null if the command is not answered yet.
+    @Nullable
+    Reply replyTo(GroupMessage.Submit command) {
+        return replies.get(command.name().caller());
+    }
+
+    /// Runs a command, and waits up to a second for its reply.
+    @Nullable
+    Reply ask(NodeId proposer, String... words) {
+        GroupMessage.Submit command = submit(proposer, words);
+        for (int waited = 0; waited < 1_000 && replyTo(command) == null; waited += TICK_MILLIS) {
+            pass(TICK_MILLIS);
+        }
+        return replyTo(command);
+    }
+
+    // Moves.
+
+    /// Has a replica copied to a node.
+    void copyTo(NodeId joining) {
+        follow(new Replicas(replicas.epoch() + 1, replicas.voters(), joining, null, false), replicas.voters());
+        restart(joining);
+        awaitCaughtUp(joining);
+    }
+
+    /// Goes through the joint stage, and returns the replicas that follow it. Other nodes miss that stage.
+    Replicas replace(NodeId leaving, List<NodeId> informed) {
+        NodeId joining = Objects.requireNonNull(replicas.joining());
+        follow(new Replicas(replicas.epoch() + 1, replicas.voters(), joining, leaving, true), informed);
+        awaitCaughtUp(joining);
+        List<NodeId> voters =
+                replicas.all().stream().filter(node -> !node.equals(leaving)).toList();
+        return new Replicas(replicas.epoch() + 1, voters, null, null, false);
+    }
+
+    /// Ends a move that [#copyTo] has begun. The leaving node keeps its disk.
+    void finishMove(NodeId leaving) {
+        Replicas next = replace(leaving, replicas.all());
+        node(leaving).stop();
+        follow(next, next.voters());
+    }
+
+    void follow(Replicas next, List<NodeId> informed) {
+        replicas = next;
+        informed.forEach(id -> node(id).replica().follow(next));
+    }
+
+    private void awaitCaughtUp(NodeId id) {
+        for (int waited = 0; !node(id).replica().hasCaughtUp(); waited += TICK_MILLIS) {
+            Invariant.check(waited < UPKEEP_MILLIS, "the move is stuck");
+            pass(TICK_MILLIS);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.GroupSettings;
+import io.murmur.consensus.group.MemoryRows;
+import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.WantedRows;
+import io.murmur.engine.Engine;
+import io.murmur.engine.lock.LockCommands;
+import io.murmur.load.history.Event;
+import io.murmur.machine.Key;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.CommandTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// A node of a [PlayedGroup]: a replica with its rows and its log.
+final class PlayedNode implements PaxosStep {
+
+    private static final Engine ENGINE = new Engine(
+            16 << 20, new LockCommands(CommandTables.ALL, Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME)));
+
+    final NodeId id;
+    /// While this is set, nothing that the replica writes reaches its disk.
+    boolean isSyncStuck;
+
+    NavigableMap<Key, Row> rows = new TreeMap<>();
+
+    private final PlayedGroup group;
+    private final List<byte[]> log = new ArrayList<>();
+    private int synced;
+    private boolean isFounder;
+    private Ledger ledger = new Ledger(false);
+    private @Nullable PaxosReplica replica;
+
+    PlayedNode(PlayedGroup group, NodeId id, boolean isFounder) {
+        this.group = group;
+        this.id = id;
+        this.isFounder = isFounder;
+    }
+
+    boolean isRunning() {
+        return replica != null;
+    }
+
+    PaxosReplica replica() {
+        return Objects.requireNonNull(replica);
+    }
+
+    /// Starts a new process from what was synced.
+    void start(Replicas replicas) {
+        log.subList(synced, log.size()).clear();
+        isSyncStuck = false;
+        rows = new TreeMap<>();
+        ledger = new Ledger(isFounder);
+        log.forEach(entry -> ledger.replay(new BytesReader(entry)));
+        var supplies = new PaxosSupplies(
+                id,
+                new PaxosNode(CommandTables.ALL, PlayedGroup.SETTINGS),
+                new MemoryRows(rows),
+                ledger,
+                ENGINE,
+                new GroupSettings(16 << 20, group.surroundings, group.safeguards),
+                group.random.split());
+        replica = new PaxosReplica(supplies, replicas, this);
+    }
+
+    void stop() {
+        replica = null;
+    }
+
+    void loseDisk() {
+        synced = 0;
+        isFounder = false;
+    }
+
+    /// Marks the disk as a restored backup.
+    void suspend() {
+        write(ledger.suspend());
+        synced = log.size();
+    }
+
+    void endBatch() {
+        replica().endBatch();
+        if (!isSyncStuck) {
+            synced = log.size();
+            replica().synced(ledger.entries());
+        }
+    }
+
+    @Override
+    public Now now() {
+        return group.now();
+    }
+
+    @Override
+    public long runningNanos() {
+        return now().nanos();
+    }
+
+    @Override
+    public long arrivedNanos() {
+        return now().nanos();
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return group.isReachable(node);
+    }
+
+    @Override
+    public void send(NodeId to, Message message) {
+        group.send(id, to, message);
+    }
+
+    @Override
+    public void announce(Message message) {}
+
+    @Override
+    public void write(Consumer<BytesWriter> record) {
+        BytesWriter out = new BytesWriter(64);
+        record.accept(out);
+        log.add(out.toByteArray());
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return true;
+    }
+
+    @Override
+    public void load(WantedRows wanted) {
+        throw new AssertionError("all rows are in memory");
+    }
+
+    @Override
+    public boolean isLoading(WantedRows wanted) {
+        return false;
+    }
+
+    @Override
+    public boolean mayCopy() {
+        return true;
+    }
+
+    @Override
+    public void copied(long bytes) {}
+
+    @Override
+    public void count(Event event) {
+        group.events.add(event);
+    }
+}
