@@ -57,7 +57,8 @@ final class ModelAcceptors {
         return steps.computeIfAbsent(new Input(state, message), _ -> {
             List<Message> history = histories.get(state);
             return new Step(
-                    stateAfter(Stream.concat(history.stream(), Stream.of(message)).toList()),
+                    stateAfter(
+                            Stream.concat(history.stream(), Stream.of(message)).toList()),
                     new Real(history).on(message));
         });
     }
@@ -68,7 +69,10 @@ final class ModelAcceptors {
                 real.acceptor.held(KEY),
                 real.acceptor.floor(),
                 real.ledger.pledges(),
-                Stream.of(history, Stream.concat(history.stream(), Stream.of(Fault.AGE)).toList())
+                Stream.of(
+                                history,
+                                Stream.concat(history.stream(), Stream.of(Fault.AGE))
+                                        .toList())
                         .flatMap(past -> ballots.stream().map(ballot -> refuses(past, ballot)))
                         .toList());
         return states.computeIfAbsent(appearance, _ -> {

@@ -52,8 +52,10 @@ final class PaxosFormatTest {
             new PaxosMessage.Accepted(1),
             new PaxosMessage.Refused(1, BALLOT),
             new PaxosMessage.AskPage(1, 2, new PaxosMessage.Terms(3, 4, FORGOTTEN), new WantedRows(KEY, 5), true),
-            new PaxosMessage.Page(1, true, 3, FORGOTTEN, List.of(new PaxosMessage.Listed(KEY, PROPOSAL.withoutState()))),
-            new PaxosMessage.Summary(2, true, false, LongStream.range(0, Ledger.RANGES).boxed().toList()));
+            new PaxosMessage.Page(
+                    1, true, 3, FORGOTTEN, List.of(new PaxosMessage.Listed(KEY, PROPOSAL.withoutState()))),
+            new PaxosMessage.Summary(
+                    2, true, false, LongStream.range(0, Ledger.RANGES).boxed().toList()));
 
     private static Proposal proposal() {
         Register register = new Register(KEY, Proposal.NONE);

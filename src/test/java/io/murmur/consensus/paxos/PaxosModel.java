@@ -75,7 +75,8 @@ final class PaxosModel {
                 orders.stream()
                         .flatMap(order -> Stream.of(order.node(), order.node() + NODES.size())
                                 .map(proposer -> new Ballot(0, order.round(), proposer, 0)))
-                        .flatMap(first -> Stream.iterate(first, Ballot::nextStep).limit(orders.size()))
+                        .flatMap(
+                                first -> Stream.iterate(first, Ballot::nextStep).limit(orders.size()))
                         .toList());
     }
 
@@ -138,7 +139,8 @@ final class PaxosModel {
             return accept(state, command, behind, held.ballot().nextStep(), held);
         }
         Ballot ballot = new Ballot(0, order.round(), proposer, 0);
-        return ask(state, command, behind, new PaxosMessage.Prepare(command, 1, KEY, ballot, held.ballot()), held, held);
+        return ask(
+                state, command, behind, new PaxosMessage.Prepare(command, 1, KEY, ballot, held.ballot()), held, held);
     }
 
     private State accept(State state, int command, int behind, Ballot ballot, Proposal base) {
@@ -254,6 +256,7 @@ final class PaxosModel {
     /// Whether an acceptor has purged the register.
     boolean hasPurged(State state) {
         return state.confirmed() == ALL_NODES
-                && state.acceptors().stream().anyMatch(one -> !acceptors.held(one).exists());
+                && state.acceptors().stream()
+                        .anyMatch(one -> !acceptors.held(one).exists());
     }
 }

@@ -56,9 +56,11 @@ final class PaxosModelTest {
                 .filter(round -> (round == 0) == (next.round() == 0))
                 .filter(round -> round == 0
                         || done.stream()
-                                .noneMatch(one -> one.round() == round || (one.node() == next.node() && one.round() > round)))
+                                .noneMatch(one ->
+                                        one.round() == round || (one.node() == next.node() && one.round() > round)))
                 .map(round -> new Order(next.node(), round, next.written()))
-                .flatMap(order -> withAllRounds(Stream.concat(done.stream(), Stream.of(order)).toList(), all));
+                .flatMap(order -> withAllRounds(
+                        Stream.concat(done.stream(), Stream.of(order)).toList(), all));
     }
 
     private static boolean finds(Scene scene, Safeguards safeguards, BiPredicate<PaxosModel, PaxosModel.State> wanted) {

@@ -247,8 +247,9 @@ final class PaxosSafeguardsTest {
 
     private static void acceptArrivesAfterPurge(PlayedGroup group) {
         group.ask(A, "SET", "k", "1");
-        List<Sent> accepts =
-                group.sent.stream().filter(one -> one.message() instanceof Accept).toList();
+        List<Sent> accepts = group.sent.stream()
+                .filter(one -> one.message() instanceof Accept)
+                .toList();
         deleteAndPurge(group);
         accepts.forEach(one -> group.send(one.from(), one.to(), one.message()));
 
@@ -368,6 +369,8 @@ final class PaxosSafeguardsTest {
         group.reserved.add(Key.of("k"));
         group.heal();
 
-        assertEquals("UNKNOWN", assertInstanceOf(Reply.Failure.class, group.replyTo(write)).code());
+        assertEquals(
+                "UNKNOWN",
+                assertInstanceOf(Reply.Failure.class, group.replyTo(write)).code());
     }
 }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// A node of a [PlayedGroup]: a replica with its rows and its log.
 final class PlayedNode implements PaxosStep {
 
-    private static final Engine ENGINE = new Engine(
-            16 << 20, new LockCommands(CommandTables.ALL, Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME)));
+    private static final Engine ENGINE =
+            new Engine(16 << 20, new LockCommands(CommandTables.ALL, Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME)));
 
     final NodeId id;
     /// While this is set, nothing that the replica writes reaches its disk.

@@ -146,7 +146,8 @@ final class PaxosWorkload {
             if (outcome instanceof Outcome.Answered(var nanos, Reply.Listing(var page))) {
                 calls.judged(LISTINGS, 1);
                 for (String key : LISTED) {
-                    Reply exists = Reply.number(page.contains(Reply.bulk(Key.of(key).bytes())) ? 1 : 0);
+                    Reply exists =
+                            Reply.number(page.contains(Reply.bulk(Key.of(key).bytes())) ? 1 : 0);
                     record(Request.of("EXISTS", key), sent, new Outcome.Answered(nanos, exists));
                 }
             }
@@ -239,8 +240,7 @@ final class PaxosWorkload {
 
     /// Whether the replicas are equal, and have purged all keys that were deleted or have expired.
     static boolean isSettled(List<NavigableMap<Key, Row>> replicas) {
-        return leftOver(replicas.getFirst()).isEmpty()
-                && replicas.stream().allMatch(replicas.getFirst()::equals);
+        return leftOver(replicas.getFirst()).isEmpty() && replicas.stream().allMatch(replicas.getFirst()::equals);
     }
 
     /// A register has a due time only if something in it expires, or if it waits for its purge.
@@ -253,8 +253,8 @@ final class PaxosWorkload {
     /// @param replicas the rows of each replica at the end
     void judge(List<NavigableMap<Key, Row>> replicas) {
         if (!unanswered.isEmpty() || !unread.isEmpty()) {
-            violations.add("after the faults, the requests " + unanswered.keySet() + " have not ended, and "
-                    + unread + " could not be read");
+            violations.add("after the faults, the requests " + unanswered.keySet() + " have not ended, and " + unread
+                    + " could not be read");
         }
         List.copyOf(unanswered.values()).forEach(Runnable::run);
         if (!leftOver(replicas.getFirst()).isEmpty()) {

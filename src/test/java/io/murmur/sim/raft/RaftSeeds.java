@@ -98,8 +98,7 @@ public record RaftSeeds(
             30,
             seed -> ShardSimulation.runWithPaxos(seed, Safeguards.ALL),
             50,
-            Map.ofEntries(
-                    Map.entry(RaftWorkload.LINEARIZABLE, 1L)));
+            Map.ofEntries(Map.entry(RaftWorkload.LINEARIZABLE, 1L)));
 
     /// Runs the seeds of the build, or those that `murmur.seed`, `murmur.seeds` and `murmur.from` name.
     public void check() {

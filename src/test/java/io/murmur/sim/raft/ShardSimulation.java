@@ -177,7 +177,9 @@ final class ShardSimulation {
             }
             endFaults();
             world.runUntil(world.nanos() + QUIET_NANOS);
-            groups.stream().filter(group -> !isPaxos(group)).forEach(group -> workloadOf(group).finish());
+            groups.stream()
+                    .filter(group -> !isPaxos(group))
+                    .forEach(group -> workloadOf(group).finish());
             registers.values().forEach(PaxosWorkload::finish);
             if (transactions != null) {
                 transactions.finish();
