@@ -131,7 +131,7 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "the Raft replicas of {{ or $labels.pod $labels.instance }} take no part: its disk is full or corrupt"
+            summary: "the Raft and Paxos replicas of {{ or $labels.pod $labels.instance }} take no part: its disk is full or corrupt"
             runbook: src/docs/runbooks.md#replicas-are-paused
         - alert: MurmurRaftLogLarge
           expr: murmur_raft_log_bytes > 2 * 1024 * 1024 * 1024
@@ -139,7 +139,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "the Raft log of {{ or $labels.pod $labels.instance }} takes {{ $value | humanize1024 }}B"
+            summary: "the log of the Raft and Paxos replicas of {{ or $labels.pod $labels.instance }} takes {{ $value | humanize1024 }}B"
             runbook: src/docs/runbooks.md#the-raft-log-is-large
         - alert: MurmurRaftSyncSlow
           expr: histogram_quantile(0.99, rate(murmur_raft_log_sync_seconds_bucket[5m])) > 0.2
@@ -147,7 +147,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "the disk of {{ or $labels.pod $labels.instance }} takes {{ $value | humanizeDuration }} to sync the Raft log"
+            summary: "the disk of {{ or $labels.pod $labels.instance }} takes {{ $value | humanizeDuration }} to sync the log of its Raft and Paxos replicas"
             runbook: src/docs/runbooks.md#slow-log-syncs
         - alert: MurmurTransactionsBlocked
           expr: max by (namespace) (murmur_transactions_blocked) > 0
@@ -157,3 +157,13 @@ spec:
           annotations:
             summary: "{{ $value }} two-phase transactions wait for their coordinator, and their keys are locked"
             runbook: src/docs/runbooks.md#a-transaction-is-blocked
+    - name: murmur-paxos
+      rules:
+        - alert: MurmurPaxosCatchUpStalled
+          expr: murmur_paxos_replicas_catching_up > 0 and rate(murmur_paxos_repairs_total[5m]) == 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} must fill {{ $value }} Paxos replicas and receives no keys"
+            runbook: src/docs/runbooks.md#a-paxos-replica-is-not-filled

@@ -1,4 +1,4 @@
-# Unit tests of the Raft alerts for `promtool test rules`. AlertsTest runs them. One value stands for one minute.
+# Unit tests of the Raft and Paxos alerts for `promtool test rules`. AlertsTest runs them. One value stands for one minute.
 rule_files: [murmur-alerts.yml]
 tests:
   - name: an election that keeps failing
@@ -128,3 +128,18 @@ tests:
         eval_time: 8m
         exp_samples:
           - { labels: '{alertname="MurmurTransactionsBlocked"}', value: 1 }
+  - name: a Paxos replica that receives keys for 20 minutes, then stalls
+    interval: 1m
+    input_series:
+      - series: 'murmur_paxos_replicas_catching_up{instance="n1"}'
+        values: '4x40'
+      - series: 'murmur_paxos_repairs_total{instance="n1"}'
+        values: '0+1000x20 20000x20'
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 20m
+        exp_samples: []
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 38m
+        exp_samples:
+          - { labels: '{alertname="MurmurPaxosCatchUpStalled"}', value: 1 }

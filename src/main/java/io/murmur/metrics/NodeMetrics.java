@@ -16,6 +16,7 @@ import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.shard.CommitCounts;
+import io.murmur.shard.paxos.PaxosStatistics;
 import io.murmur.shard.raft.RaftStatistics;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rows.RowScrub;
@@ -158,6 +159,11 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the metrics of `raft` namespaces.
     public void bindRaft(RaftStatistics statistics) {
         raft = new RaftMetrics(registry, bindings, statistics);
+    }
+
+    /// Registers the metrics of `paxos` namespaces.
+    public void bindPaxos(PaxosStatistics statistics) {
+        PaxosMetrics.bind(bindings, statistics);
     }
 
     /// Registers the metrics of transactions across Raft groups.

@@ -77,8 +77,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The groups of `raft` namespaces at this node: their thread, their files and their way to the other nodes.
-/// Thread-safe.
+/// The groups of `raft` and `paxos` namespaces at this node: their thread, their files and their way to the other
+/// nodes. Thread-safe.
 final class RaftGroups implements AutoCloseable {
 
     private static final byte FORMAT = 1;
@@ -490,7 +490,7 @@ final class RaftGroups implements AutoCloseable {
                         })
                         .get(CLOSE_SECONDS, TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException failed) {
-                throw new IOException("the partitions of raft namespaces were not closed: " + failed, failed);
+                throw new IOException("the partitions of raft and paxos namespaces were not closed: " + failed, failed);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }

@@ -28,6 +28,7 @@ import io.murmur.shard.ShardStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.rows.RowScrub;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -100,11 +101,17 @@ final class RaftModel implements ReplicationModel {
     @Override
     public @Nullable String catchingUp() {
         List<CatchUp.Behind> all = groups.ofShard(shard -> shard.afterStart().behind(), List.of());
-        long behind = all.stream().filter(this::hasMajority).count();
-        return behind == 0 ? null : "catches up in " + behind + (behind == 1 ? " Raft group" : " Raft groups");
+        Map<String, Integer> counts = new TreeMap<>();
+        all.stream()
+                .filter(this::hasMajority)
+                .map(one -> groups.plan().namespaceOf(one.group()).isPaxos() ? " Paxos group" : " Raft group")
+                .forEach(kind -> counts.merge(kind, 1, Integer::sum));
+        List<String> parts = new ArrayList<>();
+        counts.forEach((kind, count) -> parts.add(count + kind + (count == 1 ? "" : "s")));
+        return parts.isEmpty() ? null : "catches up in " + String.join(" and ", parts);
     }
 
-    /// Whether enough replicas are available to elect a leader that this one can fetch from.
+    /// Whether enough replicas are available for this one to catch up.
     private boolean hasMajority(CatchUp.Behind replica) {
         Replicas replicas = groups.plan().replicas().get(replica.group());
         ClusterState known = cluster.get();
@@ -175,8 +182,7 @@ final class RaftModel implements ReplicationModel {
                 partitions.stream().flatMap(home -> plan.at(home).stream()).toList();
         return groups.compare(numbers, reads, ticket).thenApply(found -> {
             List<NodeView.LedPartition> led = found.stream()
-                    .map(one -> new NodeView.LedPartition(
-                            plan.namespaceOf(one.group()).name(), plan.homeOf(one.group()), one))
+                    .map(one -> new NodeView.LedPartition(plan.namespaceOf(one.group()), plan.homeOf(one.group()), one))
                     .toList();
             return new NodeView.Audited(AuditReport.EMPTY, led, (System.nanoTime() - begunNanos) / 1e9, 0);
         });
@@ -234,6 +240,7 @@ final class RaftModel implements ReplicationModel {
     @Override
     public void bindMetrics(NodeMetrics metrics) {
         metrics.bindRaft(groups.figures());
+        metrics.bindPaxos(groups.paxosFigures());
         CommitCounts none = new CommitCounts();
         metrics.bindTransactions(() -> groups.ofShard(Shard::commitCounts, none));
         metrics.bindRowScrub(groups::scrub);

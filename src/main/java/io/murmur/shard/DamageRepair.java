@@ -126,7 +126,7 @@ final class DamageRepair {
         againNanos = thread.now().nanosAfterMillis(millis);
         if (!obstacle.equals(told)) {
             told = obstacle;
-            LOG.error("The corrupt rows of raft namespaces are not fetched anew: {}", obstacle);
+            LOG.error("The corrupt rows of {} namespaces are not fetched anew: {}", files.protocolWords(), obstacle);
         }
     }
 

@@ -93,9 +93,10 @@ final class DiskWatch {
             case NONE -> {}
             case BEGAN, LASTS ->
                 LOG.warn(
-                        "The replicas of raft namespaces pause until the disk has room: {}",
+                        "The replicas of {} namespaces pause until the disk has room: {}",
+                        files.protocolWords(),
                         ofLog == null ? "less than a quarter of murmur.storage.reserve is left" : ofLog.getMessage());
-            case ENDED -> LOG.info("The replicas of raft namespaces have room again");
+            case ENDED -> LOG.info("The replicas of {} namespaces have room again", files.protocolWords());
         }
         return isFull
                 ? DiskStates.State.FULL
@@ -105,7 +106,7 @@ final class DiskWatch {
     /// Notes damage, and returns what repairs it.
     DamageRepair found(String damage) {
         if (repair == null) {
-            LOG.error("Rows of raft namespaces are corrupt: {}", damage);
+            LOG.error("Rows of {} namespaces are corrupt: {}", files.protocolWords(), damage);
             repair = repairs.get();
             if (scrub != null) {
                 scrub.noteFlaw();

@@ -25,6 +25,9 @@ public interface GroupProtocol {
     /// Marks the log records and messages of this protocol. It is stored, so it must never change. On any thread.
     int kind();
 
+    /// Its name in the setting `protocol`, for log lines.
+    String word();
+
     /// Whether this protocol runs a group. On any thread.
     boolean runs(GroupId group);
 

@@ -9,6 +9,7 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
 import java.util.List;
+import java.util.Set;
 
 /// The protocols of a shard. Thread-safe.
 record Protocols(List<GroupProtocol> all) {
@@ -25,6 +26,15 @@ record Protocols(List<GroupProtocol> all) {
             }
         }
         throw new InvariantViolation("no protocol runs group " + group);
+    }
+
+    /// Names the protocols of some groups, such as "raft and paxos". Without groups it names the first protocol.
+    String wordsOf(Set<GroupId> groups) {
+        List<String> words = all.stream()
+                .filter(protocol -> groups.stream().anyMatch(protocol::runs))
+                .map(GroupProtocol::word)
+                .toList();
+        return words.isEmpty() ? all.getFirst().word() : String.join(" and ", words);
     }
 
     /// The protocol of a message.

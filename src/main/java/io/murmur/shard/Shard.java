@@ -337,8 +337,8 @@ public final class Shard implements AutoCloseable {
             } else if (disk.found(damage).isPossible()) {
                 stopReplicas();
             } else {
-                thread.fail("rows of raft namespaces are corrupt, and have too few other replicas. Restore a backup: "
-                        + damage);
+                thread.fail("rows of " + files.protocolWords()
+                        + " namespaces are corrupt, and have too few other replicas. Restore a backup: " + damage);
             }
         }
 

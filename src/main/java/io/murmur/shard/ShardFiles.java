@@ -333,4 +333,9 @@ final class ShardFiles {
             throw new IOException("corrupt files were not replaced", failed);
         }
     }
+
+    /// The protocols whose namespaces are in these files, for log lines.
+    String protocolWords() {
+        return protocols.wordsOf(peers.groups());
+    }
 }

@@ -150,12 +150,13 @@ final class OverlayTest {
     }
 
     @Test
-    void hasRunbookForEachRaftAlert() throws IOException {
+    void hasRunbookForEachAlertOfRaftAndPaxos() throws IOException {
         List<String> anchors = Files.readAllLines(Path.of(RUNBOOKS)).stream()
                 .filter(line -> line.startsWith("### "))
                 .map(line -> line.substring(4).toLowerCase(Locale.ROOT).replace(' ', '-'))
                 .toList();
-        String[] alerts = Files.readString(MONITORING.resolve("alerts.yaml")).split("- alert: MurmurRaft", -1);
+        String[] alerts =
+                Files.readString(MONITORING.resolve("alerts.yaml")).split("- alert: Murmur(?:Raft|Paxos)", -1);
         assertTrue(alerts.length > 1);
         for (String alert : List.of(alerts).subList(1, alerts.length)) {
             assertTrue(anchors.stream().anyMatch(anchor -> alert.contains(RUNBOOKS + "#" + anchor + "\n")), alert);

@@ -6,11 +6,14 @@ import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.paxos.PaxosMeter;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.shard.CommitCounts;
+import io.murmur.shard.paxos.PaxosStatistics;
 import io.murmur.shard.raft.ElectionReason;
 import io.murmur.shard.raft.RaftFigures;
 import io.murmur.shard.raft.RaftStatistics;
@@ -35,6 +38,7 @@ final class BoundMetrics {
         metrics.bindDisk(() -> 38, () -> 36, () -> 37);
         metrics.bindPulls(new PullStatistics(List.of(), () -> 0));
         metrics.bindRaft(led());
+        metrics.bindPaxos(decided());
         metrics.bindTransactions(CommitCounts::new);
         metrics.bindGossip(() -> 81);
         metrics.bindClockWatch(() -> 82, () -> 83);
@@ -56,6 +60,17 @@ final class BoundMetrics {
                                 new Span(Stage.REPLICA, other, 2_000_000),
                                 new Span(Stage.DOOR, other, 500_000)));
         return metrics;
+    }
+
+    /// The first kind of event has happened once, the second twice, and so on.
+    private static PaxosStatistics decided() {
+        PaxosStatistics paxos = new PaxosStatistics();
+        List<PaxosMeter.Event> events = List.of(PaxosMeter.Event.values());
+        for (int from = 0; from < events.size(); from++) {
+            events.subList(from, events.size()).forEach(paxos::count);
+        }
+        paxos.publish(new PaxosStatistics.View(Set.of(new GroupId(1), new GroupId(2)), Set.of(new GroupId(3))));
+        return paxos;
     }
 
     private static RaftStatistics led() {

@@ -165,8 +165,8 @@ final class NodeMetricsTest {
                 metrics.operations().end(kind, new Outcome.Failed(failure), 1_000);
             }
         }
-        int series =
-                seriesOf(name -> !name.matches("murmur_(raft_|transactions).*") && !name.matches(OF_KEYS_AND_CLOCKS));
+        int series = seriesOf(
+                name -> !name.matches("murmur_(raft_|paxos_|transactions).*") && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
     }
 
@@ -174,6 +174,21 @@ final class NodeMetricsTest {
     @Test
     void limitsTheNumberOfRaftSeries() {
         assertEquals(21 + 17 + 2, seriesOf(name -> name.startsWith("murmur_raft_")));
+    }
+
+    @Test
+    void showsPaxosInNineSeries() {
+        String rounds = "murmur_paxos_rounds_total";
+        assertEquals(1, page().sample(rounds, rounds + "{round=\"read\"}"));
+        assertEquals(2, page().sample(rounds, rounds + "{round=\"prepare\"}"));
+        assertEquals(3, page().sample(rounds, rounds + "{round=\"accept\"}"));
+        assertSample("murmur_paxos_conflicts_total", 4);
+        assertSample("murmur_paxos_takeovers_total", 5);
+        assertSample("murmur_paxos_repairs_total", 6);
+        assertSample("murmur_paxos_purges_total", 7);
+        assertSample("murmur_paxos_groups_without_majority", 2);
+        assertSample("murmur_paxos_replicas_catching_up", 1);
+        assertEquals(9, seriesOf(name -> name.startsWith("murmur_paxos_")));
     }
 
     @Test

@@ -34,6 +34,11 @@ final class CountingProtocol implements GroupProtocol {
     }
 
     @Override
+    public String word() {
+        return "counting";
+    }
+
+    @Override
     public boolean runs(GroupId other) {
         return other.equals(group);
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Shows the versions of a key: who wrote each of them and when, where it lives, and why a reader is shown"
-                    + " what it is shown. Of a key with a leader: what each replica holds.",
+                    + " what it is shown. Of a raft or paxos key: what each replica holds.",
             "Asks every replica of the key. Exit code 0 when all of them show their copies, else 1."
         })
 public final class ExplainCommand implements Callable<Integer> {

@@ -4,7 +4,7 @@ import io.murmur.cli.command.TextTable;
 import io.murmur.server.http.status.Explanation;
 import java.util.List;
 
-/// Formats what is known of a key that has a leader.
+/// Formats what is known of a key of a `raft` or `paxos` namespace.
 final class LedExplanationText {
 
     private static final Explanation.Row NOTHING = new Explanation.Row("", 0, null);
@@ -16,19 +16,17 @@ final class LedExplanationText {
         String database = explained.database() == 0 ? "" : " of database " + explained.database();
         text.append("key \"" + explained.key() + "\"" + database + ", slot " + explained.slot() + ", partition "
                 + explained.partition() + ", replicas " + String.join(", ", explained.owners()) + "\n");
+        boolean isPaxos = Explanation.BY_MAJORITY.equals(explained.namespace().conflict());
+        String leader = led.leader() == null ? "nobody leads" : led.leader() + " leads";
         text.append("namespace " + explained.namespace().name() + ": "
-                + (led.leader() == null ? "nobody leads" : led.leader() + " leads") + "\n");
+                + (isPaxos ? "paxos, " + Explanation.BY_MAJORITY : leader) + "\n");
         text.append("asked " + explained.node() + ", " + explained.at() + "\n\n");
-        String shown = explained.shown() == null
-                ? ("nothing".equals(explained.type()) ? "" : "a ") + explained.type()
-                : "\"" + explained.shown() + "\"";
-        int silent = explained.silent().size();
-        boolean isServed = 2 * silent < explained.owners().size();
-        text.append(
-                (isServed ? "A reader is shown " : "No reader is answered while so few replicas are. Else it is shown ")
-                        + shown + ": " + explained.why() + ".\n\n");
+        text.append(outcome(explained) + ": " + explained.why() + ".\n\n");
         TextTable replicas = new TextTable();
-        replicas.row(List.of("replica", "state", "bytes", "digest", "log entry", "expires", "applied up to"));
+        List<String> head = List.of(
+                "replica", "state", "bytes", "digest", isPaxos ? "version" : "log entry", "expires", "applied up to");
+        int columns = head.size() - (isPaxos ? 1 : 0);
+        replicas.row(head.subList(0, columns));
         for (Explanation.Replica replica : explained.replicas()) {
             Explanation.Row row = led.rows().stream()
                     .filter(one -> one.owner().equals(replica.owner()))
@@ -36,13 +34,14 @@ final class LedExplanationText {
                     .orElse(NOTHING);
             boolean exists = row.entry() != 0;
             replicas.row(List.of(
-                    replica.owner(),
-                    replica.state(),
-                    exists ? Integer.toString(replica.bytes()) : "-",
-                    exists ? replica.digest() : "-",
-                    exists ? Long.toString(row.entry()) : "-",
-                    row.expires() == null ? "-" : row.expires(),
-                    Long.toString(replica.eventsApplied())));
+                            replica.owner(),
+                            replica.state(),
+                            exists ? Integer.toString(replica.bytes()) : "-",
+                            exists ? replica.digest() : "-",
+                            exists ? Long.toString(row.entry()) : "-",
+                            row.expires() == null ? "-" : row.expires(),
+                            Long.toString(replica.eventsApplied()))
+                    .subList(0, columns));
         }
         text.append(replicas.text());
         explained.silent().forEach(replica -> text.append(replica).append(" did not answer\n"));
@@ -51,5 +50,17 @@ final class LedExplanationText {
             text.append("\nThe replicas differ, and no write explains it: bin/murmur verify says what to do.\n");
         }
         return text.toString();
+    }
+
+    private static String outcome(Explanation explained) {
+        boolean isServed = 2 * explained.silent().size() < explained.owners().size();
+        String unserved = "No reader is answered while so few replicas are";
+        if (Explanation.UNDECIDED.equals(explained.type())) {
+            return isServed ? "The next read decides what is shown" : unserved;
+        }
+        String shown = explained.shown() == null
+                ? ("nothing".equals(explained.type()) ? "" : "a ") + explained.type()
+                : "\"" + explained.shown() + "\"";
+        return (isServed ? "A reader is shown " : unserved + ". Else it is shown ") + shown;
     }
 }

@@ -69,11 +69,10 @@ public final class OutagesCommand implements Callable<Integer> {
     public Integer call() throws CommandFailed, InterruptedException {
         List<OutageDocument> histories = new ArrayList<>();
         List<String> silent = new ArrayList<>();
-        List<String> led;
+        NodeStatus status;
         try (NodeClient first = servers.open()) {
             histories.add(first.get("/cuts", StatusJson::readCuts));
-            NodeStatus status = first.status();
-            led = namespacesWithLeader(status);
+            status = first.status();
             for (NodeStatus.Member member : status.members()) {
                 if (!member.self()) {
                     ask(member, histories, silent);
@@ -81,21 +80,28 @@ public final class OutagesCommand implements Callable<Integer> {
             }
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        out.print(json ? Json.of(new Document(histories, silent)) : text(histories, silent, led));
+        out.print(json ? Json.of(new Document(histories, silent)) : text(histories, silent, status));
         out.flush();
         return silent.isEmpty() && histories.stream().allMatch(OutagesCommand::hasComeTogether)
                 ? ExitCode.OK
                 : ExitCode.FAILURE;
     }
 
-    private static List<String> namespacesWithLeader(NodeStatus status) {
+    private static List<String> namespacesWith(String protocol, NodeStatus status) {
         NodeStatus.Cluster cluster = status.cluster();
         return cluster == null
                 ? List.of()
                 : cluster.namespaces().stream()
-                        .filter(namespace -> List.of("raft", "paxos").contains(namespace.protocol()))
+                        .filter(namespace -> protocol.equals(namespace.protocol()))
                         .map(NodeStatus.Namespace::name)
                         .toList();
+    }
+
+    private static String notCounted(String kind, List<String> namespaces) {
+        return namespaces.isEmpty()
+                ? ""
+                : "Not counted: writes in " + kind + " (" + String.join(", ", namespaces)
+                        + "). There, only a side with most replicas of a key can write it.\n";
     }
 
     private void ask(NodeStatus.Member member, List<OutageDocument> histories, List<String> silent)
@@ -118,14 +124,14 @@ public final class OutagesCommand implements Callable<Integer> {
         return history.cuts().stream().filter(cut -> seen.add(cut.peer())).allMatch(cut -> cut.agreedSeconds() != null);
     }
 
-    private String text(List<OutageDocument> histories, List<String> silent, List<String> led) {
+    private String text(List<OutageDocument> histories, List<String> silent, NodeStatus status) {
         StringBuilder text = new StringBuilder();
         List<SharedOutage> episodes =
                 SharedOutage.of(histories.stream().map(this::shown).toList());
         text.append(SharedOutageText.text(episodes));
-        if (!episodes.isEmpty() && !led.isEmpty()) {
-            text.append("Not counted: writes in namespaces with a leader (" + String.join(", ", led)
-                    + "). There, only a side with most replicas of a key can write it.\n");
+        if (!episodes.isEmpty()) {
+            text.append(notCounted("namespaces with a leader", namespacesWith("raft", status)))
+                    .append(notCounted("paxos namespaces", namespacesWith("paxos", status)));
         }
         silent.forEach(who -> text.append(who).append('\n'));
         boolean all = silent.isEmpty() && histories.stream().allMatch(OutagesCommand::hasComeTogether);

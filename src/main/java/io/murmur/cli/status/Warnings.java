@@ -110,9 +110,13 @@ final class Warnings {
     private void fetching(NodeStatus status) {
         NodeStatus.Led led = status.led();
         if (led != null && led.fetching() > 0) {
+            NodeStatus.Cluster cluster = status.cluster();
+            boolean hasPaxos = cluster != null
+                    && cluster.namespaces().stream().anyMatch(namespace -> "paxos".equals(namespace.protocol()));
             found.add(status.node().name() + " fetches rows of " + led.fetching()
                     + (led.fetching() == 1 ? " partition" : " partitions")
-                    + " from their leaders; until it has them, fewer nodes may fail");
+                    + (hasPaxos ? " from other replicas" : " from their leaders")
+                    + "; until it has them, fewer nodes may fail");
         }
     }
 

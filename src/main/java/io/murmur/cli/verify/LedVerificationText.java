@@ -9,22 +9,35 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Formats what a verification says of namespaces with a leader.
-final class LedVerificationText {
+/// Formats what a verification says of `raft` namespaces, or of `paxos` namespaces.
+record LedVerificationText(LedVerification led, boolean isPaxos) {
 
     private static final int PARTITIONS_MAX = 20;
     private static final String COMPARED = "compared";
 
-    private LedVerificationText() {}
+    /// The sections that a verification has.
+    static List<LedVerificationText> of(Verification found) {
+        List<LedVerificationText> sections = new ArrayList<>();
+        if (found.led() != null) {
+            sections.add(new LedVerificationText(found.led(), false));
+        }
+        if (found.paxos() != null) {
+            sections.add(new LedVerificationText(found.paxos(), true));
+        }
+        return sections;
+    }
 
     /// @param read whether rows were compared
-    static String summary(LedVerification led, boolean read) {
+    String summary(boolean read) {
         List<String> counts = new ArrayList<>();
         led.byVerdict().forEach((verdict, count) -> counts.add(verdict + " " + count));
         int partitions =
                 led.byVerdict().values().stream().mapToInt(Integer::intValue).sum();
-        String compared = read ? led.rows() + " rows compared" : "only places in the log compared, no rows";
-        StringBuilder text = new StringBuilder("namespaces with a leader: " + partitions
+        String quick =
+                isPaxos ? "only asked whether replicas vote, no rows" : "only places in the log compared, no rows";
+        String compared = read ? led.rows() + " rows compared" : quick;
+        StringBuilder text = new StringBuilder((isPaxos ? "paxos namespaces: " : "namespaces with a leader: ")
+                + partitions
                 + (partitions == 1 ? " partition, " : " partitions, ") + compared + "; " + String.join(", ", counts)
                 + "\n");
         Map<String, Integer> obstacles = new TreeMap<>();
@@ -44,43 +57,47 @@ final class LedVerificationText {
         return text.toString();
     }
 
-    private static String words(String state) {
+    private String words(String state) {
         return switch (state) {
             case "silent" -> "did not answer";
             case "without leader" -> "knows no leader: too few replicas reach each other";
             case "behind" -> "lacks log entries that others have";
-            case "fetching" -> "still fetches rows from the leader";
+            case "fetching" -> "still fetches rows from the " + (isPaxos ? "other replicas" : "leader");
             case "unreadable" -> "cannot read all its rows";
             default -> "is " + state;
         };
     }
 
     /// The partitions in which keys differ.
-    static String details(LedVerification led) {
+    String details() {
         StringBuilder text = new StringBuilder();
         List<LedVerification.Partition> shown = led.partitions().stream()
                 .filter(partition -> !partition.keys().isEmpty())
                 .toList();
         shown.stream().limit(PARTITIONS_MAX).forEach(partition -> text.append(details(partition)));
         int left = shown.size() - PARTITIONS_MAX;
-        return left > 0 ? text + "\nand " + left + " more with a leader: --json shows all\n" : text.toString();
+        String kind = isPaxos ? "of paxos namespaces" : "with a leader";
+        return left > 0 ? text + "\nand " + left + " more " + kind + ": --json shows all\n" : text.toString();
     }
 
-    private static String details(LedVerification.Partition partition) {
+    private String details(LedVerification.Partition partition) {
         TextTable replicas = new TextTable();
-        replicas.row(List.of("  replica", "state", "log entry"));
+        int columns = isPaxos ? 2 : 3;
+        replicas.row(List.of("  replica", "state", "log entry").subList(0, columns));
         partition
                 .replicas()
                 .forEach(replica ->
-                        replicas.row(List.of("  " + replica.name(), replica.state(), Long.toString(replica.entry()))));
+                        replicas.row(List.of("  " + replica.name(), replica.state(), Long.toString(replica.entry()))
+                                .subList(0, columns)));
         StringBuilder text = new StringBuilder("\nnamespace " + partition.namespace() + ", partition "
                 + partition.partition() + ": " + partition.verdict() + "\n" + replicas.text());
+        String source = isPaxos ? " of version " : " of entry ";
         for (LedVerification.Key key : partition.keys()) {
             List<String> held = new ArrayList<>();
             for (LedVerification.Replica replica : partition.replicas()) {
                 LedVerification.Row row = key.held().get(replica.name());
                 if (replica.state().equals(COMPARED)) {
-                    held.add(replica.name() + (row == null ? " -" : " " + row.digest() + " of entry " + row.entry()));
+                    held.add(replica.name() + (row == null ? " -" : " " + row.digest() + source + row.entry()));
                 }
             }
             text.append("  key \"")
@@ -92,17 +109,24 @@ final class LedVerificationText {
         return text.toString();
     }
 
-    /// What to do where only namespaces with a leader have this verdict; null if it is the same as for others.
-    static @Nullable String conclusion(String verdict) {
+    /// What to do where these namespaces have the worst verdict; null if they do not, or need no advice of their own.
+    @Nullable
+    String conclusion(String verdict) {
+        if (!led.byVerdict().containsKey(verdict)) {
+            return null;
+        }
         return switch (verdict) {
             case Verification.AGREED, Verification.INCOMPLETE -> null;
             case "damaged" ->
                 "Some rows cannot be read. The node named above fetches them anew once the other replicas are up and"
                         + " whole. Its log says what it waits for.";
             default ->
-                "Replicas that follow a leader differ, and nothing repairs that: please report it. While the others are"
-                        + " up: stop the node that is wrong, move the folder partitions out of its data directory,"
-                        + " and start it. It fetches the rows from them.";
+                isPaxos
+                        ? "Replicas of paxos namespaces differ. They repair each other, which can take a minute or"
+                                + " two: verify again. If the same keys still differ, please report it."
+                        : "Replicas that follow a leader differ, and nothing repairs that: please report it. While the"
+                                + " others are up: stop the node that is wrong, move the folder partitions out of its"
+                                + " data directory, and start it. It fetches the rows from them.";
         };
     }
 }

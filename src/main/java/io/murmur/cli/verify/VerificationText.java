@@ -3,7 +3,6 @@ package io.murmur.cli.verify;
 import io.murmur.cli.command.Address;
 import io.murmur.cli.command.TextTable;
 import io.murmur.cli.command.Texts;
-import io.murmur.server.http.status.LedVerification;
 import io.murmur.server.http.status.OutageDocument;
 import io.murmur.server.http.status.Verification;
 import java.util.ArrayList;
@@ -42,10 +41,8 @@ final class VerificationText {
         found.byVerdict().forEach((verdict, count) -> counts.add(verdict + " " + count));
         line(String.join(", ", counts) + "; " + found.node() + " last agreed with each peer about each partition "
                 + Texts.seconds(found.agreementAgeSeconds()) + " ago");
-        LedVerification led = found.led();
-        if (led != null) {
-            text.append(LedVerificationText.summary(led, found.read()));
-        }
+        List<LedVerificationText> sections = LedVerificationText.of(found);
+        sections.forEach(section -> text.append(section.summary(found.read())));
         cuts(found);
         found.silent().forEach(node -> line(node + " did not answer"));
         found.declined().forEach((node, why) -> line(node + " would not answer: " + why));
@@ -58,9 +55,7 @@ final class VerificationText {
             line("");
             line("and " + counted(left, "partition") + " more: --json shows all");
         }
-        if (led != null) {
-            text.append(LedVerificationText.details(led));
-        }
+        sections.forEach(section -> text.append(section.details()));
         line("");
         line(conclusion(found));
     }
@@ -121,11 +116,10 @@ final class VerificationText {
     }
 
     private static String conclusion(Verification found) {
-        LedVerification led = found.led();
-        if (led != null && found.byVerdict().getOrDefault(found.verdict(), 0) == 0) {
-            String ledOnly = LedVerificationText.conclusion(found.verdict());
-            if (ledOnly != null) {
-                return ledOnly;
+        for (LedVerificationText section : LedVerificationText.of(found)) {
+            String advice = section.conclusion(found.verdict());
+            if (advice != null && found.byVerdict().getOrDefault(found.verdict(), 0) == 0) {
+                return advice;
             }
         }
         return switch (found.verdict()) {

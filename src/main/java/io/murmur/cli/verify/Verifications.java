@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Combines the results for several ranges of partitions.
@@ -53,7 +54,8 @@ final class Verifications {
                 declined,
                 partitions,
                 last.cuts(),
-                joinedLed(parts));
+                joinedLed(parts, Verification::led),
+                joinedLed(parts, Verification::paxos));
     }
 
     /// The result of a request that has continued an earlier one. It includes all of that but its duration.
@@ -75,15 +77,17 @@ final class Verifications {
                 last.declined(),
                 last.partitions(),
                 last.cuts(),
-                last.led());
+                last.led(),
+                last.paxos());
     }
 
-    private static @Nullable LedVerification joinedLed(List<Verification> parts) {
+    private static @Nullable LedVerification joinedLed(
+            List<Verification> parts, Function<Verification, @Nullable LedVerification> section) {
         Map<String, Integer> byVerdict = new TreeMap<>();
         List<LedVerification.Partition> partitions = new ArrayList<>();
         long rows = 0;
         for (Verification part : parts) {
-            LedVerification led = part.led();
+            LedVerification led = section.apply(part);
             if (led != null) {
                 led.byVerdict().forEach((verdict, count) -> byVerdict.merge(verdict, count, Integer::sum));
                 partitions.addAll(led.partitions());

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
             "One node asks every replica for the clock and the Merkle root of its replica, and each replica reads"
                     + " every row and compares it with its checksum, its index and its tree. What differs is named by"
                     + " key.",
-            "In namespaces with a leader, replicas compare their rows with each other.",
+            "In raft and paxos namespaces, replicas compare their rows with each other.",
             "Exit code 0 when all agree and all is whole, else 1."
         })
 public final class VerifyCommand implements Callable<Integer> {
@@ -106,16 +106,22 @@ public final class VerifyCommand implements Callable<Integer> {
         long rows = 0;
         while (rowsOfUnfinished(answer) > rows) {
             rows = rowsOfUnfinished(answer);
-            tellProgress("compared " + rows + " rows with a leader in partitions " + part);
+            String kind = answer.paxos() == null ? " rows with a leader" : " rows";
+            tellProgress("compared " + rows + kind + " in partitions " + part);
             answer = Verifications.continued(answer, server.get(query, StatusJson::readVerification));
         }
         return answer;
     }
 
-    /// How many rows with a leader were compared so far; 0 if none are left.
+    /// How many rows of Raft and Paxos groups were compared so far; 0 if none are left.
     private static long rowsOfUnfinished(Verification answer) {
-        LedVerification led = answer.led();
-        return led == null || led.partitions().stream().allMatch(LedVerification.Partition::finished) ? 0 : led.rows();
+        long rows = 0;
+        boolean isFinished = true;
+        for (LedVerificationText section : LedVerificationText.of(answer)) {
+            rows += section.led().rows();
+            isFinished &= section.led().partitions().stream().allMatch(LedVerification.Partition::finished);
+        }
+        return isFinished ? 0 : rows;
     }
 
     private void tellProgress(String line) {

@@ -121,6 +121,8 @@ public final class BlockedCalls {
         }
     }
 
+    /// Ends or repeats the commands that have waited long enough.
+    ///
     /// @param leader to whom commands are sent now
     public void tick(NodeId leader, CallerStep step) {
         if (!waiting.isEmpty() && step.now().hasReached(lookNanos)) {

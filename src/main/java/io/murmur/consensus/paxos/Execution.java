@@ -8,12 +8,14 @@ import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
+import io.murmur.engine.keyspace.CommandError;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Lookups;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class Execution {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final String ONE_KEY = "with protocol = paxos a command works on one declared key";
 
     /// What a command has come to.
     ///
@@ -154,8 +157,7 @@ final class Execution {
 
     private static void requireOwn(Key key, Key row) {
         if (!row.equals(key) && !HiddenKeys.isHidden(row)) {
-            throw new Aborted(
-                    "CROSSSLOT", "with protocol = paxos a command works on one declared key; nothing was done");
+            throw new Aborted("CROSSSLOT", ONE_KEY + "; nothing was done");
         }
     }
 
@@ -197,6 +199,20 @@ final class Execution {
                 requireOwn(register.key(), row);
                 Item item = isOutside(register.key(), row) ? findScript(row) : register.find(row);
                 return item == null && row.equals(HiddenKeys.LAST_TOKEN) ? Pages.counterAt(token) : item;
+            }
+
+            // A script gets the same error for every other key, whether that is in this group or not.
+            @Override
+            public boolean holds(Key key, Surroundings surroundings) {
+                if (!key.equals(register.key())) {
+                    throw new CommandError("CROSSSLOT", ONE_KEY);
+                }
+                return surroundings.holds(key);
+            }
+
+            @Override
+            public String protocol() {
+                return "paxos";
             }
 
             @Override

@@ -4,7 +4,7 @@ package io.murmur.consensus.paxos;
 @FunctionalInterface
 public interface PaxosMeter {
 
-    /// What is counted. The names are labels of a metric.
+    /// What is counted. The names of the rounds are labels of a metric.
     enum Event {
         /// A round that reads.
         READ,

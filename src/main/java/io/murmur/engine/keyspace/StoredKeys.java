@@ -27,6 +27,11 @@ public interface StoredKeys {
     /// @throws Aborted when the command has run for too long
     default void checkTime() {}
 
+    /// The protocol that stores these keys, for errors.
+    default String protocol() {
+        return "raft";
+    }
+
     /// False if the item of a key surely has no pages. Then it can be replaced without being read.
     default boolean mayHavePages(Key key) {
         return true;

@@ -280,8 +280,9 @@ public final class Workspace {
     private Aborted tooLarge() {
         return new Aborted(
                 "TOOLARGE",
-                "in a namespace with protocol = raft one command or transaction may change, and answer with, "
-                        + bytesMax + " bytes; nothing was done");
+                "in a namespace with protocol = " + stored.protocol()
+                        + " one command or transaction may change, and answer with, " + bytesMax
+                        + " bytes; nothing was done");
     }
 
     /// See [FlushPermit].

@@ -86,7 +86,7 @@ public final class Plans implements PlanService {
             return;
         } else if (rules.has(name) && !host.features().has(Feature.PROTOCOL_CHANGES)) {
             throw new PlanRefused("not all members run a version that can change the protocol of a namespace to or from"
-                    + " raft; upgrade all of them first");
+                    + " raft or paxos; upgrade all of them first");
         }
         long untilNanos = System.nanoTime() + LOOK_NANOS;
         if (search.search(name, () -> System.nanoTime() - untilNanos < 0) == Steps.Prefix.USED) {

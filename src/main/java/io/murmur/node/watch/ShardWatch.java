@@ -47,7 +47,7 @@ public final class ShardWatch implements AutoCloseable {
     public ShardWatch(Executor loop, BooleanSupplier isWaiting, long stuckMillis, Bypass bypass) {
         this.bypass = bypass;
         this.watch = new ThreadWatch(loop, this::cpuNanos, isWaiting, TimeUnit.MILLISECONDS.toNanos(stuckMillis));
-        this.sentence = "the thread of raft namespaces has made no progress for " + stuckMillis + " ms";
+        this.sentence = "the thread of raft and paxos namespaces has made no progress for " + stuckMillis + " ms";
         loop.execute(() -> thread = Thread.currentThread());
         var _ = looks.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }

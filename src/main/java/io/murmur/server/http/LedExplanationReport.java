@@ -6,6 +6,7 @@ import io.murmur.consensus.audit.ShownKey;
 import io.murmur.consensus.group.GroupMessage.HeldRow;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.dialogue.Quorums;
 import io.murmur.server.http.status.Explanation;
 import java.time.Instant;
 import java.util.Collections;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the document that explains a key of a `raft` namespace.
+/// Creates the document that explains a key of a `raft` or `paxos` namespace.
 final class LedExplanationReport {
 
     private static final List<State> SHOWING = List.of(State.COMPARED, State.UNREADABLE);
@@ -28,7 +29,10 @@ final class LedExplanationReport {
     private final NodeView.LedKey led;
     private final ShownKey report;
     private final Instant now;
-    /// What the leader has, or else who has the newest row; null if nobody has shown anything.
+    private final boolean isPaxos;
+    private final List<NodeId> owners;
+
+    /// What a reader gets; null if the replicas have not shown that.
     private final @Nullable HeldRow valid;
 
     private LedExplanationReport(NodeView view, NodeView.Agreement agreement, NodeView.LedKey led) {
@@ -38,13 +42,32 @@ final class LedExplanationReport {
         this.led = led;
         this.report = led.shown();
         this.now = Instant.ofEpochMilli(view.wallMillis());
+        this.isPaxos = agreement.namespaces().of(report.key()).isPaxos();
+        this.owners = agreement.partitionMap().replicasOf(led.home());
+        this.valid = isPaxos ? rowOfMajority(report, owners) : rowOfLeader(report);
+    }
+
+    /// Without an answer of the leader, it is the newest row.
+    private static @Nullable HeldRow rowOfLeader(ShownKey report) {
         NodeId leader = report.leader();
         HeldRow ofLeader = leader == null ? null : report.held().get(leader);
-        this.valid = ofLeader != null
+        return ofLeader != null
                 ? ofLeader
                 : report.held().values().stream()
                         .max(Comparator.comparingLong(HeldRow::index))
                         .orElse(null);
+    }
+
+    /// The newest version would not do. It may never be chosen, and a deleted key shows no version.
+    private static @Nullable HeldRow rowOfMajority(ShownKey report, List<NodeId> owners) {
+        List<HeldRow> rows = owners.stream()
+                .filter(owner -> report.held().containsKey(owner))
+                .map(report::heldBy)
+                .toList();
+        return rows.stream()
+                .filter(row -> rows.stream().filter(row::isSame).count() >= Quorums.majorityOf(owners.size()))
+                .findFirst()
+                .orElse(null);
     }
 
     static Explanation of(NodeView view, NodeView.Agreement agreement, NodeView.LedKey led) {
@@ -54,7 +77,6 @@ final class LedExplanationReport {
     private Explanation make() {
         Key key = report.key();
         Namespace namespace = agreement.namespaces().of(key);
-        List<NodeId> owners = agreement.partitionMap().replicasOf(led.home());
         NodeId leader = report.leader();
         HeldRow shown = valid != null && valid.exists() && valid.expiresAt() > now.toEpochMilli() ? valid : null;
         return new Explanation(
@@ -71,9 +93,9 @@ final class LedExplanationReport {
                         agreement.partitionMap().replicationFactor(),
                         namespace.writeQuorum(),
                         namespace.readQuorum(),
-                        "a leader decides"),
+                        isPaxos ? Explanation.BY_MAJORITY : "a leader decides"),
                 owners.stream().map(names::of).toList(),
-                shown == null ? "nothing" : shown.type(),
+                shown != null ? shown.type() : isPaxos && valid == null ? Explanation.UNDECIDED : "nothing",
                 shown == null || !shown.type().equals("string")
                         ? null
                         : Preview.of(shown.start().bytes()),
@@ -88,7 +110,7 @@ final class LedExplanationReport {
                         .filter(owner -> isIn(owner, List.of(State.SILENT)))
                         .map(names::of)
                         .toList(),
-                declined(owners),
+                declined(),
                 new Explanation.Led(
                         leader == null ? null : names.of(leader),
                         !report.isContradictory(),
@@ -103,7 +125,7 @@ final class LedExplanationReport {
         return states.contains(report.stateOf(owner));
     }
 
-    private Map<String, String> declined(List<NodeId> owners) {
+    private Map<String, String> declined() {
         Map<String, String> declined = new TreeMap<>();
         owners.stream()
                 .filter(owner -> isIn(owner, DECLINING))
@@ -113,11 +135,13 @@ final class LedExplanationReport {
 
     private String why() {
         if (valid == null) {
-            return "no replica has shown it";
+            return isPaxos ? "no majority of the replicas has shown the same value" : "no replica has shown it";
         } else if (!valid.exists()) {
             return "the key does not exist";
         } else if (valid.expiresAt() <= now.toEpochMilli()) {
             return "it has expired";
+        } else if (isPaxos) {
+            return "a majority of the replicas has it";
         }
         NodeId leader = report.leader();
         return leader != null && report.held().containsKey(leader)
@@ -127,7 +151,9 @@ final class LedExplanationReport {
 
     /// Replicas answer one after the other, while clients write.
     private String stateOf(HeldRow row) {
-        if (valid == null || row.isSame(valid)) {
+        if (isPaxos) {
+            return valid != null && row.isSame(valid) ? "current" : "different";
+        } else if (valid == null || row.isSame(valid)) {
             return "current";
         }
         return row.index() > valid.index() ? "newer" : row.index() < valid.index() ? "older" : "different";

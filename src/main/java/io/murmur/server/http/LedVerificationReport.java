@@ -1,5 +1,6 @@
 package io.murmur.server.http;
 
+import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.leaderless.audit.AuditReport.Verdict;
@@ -10,8 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/// Creates the part of an audit's document that is about `raft` namespaces.
+/// Creates the part of an audit's document that is about `raft` namespaces, or `paxos` namespaces.
 final class LedVerificationReport {
 
     private final Names names;
@@ -34,8 +36,17 @@ final class LedVerificationReport {
                         : Verdict.INCOMPLETE;
     }
 
+    /// Returns null if there is no partition of that protocol.
+    ///
     /// @param withAll whether to list partitions that agree, too
-    LedVerification of(List<NodeView.LedPartition> led, boolean withAll) {
+    @Nullable
+    LedVerification of(List<NodeView.LedPartition> all, ReplicationProtocol protocol, boolean withAll) {
+        List<NodeView.LedPartition> led = all.stream()
+                .filter(each -> each.namespace().protocol() == protocol)
+                .toList();
+        if (led.isEmpty()) {
+            return null;
+        }
         Map<String, Integer> byVerdict = new TreeMap<>();
         led.forEach(each -> byVerdict.merge(text(verdictOf(each.found())), 1, Integer::sum));
         return new LedVerification(
@@ -43,7 +54,8 @@ final class LedVerificationReport {
                 byVerdict,
                 led.stream()
                         .filter(each -> withAll || verdictOf(each.found()) != Verdict.AGREED)
-                        .sorted(Comparator.comparing(NodeView.LedPartition::namespace)
+                        .sorted(Comparator.comparing((NodeView.LedPartition each) ->
+                                        each.namespace().name())
                                 .thenComparingInt(NodeView.LedPartition::home))
                         .map(this::partition)
                         .toList());
@@ -57,7 +69,7 @@ final class LedVerificationReport {
         ComparedReplicas found = led.found();
         return new LedVerification.Partition(
                 led.home(),
-                led.namespace(),
+                led.namespace().name(),
                 text(verdictOf(found)),
                 found.rows(),
                 found.isFinished(),

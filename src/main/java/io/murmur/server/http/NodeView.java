@@ -1,5 +1,6 @@
 package io.murmur.server.http;
 
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.PartitionMap;
@@ -114,10 +115,10 @@ public interface NodeView {
         }
     }
 
-    /// A partition of a `raft` namespace.
+    /// A partition of a `raft` or `paxos` namespace.
     ///
     /// @param home the partition of the map whose replicas it has
-    record LedPartition(String namespace, int home, ComparedReplicas found) {}
+    record LedPartition(Namespace namespace, int home, ComparedReplicas found) {}
 
     /// Asks all replicas of some partitions whether they hold the same data. Does not block; takes seconds.
     ///
@@ -138,7 +139,7 @@ public interface NodeView {
     /// A key of a leaderless namespace.
     record MergedKey(KeyReport report) implements Explained {}
 
-    /// A key of a `raft` namespace.
+    /// A key of a `raft` or `paxos` namespace.
     ///
     /// @param home the partition of the map whose replicas it has
     record LedKey(int home, ShownKey shown) implements Explained {}

@@ -1,5 +1,6 @@
 package io.murmur.server.http;
 
+import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.leaderless.audit.AuditReport;
@@ -36,6 +37,7 @@ final class VerificationReport {
         report.partitions().forEach(each -> byVerdict.merge(text(each.verdict()), 1, Integer::sum));
         Map<String, String> declined = new TreeMap<>();
         report.declined().forEach((node, why) -> declined.put(names.of(node), Names.words(why)));
+        LedVerificationReport groups = new LedVerificationReport(names);
         return new Verification(
                 Verification.FORMAT,
                 view.identity().name(),
@@ -61,7 +63,8 @@ final class VerificationReport {
                         .map(this::partition)
                         .toList(),
                 OutageReport.counts(view.cuts(), names),
-                audited.led().isEmpty() ? null : new LedVerificationReport(names).of(audited.led(), withAll));
+                groups.of(audited.led(), ReplicationProtocol.RAFT, withAll),
+                groups.of(audited.led(), ReplicationProtocol.PAXOS, withAll));
     }
 
     private static Verdict worst(NodeView.Audited audited) {

@@ -55,6 +55,11 @@ public final class PaxosProtocol implements GroupProtocol {
     }
 
     @Override
+    public String word() {
+        return "paxos";
+    }
+
+    @Override
     public boolean runs(GroupId group) {
         return runs.test(group);
     }

@@ -41,7 +41,7 @@ public final class PaxosStatistics implements PaxosMeter {
         return view;
     }
 
-    void publish(View next) {
+    public void publish(View next) {
         view = next;
     }
 }

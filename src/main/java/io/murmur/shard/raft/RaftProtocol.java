@@ -38,6 +38,11 @@ public final class RaftProtocol implements GroupProtocol {
     }
 
     @Override
+    public String word() {
+        return "raft";
+    }
+
+    @Override
     public boolean runs(GroupId group) {
         return runs.test(group);
     }

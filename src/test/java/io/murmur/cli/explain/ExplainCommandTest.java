@@ -32,11 +32,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /// Runs `murmur explain` against the HTTP server of a [FakeNodeView].
@@ -138,6 +141,24 @@ final class ExplainCommandTest {
         assertEquals(1, run("orders:7"));
         assertTrue(output.contains("c cannot tell: it is fetching\n"), output);
         assertFalse(output.contains("The replicas differ"), output);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        7 7 8 | A reader is shown "v7": a majority of the replicas has it.
+        7 0 0 | A reader is shown nothing: the key does not exist.
+        7 0   | The next read decides what is shown: no majority of the replicas has shown the same value.
+        7     | No reader is answered while so few replicas are: no majority
+        """)
+    void showsThePaxosValueThatAMajorityHas(String versions, String outcome) {
+        int[] held =
+                Stream.of(versions.split(" ", -1)).mapToInt(Integer::parseInt).toArray();
+        view.know(FakeNodeView.paxosKey(Key.of("locks:7"), held));
+        assertEquals(held.length == 3 ? 0 : 1, run("locks:7"));
+        for (String part : List.of("namespace locks: paxos, a majority decides\n", outcome, "version  expires\n")) {
+            assertTrue(output.contains(part), () -> part + "\n" + output);
+        }
+        assertFalse(output.contains("lead") || output.contains("log"), output);
     }
 
     @Test

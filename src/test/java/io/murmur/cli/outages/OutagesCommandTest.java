@@ -115,6 +115,7 @@ final class OutagesCommandTest {
                 .sawCuts(new OutageHistory(List.of(outage(2, NOON + 61_500))), ConflictOutcome.SEVERAL_VALUES_STAND);
         assertEquals(0, run("--address", address), output);
         assertSays("Not counted: writes in namespaces with a leader (orders). There, only a side with most replicas");
+        assertSays("Not counted: writes in paxos namespaces (locks).");
     }
 
     @Test

@@ -171,6 +171,26 @@ final class VerifyCommandTest {
     }
 
     @Test
+    void reportsPaxosNamespacesApart() {
+        view.audit(report(Verdict.AGREED, List.of(), List.of()));
+        view.compare(
+                FakeNodeView.ledPartition(3, false, State.COMPARED),
+                FakeNodeView.paxosPartition(3, true, State.COMPARED),
+                FakeNodeView.paxosPartition(4, false, State.FETCHING));
+        view.finishAfter(2);
+        assertEquals(1, run("--range", "3"));
+        assertSays(
+                "compared 3 rows in partitions 3",
+                "namespaces with a leader: 1 partition, 10 rows compared; agreed 1\n",
+                "paxos namespaces: 2 partitions, 20 rows compared; different 1, incomplete 1\n",
+                "  c still fetches rows from the other replicas, in 1 partition\n",
+                "namespace locks, partition 3: different\n",
+                "  c        compared\n",
+                "a 0000000000000005 of version 12",
+                "Replicas of paxos namespaces differ");
+    }
+
+    @Test
     void namesSilentNodesOnlyOnce() {
         view.audit(new AuditReport(
                 List.of(new AuditReport.Partition(

@@ -127,6 +127,7 @@ final class Modules {
                 "shard",
                 "consensus",
                 "shard.raft",
+                "shard.paxos",
                 "server.redis");
         module("client", "resp", "bytes", "machine", "cluster.ring");
         module("sim", ANY_CORE);

@@ -42,8 +42,10 @@ public final class FakeNodeView implements NodeView {
     private static final ClusterId CLUSTER = new ClusterId(0x0123456789abcdefL, 0xfedcba9876543210L);
     private static final Namespaces NAMESPACES =
             new Namespaces(TestNamespace.active("default", 2, 2), List.of(TestNamespace.active("all", 3, 1)));
+    private static final Namespace ORDERS = Namespace.raft("orders", 2, true);
+    private static final Namespace LOCKS = Namespace.paxos("locks", 2);
     private static final Namespaces WITH_LEADER =
-            new Namespaces(TestNamespace.active("default", 2, 2), List.of(Namespace.raft("orders", 2, true)));
+            new Namespaces(TestNamespace.active("default", 2, 2), List.of(ORDERS, LOCKS));
 
     private final int self;
     private final FakeTransactions transactions = new FakeTransactions();
@@ -235,7 +237,7 @@ public final class FakeNodeView implements NodeView {
             held.put(id(node), new HeldRow(isLast ? 0 : 12, 5, "string", 1, Value.of("v"), Long.MAX_VALUE));
         }
         return new LedPartition(
-                "orders",
+                ORDERS,
                 home,
                 new ComparedReplicas(
                         new GroupId(1),
@@ -243,6 +245,28 @@ public final class FakeNodeView implements NodeView {
                         10,
                         differs ? List.of(new ComparedReplicas.DifferingKey(Key.of("orders:7"), held)) : List.of(),
                         true));
+    }
+
+    /// The same in the `paxos` namespace `locks`.
+    public static LedPartition paxosPartition(int home, boolean differs, ComparedReplicas.State ofLast) {
+        return new LedPartition(LOCKS, home, ledPartition(home, differs, ofLast).found());
+    }
+
+    /// What the first replicas say of a `paxos` key. The others are silent.
+    ///
+    /// @param versions 0 where the key does not exist
+    public static ShownKey paxosKey(Key key, int... versions) {
+        TreeMap<NodeId, ComparedReplicas.Replica> replicas = new TreeMap<>();
+        TreeMap<NodeId, HeldRow> held = new TreeMap<>();
+        for (int node = 0; node < NAMES.size(); node++) {
+            replicas.put(id(node), new ComparedReplicas.Replica(ComparedReplicas.State.SILENT, 0));
+        }
+        for (int node = 0; node < versions.length; node++) {
+            int version = versions[node];
+            replicas.put(id(node), new ComparedReplicas.Replica(ComparedReplicas.State.COMPARED, 0));
+            held.put(id(node), new HeldRow(version, version, "string", 2, Value.of("v" + version), Long.MAX_VALUE));
+        }
+        return new ShownKey(key, new GroupId(1), null, replicas, held, false);
     }
 
     /// What replicas say of a key that the first node leads and the last one lacks.
@@ -303,7 +327,7 @@ public final class FakeNodeView implements NodeView {
                 : CompletableFuture.completedFuture(new MergedKey(report));
     }
 
-    /// Sets what replicas report of every key of the namespace `orders`, in which one leads from now on.
+    /// Sets what replicas report of every key of the namespaces `orders` and `locks`, which exist from now on.
     public void know(ShownKey report) {
         shown = report;
         agreeOnEpoch(7);

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param at when, by the clock of that node, in ISO 8601
 /// @param database of the key
 /// @param owners names of the replicas, preferred first
-/// @param type as clients see it: string, set, hash, sorted set, or nothing; null from older versions
+/// @param type as clients see it: string, set, hash, sorted set, nothing or [#UNDECIDED]; null from older
+///     versions
 /// @param shown the first bytes of the value that clients see; null if there is none
 /// @param why clients see it
 /// @param versions events that are alive at some replica: writes and deletes that nothing known there has
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param replicas what each replica holds that answered
 /// @param silent replicas that did not answer
 /// @param declined replicas that refused to answer, and why
-/// @param led for keys of `raft` namespaces, which have no versions; else null
+/// @param led for keys of `raft` and `paxos` namespaces, which have no versions; else null
 public record Explanation(
         int format,
         String node,
@@ -51,6 +52,12 @@ public record Explanation(
     /// The version of the document that this program writes.
     public static final int FORMAT = 1;
 
+    /// The conflict rule of a `paxos` namespace.
+    public static final String BY_MAJORITY = "a majority decides";
+
+    /// The type of a `paxos` key for which no majority has shown the same value.
+    public static final String UNDECIDED = "undecided";
+
     public Explanation {
         Objects.requireNonNull(key, "an explanation has no key");
         owners = List.copyOf(owners);
@@ -60,9 +67,9 @@ public record Explanation(
         declined = Collections.unmodifiableMap(new TreeMap<>(declined));
     }
 
-    /// What there is to say of a key of a `raft` namespace.
+    /// What there is to say of a key of a `raft` or `paxos` namespace.
     ///
-    /// @param leader name of the node that leads; null if nobody knows it
+    /// @param leader name of the node that leads; null if nobody knows it, and with Paxos
     /// @param agree false if replicas differ without a write that explains it
     /// @param rows what the replicas hold, sorted by name
     public record Led(@Nullable String leader, boolean agree, List<Row> rows) {
@@ -73,13 +80,14 @@ public record Explanation(
 
     /// The row of one replica, beside what [Replica] says of it.
     ///
-    /// @param entry the log entry that has written it; 0 if the key does not exist there
+    /// @param entry the log entry that has written it, or the version of its register; 0 if the key does not exist
+    ///     there
     /// @param expires when, in ISO 8601; null if it does not
     public record Row(String owner, long entry, @Nullable String expires) {}
 
     /// The settings of the key's namespace.
     ///
-    /// @param conflict siblings, last writer, or that a leader decides
+    /// @param conflict siblings, last writer, that a leader decides, or [#BY_MAJORITY]
     public record Rules(String name, int owners, int writeOwners, int readOwners, String conflict) {}
 
     /// A write or delete of the key or of an element.
@@ -120,7 +128,7 @@ public record Explanation(
     /// What one replica holds.
     ///
     /// @param state current, behind (it lacks an event that is alive elsewhere), absent or unreadable; in `raft`
-    ///     namespaces different instead of behind
+    ///     and `paxos` namespaces different instead of behind
     /// @param digest of its object; empty if there is none
     /// @param knows for each writer the last event that this object accounts for
     /// @param lost events that the replica has applied, but whose object it does not know; if there are many, the

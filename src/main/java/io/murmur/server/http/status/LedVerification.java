@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a [Verification] says of namespaces in which one replica leads (`raft`). Immutable.
+/// What a [Verification] says of `raft` namespaces, or of `paxos` namespaces. Immutable.
 ///
 /// Their verdicts are agreed, incomplete, damaged and different.
 ///
-/// @param rows number of rows that were compared; 0 if only the places in the log were
+/// @param rows number of rows that were compared; 0 if no rows were read
 /// @param byVerdict number of partitions by verdict
 /// @param partitions those that do not agree; all of them on request
 public record LedVerification(long rows, Map<String, Integer> byVerdict, List<Partition> partitions) {
@@ -41,7 +41,7 @@ public record LedVerification(long rows, Map<String, Integer> byVerdict, List<Pa
     /// One replica.
     ///
     /// @param state compared, silent, without leader, behind, fetching or unreadable
-    /// @param entry the last log entry that its rows include
+    /// @param entry the last log entry that its rows include; 0 with Paxos
     public record Replica(String name, String state, long entry) {}
 
     /// A differing key.
@@ -55,7 +55,7 @@ public record LedVerification(long rows, Map<String, Integer> byVerdict, List<Pa
 
     /// What a key holds.
     ///
-    /// @param entry the log entry that has written it
+    /// @param entry the log entry that has written it; with Paxos, the version of the register
     /// @param digest of the content
     public record Row(long entry, String digest) {}
 }

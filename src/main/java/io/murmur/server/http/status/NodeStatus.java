@@ -258,10 +258,10 @@ public record NodeStatus(
     /// @param flaws damaged rows and segments, counted each time one is read
     public record Integrity(double agreementAgeSeconds, double behindSeconds, double scrubAgeSeconds, long flaws) {}
 
-    /// The partitions of `raft` namespaces.
+    /// The partitions of `raft` and `paxos` namespaces.
     ///
     /// @param partitions with a replica on this node
-    /// @param fetching those of them whose rows are not complete here, and are fetched from the leader
+    /// @param fetching those of them whose rows are not complete here, and are fetched from other replicas
     /// @param leads how many partitions of each namespace this node leads, as far as it knows
     public record Led(int partitions, int fetching, Map<String, Integer> leads) {}
 

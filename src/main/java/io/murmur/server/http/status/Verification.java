@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param format version of this document
 /// @param node the node that was asked
 /// @param at when the audit ended, by the clock of that node, in ISO 8601
-/// @param verdict the worst of all partitions, those of `raft` namespaces included
+/// @param verdict the worst of all partitions, those of `raft` and `paxos` namespaces included
 /// @param finished false if there was not enough time to verify everything
 /// @param read whether each replica also read all its rows
 /// @param rows number of rows read by all replicas together
@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// @param cuts outages that the node has recorded, newest first, without their keys
 /// @param led partitions of `raft` namespaces, which are in none of the numbers above; null if there are none, and
 ///     from older versions
+/// @param paxos the same for `paxos` namespaces
 public record Verification(
         int format,
         String node,
@@ -47,7 +48,8 @@ public record Verification(
         Map<String, String> declined,
         List<Partition> partitions,
         List<OutageDocument.Seen> cuts,
-        @Nullable LedVerification led) {
+        @Nullable LedVerification led,
+        @Nullable LedVerification paxos) {
 
     /// The version of the document that this program writes.
     public static final int FORMAT = 1;

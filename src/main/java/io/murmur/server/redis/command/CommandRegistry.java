@@ -313,7 +313,7 @@ public final class CommandRegistry {
         for (CommandFacts facts : table.servedUnder(container)) {
             lines.add(facts.name());
             // For a command of raft namespaces, the meaning is what other namespaces answer when they refuse it.
-            String details = facts.state() == CommandState.RAFT ? "Needs protocol = raft." : facts.meaning();
+            String details = facts.state() == CommandState.RAFT ? "Needs protocol = raft or paxos." : facts.meaning();
             lines.add("    " + (facts.summary() + " " + details).strip());
         }
         return Reply.texts(lines);

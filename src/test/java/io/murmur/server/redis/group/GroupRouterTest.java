@@ -169,7 +169,7 @@ final class GroupRouterTest {
     void explainsSubcommandsWithoutAdviceForOtherNamespaces() throws IOException {
         String help = client.ask("XGROUP", "HELP");
 
-        assertTrue(help.contains("Adds a group. Needs protocol = raft.\""), help);
+        assertTrue(help.contains("Adds a group. Needs protocol = raft or paxos.\""), help);
         assertEquals("-ERR wrong number of arguments for 'xgroup|help' command", client.ask("XGROUP", "HELP", "x"));
     }
 
