@@ -32,7 +32,7 @@ import picocli.CommandLine;
 final class OperatedNodes implements AutoCloseable {
 
     /// One key of each kind of namespace.
-    static final List<String> KEYS = List.of("together", "spread:key", "active:key", "passive:key");
+    static final List<String> KEYS = List.of("together", "spread:key", "paxos:key", "active:key", "passive:key");
 
     private static final int NODES = 3;
 
@@ -86,6 +86,7 @@ final class OperatedNodes implements AutoCloseable {
               namespaces {
                 default.protocol = raft
                 spread { protocol = raft, together = off }
+                paxos.protocol = paxos
                 active.protocol = active
                 passive.protocol = passive
               }
@@ -204,7 +205,7 @@ final class OperatedNodes implements AutoCloseable {
         return run(new StatusCommand(Map.of()), node, "");
     }
 
-    private Ended run(Object command, int node, String line) {
+    Ended run(Object command, int node, String line) {
         StringWriter printed = new StringWriter();
         PrintWriter writer = new PrintWriter(printed, true);
         int exitCode = new CommandLine(command)

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the router does with locks, fences and `paxos` keys. All groups of this server run Raft, which the router
-/// cannot tell.
+/// What the router does with locks, fences and `paxos` keys.
 final class KeyRoutingTest {
 
     private static final Namespace PAXOS = Namespace.paxos("p", 1);
