@@ -34,7 +34,8 @@ final class PaxosCommandsTest {
     private final RaftServer server;
 
     PaxosCommandsTest(@TempDir Path folder) throws IOException {
-        this.server = new RaftServer(folder, new Namespaces(Namespace.paxos("default", 1), List.of()), CHANGE_BYTES_MAX);
+        this.server =
+                new RaftServer(folder, new Namespaces(Namespace.paxos("default", 1), List.of()), CHANGE_BYTES_MAX);
         this.client = server.connect();
     }
 
