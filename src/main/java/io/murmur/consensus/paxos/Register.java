@@ -35,19 +35,19 @@ final class Register {
 
     private final Key key;
     private final Map<Key, Item> items = new TreeMap<>();
-    private final Map<NodeId, Process> processes = new TreeMap<>();
+    private final Map<NodeId, OfCaller> processes = new TreeMap<>();
     private long bytes;
     private boolean isChanged;
 
     /// The last process of a node that has changed the register.
-    private static final class Process {
+    private static final class OfCaller {
         private final Caller caller;
         private final NavigableMap<Long, Reply> replies = new TreeMap<>();
 
         /// The caller waits for no reply below this number.
         private long floor;
 
-        private Process(Caller caller, long floor) {
+        private OfCaller(Caller caller, long floor) {
             this.caller = caller;
             this.floor = floor;
         }
@@ -79,7 +79,7 @@ final class Register {
                 put(in.u8() == 0 ? key : Key.ofOwned(in.bytes()), Item.readFrom(in));
             }
             while (!in.isAtEnd()) {
-                Process one = new Process(new Caller(new NodeId(in.i64()), in.varint()), in.varint());
+                OfCaller one = new OfCaller(new Caller(new NodeId(in.i64()), in.varint()), in.varint());
                 for (int left = in.count(in.remaining()); left > 0; left--) {
                     one.replies.put(one.floor + in.varint(), ReplyFormat.read(in));
                 }
@@ -141,22 +141,22 @@ final class Register {
     /// The reply to a command that has taken effect; null if none is known.
     @Nullable
     Reply replyTo(GroupMessage.Name name) {
-        Process one = processes.get(name.caller().node());
+        OfCaller one = processes.get(name.caller().node());
         return one != null && one.caller.equals(name.caller()) ? one.replies.get(name.number()) : null;
     }
 
     /// Which commands of a node must not run any more; null if the node has not written.
     Forgotten.@Nullable Mark markOf(NodeId node) {
-        Process one = processes.get(node);
+        OfCaller one = processes.get(node);
         return one == null ? null : new Forgotten.Mark(one.caller, one.floor);
     }
 
     /// Keeps the commands from running for which the caller of this one no longer waits.
     void raiseFloor(GroupMessage.Submit submit) {
         Caller caller = submit.name().caller();
-        Process one = processes.get(caller.node());
+        OfCaller one = processes.get(caller.node());
         if (one == null || !one.caller.equals(caller)) {
-            one = new Process(caller, 0);
+            one = new OfCaller(caller, 0);
             processes.put(caller.node(), one);
         }
         one.forgetBelow(submit.floor());
@@ -166,15 +166,15 @@ final class Register {
     /// Keeps the reply to a command that [#markOf] does not cover.
     void remember(GroupMessage.Submit submit, Reply reply) {
         raiseFloor(submit);
-        Process one =
+        OfCaller one =
                 Objects.requireNonNull(processes.get(submit.name().caller().node()));
         one.replies.put(submit.name().number(), reply);
     }
 
     /// Drops the largest replies if there are too many. A caller that asks for one of them again gets no answer.
     private void limitReplies() {
-        while (processes.values().stream().mapToLong(Process::replyBytes).sum() > REPLY_BYTES_MAX) {
-            Process largest = Collections.max(processes.values(), Comparator.comparingLong(Process::replyBytes));
+        while (processes.values().stream().mapToLong(OfCaller::replyBytes).sum() > REPLY_BYTES_MAX) {
+            OfCaller largest = Collections.max(processes.values(), Comparator.comparingLong(OfCaller::replyBytes));
             largest.forgetBelow(largest.end());
         }
     }
@@ -194,7 +194,7 @@ final class Register {
         BytesWriter out = new BytesWriter(128).varint(items.size());
         items.forEach((row, item) ->
                 item.writeTo(row.equals(key) ? out.u8(0) : out.u8(1).bytes(row.bytes())));
-        for (Process one : processes.values()) {
+        for (OfCaller one : processes.values()) {
             out.i64(one.caller.node().bits())
                     .varint(one.caller.start())
                     .varint(one.floor)

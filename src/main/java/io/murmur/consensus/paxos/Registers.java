@@ -8,6 +8,7 @@ import io.murmur.consensus.group.WantedRows;
 import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The accepted proposals of one replica, as the rows of its group. Not thread-safe.
@@ -39,7 +40,7 @@ final class Registers {
 
     /// @throws RowOnDisk when the row has to be loaded first
     Proposal findInMemory(Key key) {
-        return key.equals(lastKey) ? last : keep(key, Proposal.of(rows.findInMemory(key)));
+        return Objects.equals(key, lastKey) ? last : keep(key, Proposal.of(rows.findInMemory(key)));
     }
 
     private Proposal keep(Key key, Proposal proposal) {

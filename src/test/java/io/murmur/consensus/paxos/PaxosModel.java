@@ -130,7 +130,7 @@ final class PaxosModel {
         Proposal held = acceptors.held(state.acceptors().get(order.node()));
         int proposer = order.node() + (state.restarted() == order.node() ? NODES.size() : 0);
         int behind = IntStream.range(0, orders.size())
-                .filter(other -> state.runs().get(other) instanceof Run run && run.isAnswered())
+                .filter(other -> isAnswered(state.runs().get(other)))
                 .map(other -> 1 << other)
                 .sum();
         if (order.round() == 0) {
@@ -209,6 +209,10 @@ final class PaxosModel {
         return state.with(command, ended(run, run.found(), true));
     }
 
+    static boolean isAnswered(@Nullable Run run) {
+        return run != null && run.isAnswered();
+    }
+
     private static Run ended(Run run, String found, boolean isAnswered) {
         return new Run(run.behind(), null, Round.begin(Proposal.NONE), found, isAnswered);
     }
@@ -218,7 +222,8 @@ final class PaxosModel {
         boolean restarts = fault == ModelAcceptors.Fault.RESTART;
         List<@Nullable Run> runs = new ArrayList<>(state.runs());
         for (int command = 0; command < orders.size() && restarts; command++) {
-            if (orders.get(command).node() == node && runs.get(command) instanceof Run run && run.ask() != null) {
+            Run run = runs.get(command);
+            if (orders.get(command).node() == node && run != null && run.ask() != null) {
                 runs.set(command, ended(run, DELETED, false));
             }
         }
@@ -240,7 +245,8 @@ final class PaxosModel {
     private boolean explains(List<@Nullable Run> runs, int done, String value) {
         boolean isComplete = true;
         for (int command = 0; command < runs.size(); command++) {
-            if ((done >> command & 1) == 0 && runs.get(command) instanceof Run run) {
+            Run run = runs.get(command);
+            if ((done >> command & 1) == 0 && run != null) {
                 isComplete &= !run.isAnswered();
                 String next = Objects.requireNonNullElse(orders.get(command).written(), value);
                 if ((run.behind() & ~done) == 0

@@ -22,7 +22,7 @@ final class PaxosModelTest {
     /// The fault of an acceptor multiplies the states by about ten, so the build has it in one scene only.
     private static final boolean FAILS_ALWAYS = Boolean.getBoolean("murmur.faults");
 
-    private enum Scene {
+    enum Scene {
         /// A proposer writes twice, the second time without a prepare, while another one writes.
         WRITES(true, new Order(0, 1, "a"), new Order(0, 4, "b"), new Order(1, 2, "c")),
         /// Two nodes read in one round while two others write.
@@ -83,7 +83,7 @@ final class PaxosModelTest {
         assertTrue(finds(
                 scene,
                 Safeguards.ALL,
-                (model, state) -> state.runs().stream().allMatch(run -> run != null && run.isAnswered())
+                (model, state) -> state.runs().stream().allMatch(PaxosModel::isAnswered)
                         && (!scene.name().startsWith("PURGE") || model.hasPurged(state))));
     }
 

@@ -3,7 +3,6 @@ package io.murmur.sim.raft;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Row;
-import io.murmur.engine.keyspace.Item;
 import io.murmur.linear.Operation;
 import io.murmur.linear.Operation.Outcome;
 import io.murmur.machine.Key;
@@ -13,6 +12,7 @@ import io.murmur.resp.Request;
 import io.murmur.sim.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -245,8 +245,9 @@ final class PaxosWorkload {
 
     /// A register has a due time only if something in it expires, or if it waits for its purge.
     private static List<Key> leftOver(NavigableMap<Key, Row> rows) {
-        return rows.keySet().stream()
-                .filter(key -> rows.get(key).item().expiresAt() != Item.NEVER)
+        return rows.entrySet().stream()
+                .filter(row -> row.getValue().item().expires())
+                .map(Map.Entry::getKey)
                 .toList();
     }
 

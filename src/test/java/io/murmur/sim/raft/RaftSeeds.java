@@ -3,6 +3,7 @@ package io.murmur.sim.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.consensus.paxos.PaxosMeter;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.Verdicts;
 import java.util.List;
@@ -98,7 +99,23 @@ public record RaftSeeds(
             30,
             seed -> ShardSimulation.runWithPaxos(seed, Safeguards.ALL),
             50,
-            Map.ofEntries(Map.entry(RaftWorkload.LINEARIZABLE, 1L)));
+            Map.ofEntries(
+                    Map.entry(RaftWorkload.LINEARIZABLE, 6_500L),
+                    Map.entry(RaftWorkload.ORDERED_REPLIES, 700L),
+                    Map.entry(RaftWorkload.EQUAL_ROWS, 550L),
+                    Map.entry(RaftWorkload.LAST_READS, 440L),
+                    Map.entry(PaxosWorkload.LISTINGS, 270L),
+                    Map.entry(PaxosWorkload.TOKENS, 230L),
+                    Map.entry(PaxosWorkload.POPS, 270L),
+                    Map.entry(PaxosMeter.Event.CONFLICT.name(), 170L),
+                    Map.entry(PaxosMeter.Event.TAKEOVER.name(), 280L),
+                    Map.entry(PaxosMeter.Event.REPAIR.name(), 330L),
+                    Map.entry(PaxosMeter.Event.PURGE.name(), 900L),
+                    Map.entry(RaftResult.MOVES, 12L),
+                    Map.entry(ShardSimulation.LIVE_WRITES, 60L),
+                    Map.entry(ShardSimulation.CUT_WRITES, 25L),
+                    Map.entry(ShardSimulation.BLANK_DISKS, 1L),
+                    Map.entry(ShardSimulation.RESTORED_DISKS, 2L)));
 
     /// Runs the seeds of the build, or those that `murmur.seed`, `murmur.seeds` and `murmur.from` name.
     public void check() {

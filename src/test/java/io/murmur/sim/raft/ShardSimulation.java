@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -363,7 +364,8 @@ final class ShardSimulation {
 
     /// The rows of each voter of a group.
     private List<NavigableMap<Key, Row>> copiesOf(GroupId group) {
-        return groupsOf(epochs == null ? null : epochs.latest()).get(group).voters().stream()
+        Replicas replicas = groupsOf(epochs == null ? null : epochs.latest()).get(group);
+        return Objects.requireNonNull(replicas).voters().stream()
                 .map(node -> nodes.get(members.indexOf(node)).rowsOf(group))
                 .toList();
     }
@@ -375,7 +377,7 @@ final class ShardSimulation {
         for (GroupId group : groups) {
             List<NavigableMap<Key, Row>> copies = copiesOf(group);
             if (isPaxos(group)) {
-                registers.get(group).judge(copies);
+                Objects.requireNonNull(registers.get(group)).judge(copies);
             } else {
                 workloadOf(group).judge(copies);
             }
