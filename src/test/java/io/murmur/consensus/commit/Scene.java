@@ -87,12 +87,16 @@ final class Scene {
     private final List<Group> groups = new ArrayList<>();
     private final ArrayDeque<Delivery> queue = new ArrayDeque<>();
     private final List<Delivery> delayed = new ArrayList<>();
+    private final List<Delivery> stalled = new ArrayList<>();
+    private boolean isDiskStalled;
     private long millis;
     private boolean isPartitioned;
     private boolean isSuspected;
 
     /// `committed`, `aborted`, or `unknown` as long as the client was told neither.
     String told = "unknown";
+    /// How often the client was told something.
+    int replies;
 
     /// How many deliveries a fault could have replaced.
     int deliveries;
@@ -146,6 +150,21 @@ final class Scene {
         for (int seconds = 0; seconds < 20 && groups.stream().anyMatch(Group::hasRowOfTransaction); seconds++) {
             pass(1_000, Map.of());
         }
+    }
+
+    /// The coordinator's disk writes nothing until [#resumeDisk].
+    void stallDisk() {
+        isDiskStalled = true;
+    }
+
+    void resumeDisk() {
+        isDiskStalled = false;
+        queue.addAll(stalled);
+        pass(2_000, Map.of());
+    }
+
+    boolean isWritten() {
+        return groups.stream().allMatch(Group::isWritten);
     }
 
     /// What is wrong at the end; null if nothing is.
@@ -290,7 +309,7 @@ final class Scene {
             BytesWriter out = new BytesWriter(0);
             record.accept(out);
             Decisions decisions = coordinator.decisions();
-            queue.add(new Delivery(place, place, () -> {
+            (isDiskStalled ? stalled : queue).add(new Delivery(place, place, () -> {
                 log.add(out.toByteArray());
                 decisions.appended();
                 queue.add(new Delivery(place, place, decisions::synced));
@@ -304,11 +323,13 @@ final class Scene {
 
         @Override
         public void answer(long id, Reply reply, Served served) {
+            replies++;
             told = reply instanceof Reply.Failure ? "aborted" : "committed";
         }
 
         @Override
         public void giveUp(long id, boolean mayHaveRun) {
+            replies++;
             told = mayHaveRun ? "unknown" : "aborted";
         }
 

@@ -76,7 +76,7 @@ final class BlockingTest implements GroupStep, CallerStep {
         lastId++;
         var call = new GroupRequest(
                 lastId, lastId, 0, GroupOperation.of(false, List.of(), List.of(Request.of(command.split(" ", -1)))));
-        caller.submit(command.startsWith("B") ? call.blocking() : call, 5_000, this);
+        caller.submit(command.matches("(B|KV.AWAIT).*") ? call.blocking() : call, 5_000, this);
         pass(1);
         return lastId;
     }
@@ -127,6 +127,19 @@ final class BlockingTest implements GroupStep, CallerStep {
         pass(200);
         assertEquals(popped("a"), answers.get(last));
         assertFalse(caller.needsTicks());
+    }
+
+    /// A coordinator abandons its wait in this group when another group has woken it.
+    @Test
+    void reservesNoKeyForAnAbandonedWaitOfACoordinator() {
+        gone.add(call("KV.AWAIT 0 queue 0"));
+        call("RPUSH queue a");
+        assertEquals(1, wakings);
+        call("LPOP queue");
+
+        long waiting = call("BLPOP queue 0");
+        call("RPUSH queue b");
+        assertEquals(popped("b"), answers.get(waiting));
     }
 
     @Test

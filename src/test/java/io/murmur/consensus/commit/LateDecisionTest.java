@@ -1,0 +1,31 @@
+package io.murmur.consensus.commit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.machine.Safeguards;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// Transactions whose outcome is decided long after their groups have prepared.
+final class LateDecisionTest {
+
+    private final Scene scene = new Scene(Safeguards.ALL);
+
+    @Test
+    void repliesUnknownOnceIfTheDecisionIsNotSyncedInTime() {
+        scene.stallDisk();
+        scene.run(CommitProtocol.TWO_PHASE, false, Map.of(), Scene.Return.WITH_DISK);
+        assertEquals(1, scene.replies);
+        assertEquals("unknown", scene.told);
+        assertFalse(scene.isWritten());
+
+        scene.resumeDisk();
+        assertTrue(scene.isWritten());
+        assertNull(scene.violation());
+        assertEquals(1, scene.replies);
+    }
+}
