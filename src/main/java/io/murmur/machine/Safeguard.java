@@ -325,6 +325,11 @@ public enum Safeguard {
     /// by its timeout, as in Skeen's three-phase commit. Keeps: atomicity.
     DECIDE_AT_HOME,
 
+    /// A two-phase coordinator that has proposed an abort reports it only if that step has dropped the transaction. A
+    /// home group without the transaction may have forgotten an operator's commit. Keeps: a refused command has no
+    /// effect.
+    PROVE_ABORT,
+
     /// The home group keeps a decision until all participants have applied it. Keeps: atomicity.
     KEEP_DECISION,
 

@@ -193,7 +193,7 @@ final class NodeMetricsTest {
 
     @Test
     void limitsTheNumberOfSeriesOfTransactions() {
-        assertEquals(7, seriesOf(name -> name.startsWith("murmur_transactions")));
+        assertEquals(8, seriesOf(name -> name.startsWith("murmur_transactions")));
     }
 
     @Test

@@ -12,8 +12,8 @@ final class TransactionsText {
     private static final String ADVICE = """
         Their keys stay locked until the coordinator returns. To end them now: murmur transactions --resolve NODE
         """;
-    private static final String ABORTED = """
-        "aborted" is also shown for a transaction that had already ended in all groups, even by a commit.
+    private static final String ENDED = """
+        A transaction that had ended before has either committed or aborted. Its groups no longer know which.
         """;
     private static final String UNDECIDED = """
         A Raft group has not answered. Check with murmur status that it has a majority, and run this command again.
@@ -41,11 +41,11 @@ final class TransactionsText {
         TextTable table = new TextTable();
         table.row(List.of("transaction", "outcome"));
         resolved.transactions().forEach(one -> table.row(List.of(one.id(), String.valueOf(one.outcome()))));
-        long aborted = resolved.count("aborted");
+        long ended = resolved.count("ended");
         return table.text()
-                + resolved.count("committed") + " committed, " + aborted + " aborted, " + resolved.undecided()
-                + " undecided.\n"
-                + (aborted == 0 ? "" : ABORTED)
+                + resolved.count("committed") + " committed, " + resolved.count("aborted") + " aborted, "
+                + (ended == 0 ? "" : ended + " ended before, ") + resolved.undecided() + " undecided.\n"
+                + (ended == 0 ? "" : ENDED)
                 + (resolved.undecided() == 0 ? "" : UNDECIDED);
     }
 }

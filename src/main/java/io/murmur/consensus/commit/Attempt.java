@@ -255,8 +255,9 @@ final class Attempt {
 
     /// A home group that has nothing of the transaction may have committed and forgotten it.
     private void abortAtHome(Runnable ifAborted) {
-        BiConsumer<Resolution, Rounds.Round> decided = (_, round) -> {
-            if (round.all(vote -> vote.is(TransactionStep.ABORTED))) {
+        BiConsumer<Resolution, Rounds.Round> decided = (resolution, _) -> {
+            if (resolution == Resolution.ABORTED
+                    || (resolution == Resolution.ENDED && !supplies.safeguards().has(Safeguard.PROVE_ABORT))) {
                 ifAborted.run();
             } else {
                 request.giveUp();
@@ -286,7 +287,8 @@ final class Attempt {
                         request.answer(CommitMeter.Event.COMMITTED, reply);
                     }
                 }
-                case ABORTED -> request.retry(header.groups(), split);
+                // Only this step could have committed it.
+                case ABORTED, ENDED -> request.retry(header.groups(), split);
                 case UNDECIDED -> request.giveUp();
             }
         };

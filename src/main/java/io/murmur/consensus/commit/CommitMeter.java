@@ -16,8 +16,11 @@ public interface CommitMeter {
         RETRIED,
         /// The client got an error instead of results.
         FAILED,
-        /// This node has ended a transaction that its client's request had left open.
-        RECOVERED
+        /// This node has ended a transaction that its client's request had left open, with an outcome that it proposed.
+        RECOVERED,
+        /// This node has sent the groups an outcome that was known before. That may happen several times for one
+        /// transaction, and after it has ended.
+        RELAYED
     }
 
     void count(Event event);

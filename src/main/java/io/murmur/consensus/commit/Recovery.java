@@ -134,7 +134,8 @@ final class Recovery {
             @Override
             public void finished(boolean isComplete, Rounds.Round round) {
                 if (isComplete) {
-                    counts.count(CommitMeter.Event.RECOVERED);
+                    boolean isAsProposed = outcome == (commits ? Resolution.COMMITTED : Resolution.ABORTED);
+                    counts.count(isAsProposed ? CommitMeter.Event.RECOVERED : CommitMeter.Event.RELAYED);
                     blocked.remove(header.id());
                 }
                 then.accept(isComplete ? outcome : Resolution.UNDECIDED);

@@ -55,9 +55,7 @@ final class Termination {
         Forgettable old = forgettable.remove(header.home());
         var step = new TransactionStep.Decide(header.id(), commits, old == null ? List.of() : old.ids());
         send(List.of(header.home()), step, round -> {
-            Resolution resolution = round.all(vote -> vote.is(TransactionStep.COMMITTED))
-                    ? Resolution.COMMITTED
-                    : round.all(Termination::isGone) ? Resolution.ABORTED : Resolution.UNDECIDED;
+            Resolution resolution = resolutionOf(round);
             // The other groups get their step before any that the listener causes.
             if (resolution != Resolution.UNDECIDED) {
                 finish(header, resolution == Resolution.COMMITTED, listener);
@@ -67,6 +65,15 @@ final class Termination {
                 listener.finished(false, round);
             }
         });
+    }
+
+    private static Resolution resolutionOf(Rounds.Round home) {
+        if (home.all(vote -> vote.is(TransactionStep.COMMITTED))) {
+            return Resolution.COMMITTED;
+        } else if (home.all(vote -> vote.is(TransactionStep.ABORTED))) {
+            return Resolution.ABORTED;
+        }
+        return home.all(vote -> vote.is(TransactionStep.ABSENT)) ? Resolution.ENDED : Resolution.UNDECIDED;
     }
 
     static boolean isGone(Rounds.Vote vote) {

@@ -94,6 +94,19 @@ final class TransactionsCommandTest {
     }
 
     @Test
+    void namesNoOutcomeForOneThatHadEnded() {
+        transactions.block(B, "bank", 3_000, Resolution.ENDED);
+
+        assertEquals(0, run("--resolve", "b"), output);
+        assertEquals("""
+                transaction           outcome
+                a10b0c0d0e0f0001-1-1  ended
+                0 committed, 0 aborted, 1 ended before, 0 undecided.
+                A transaction that had ended before has either committed or aborted. Its groups no longer know which.
+                """, output);
+    }
+
+    @Test
     void failsIfOneStaysUndecided() {
         transactions.block(B, "bank", 3_000, Resolution.COMMITTED);
         transactions.block(B, "bank", 2_000, Resolution.UNDECIDED);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -98,6 +99,17 @@ final class CommitEnumerationTest {
                 cases(protocol, false).map(one -> one.run(Safeguards.ALL)).toList();
         assertEquals(protocol == CommitProtocol.TWO_PHASE, scenes.stream().anyMatch(scene -> scene.wasBlocked));
         assertTrue(scenes.stream().allMatch(scene -> scene.wasListed == scene.wasBlocked));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TWO_PHASE", "THREE_PHASE"})
+    void countsATransactionAsRecoveredAtMostOnce(CommitProtocol protocol) {
+        assertEquals(
+                Set.of(0L, 1L),
+                cases(protocol, false)
+                        .filter(one -> one.back() == Scene.Return.WITH_DISK)
+                        .map(one -> one.run(Safeguards.ALL).count(CommitMeter.Event.RECOVERED))
+                        .collect(Collectors.toSet()));
     }
 
     @ParameterizedTest

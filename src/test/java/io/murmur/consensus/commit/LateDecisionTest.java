@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.machine.Safeguards;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -27,5 +28,17 @@ final class LateDecisionTest {
         assertTrue(scene.isWritten());
         assertNull(scene.violation());
         assertEquals(1, scene.replies);
+    }
+
+    /// The second node still lists the transaction as blocked.
+    @Test
+    void reportsNoAbortForACommitThatIsForgotten() {
+        scene.stallDisk();
+        scene.run(CommitProtocol.TWO_PHASE, false, Map.of(), Scene.Return.WITH_DISK);
+
+        assertEquals(List.of(Resolution.COMMITTED), scene.resolveAt(1));
+        assertEquals(List.of(Resolution.ENDED), scene.resolveAt(2));
+        assertTrue(scene.isWritten());
+        assertEquals(1, scene.count(CommitMeter.Event.RECOVERED));
     }
 }

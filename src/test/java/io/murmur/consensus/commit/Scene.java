@@ -163,6 +163,19 @@ final class Scene {
         pass(2_000, Map.of());
     }
 
+    /// An operator resolves the client's transactions at a node. Then the home group has time to forget them.
+    List<Resolution> resolveAt(int place) {
+        List<Resolution> outcomes = new ArrayList<>();
+        nodes.get(place).coordinator.resolve(new NodeId(CLIENT), results -> outcomes.addAll(results.values()));
+        pass(1_100, Map.of());
+        return outcomes;
+    }
+
+    /// The sum over all nodes.
+    long count(CommitMeter.Event event) {
+        return nodes.stream().mapToLong(node -> node.counts.of(event)).sum();
+    }
+
     boolean isWritten() {
         return groups.stream().allMatch(Group::isWritten);
     }

@@ -52,7 +52,8 @@ final class CommitSimulationTest {
         "LIST_WAITS_FOR_PREPARED, 0",
         "LOCK_READ_KEYS, 0",
         "VALIDATE_READS, 0",
-        "TAKE_PAGE_NUMBERS_AT_PREPARE, 18"
+        "TAKE_PAGE_NUMBERS_AT_PREPARE, 18",
+        "PROVE_ABORT, 310"
     })
     void noticesWhenSafeguardIsOff(Safeguard off, long first) {
         assertTrue(LongStream.range(first, first + SEEDS_TO_NOTICE)

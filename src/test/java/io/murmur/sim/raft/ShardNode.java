@@ -221,7 +221,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             simulation.verdicts.add(ShardSimulation.SNAPSHOTS, all.counts().snapshots());
             simulation.verdicts.add(ShardSimulation.ELECTIONS, all.counts().elections());
             simulation.verdicts.add(
-                    CommitWorkload.RECOVERED, shard.commitCounts().of(CommitMeter.Event.RECOVERED));
+                    CommitWorkload.RECOVERED,
+                    shard.commitCounts().of(CommitMeter.Event.RECOVERED)
+                            + shard.commitCounts().of(CommitMeter.Event.RELAYED));
             simulation.verdicts.add(CommitWorkload.RETRIED, shard.commitCounts().of(CommitMeter.Event.RETRIED));
         }
     }

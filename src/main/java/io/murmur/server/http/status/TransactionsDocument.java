@@ -29,7 +29,7 @@ public record TransactionsDocument(List<Transaction> transactions) {
     /// @param coordinator the name of that node; its id if the name is unknown
     /// @param groups the numbers of the Raft groups in which it holds locks
     /// @param ageSeconds time since the node that was asked first heard that it is blocked
-    /// @param outcome committed, aborted or undecided; null in a listing
+    /// @param outcome committed, aborted, ended or undecided; null in a listing
     public record Transaction(
             String id,
             String coordinator,
