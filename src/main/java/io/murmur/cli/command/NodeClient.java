@@ -67,7 +67,9 @@ public final class NodeClient implements AutoCloseable {
             }
         }
         client.close();
-        throw new CommandFailed(ExitCode.FAILURE, String.join(", ", silent) + "; " + Address.ADVICE);
+        // Some reasons end with the same advice.
+        String advice = "; " + Address.ADVICE;
+        throw new CommandFailed(ExitCode.FAILURE, String.join(", ", silent).replace(advice, "") + advice);
     }
 
     private static HttpResponse<byte[]> send(HttpClient client, HttpRequest.Builder request)

@@ -3,6 +3,7 @@ package io.murmur.cli.transactions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cli.command.Address;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.machine.NodeId;
@@ -12,8 +13,13 @@ import io.murmur.server.http.ServerFixture;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.http.status.TransactionsDocument;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,6 +144,29 @@ final class TransactionsCommandTest {
         assertEquals("No transaction is blocked.\n", output);
         assertEquals(0, run("--resolve", "b"));
         assertEquals("No transaction of b is blocked.\n", output);
+    }
+
+    @Test
+    void givesItsAdviceOnceAtARedisPort() throws Exception {
+        try (ServerSocket redis = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread server = Thread.startVirtualThread(() -> answerLikeRedis(redis));
+            port = redis.getLocalPort();
+            assertEquals(1, run());
+            server.join();
+        }
+        assertEquals(
+                "murmur: 127.0.0.1:" + port + " does not answer: it does not speak HTTP; " + Address.ADVICE,
+                output.strip());
+    }
+
+    private static void answerLikeRedis(ServerSocket redis) {
+        try (Socket client = redis.accept()) {
+            client.getInputStream().read();
+            client.getOutputStream().write("-ERR unknown command\r\n".getBytes(StandardCharsets.US_ASCII));
+            client.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     @Test
