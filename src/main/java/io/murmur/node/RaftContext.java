@@ -3,6 +3,8 @@ package io.murmur.node;
 import io.murmur.bytes.SlotHash;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
@@ -55,6 +57,12 @@ public record RaftContext(
             @Override
             public boolean holds(Key key) {
                 return group.equals(plan.get().groupOf(key)) && !plan.get().isReserved(key);
+            }
+
+            @Override
+            public boolean commitsWith(Key key) {
+                Namespace own = plan.get().namespaceOf(group);
+                return own.commit() != CommitProtocol.OFF && own.equals(plan.get().namespaceOf(key));
             }
 
             @Override

@@ -103,6 +103,11 @@ final class RemoteRows implements StoredKeys {
     }
 
     @Override
+    public boolean isAcrossGroups() {
+        return true;
+    }
+
+    @Override
     public Key beside(Key owner, Key hidden) {
         GroupId group = request.places().getOrDefault(owner, home);
         Key name = HiddenKeys.foreign(group.number(), hidden);

@@ -79,7 +79,7 @@ final class LeaderTerm {
         /// The rows that were read, and whether each existed. Null while no key is locked.
         private @Nullable Map<Key, Boolean> read;
 
-        private boolean mayList = true;
+        private boolean isAcrossGroups;
         private boolean hasListed;
 
         private NewestKeys(boolean readsDisk, GroupStep step) {
@@ -121,7 +121,7 @@ final class LeaderTerm {
 
         @Override
         public NavigableMap<Key, @Nullable Item> pageAfter(int databases, Key key, int limit) {
-            if (!mayList) {
+            if (isAcrossGroups) {
                 return StoredKeys.super.pageAfter(databases, key, limit);
             }
             hasListed = true;
@@ -139,6 +139,11 @@ final class LeaderTerm {
                 }
             }
             return page;
+        }
+
+        @Override
+        public boolean isAcrossGroups() {
+            return isAcrossGroups;
         }
 
         @Override
@@ -480,7 +485,7 @@ final class LeaderTerm {
                 NewestKeys stored = new NewestKeys(logged.readsDisk, logged.step);
                 Map<Key, Boolean> read = new LinkedHashMap<>();
                 stored.read = read;
-                stored.mayList = false;
+                stored.isAcrossGroups = true;
                 // The entry of a vote has the changes, the keys and the reply.
                 long bytesMax = Math.min(StagedChanges.BYTES_MAX, settings.changeBytesMax() / 3);
                 return new Participant.Trial(LeaderTerm.this.open(stored, bytesMax), read);

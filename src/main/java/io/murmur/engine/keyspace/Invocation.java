@@ -46,12 +46,20 @@ public record Invocation(Request request, Workspace keys, Client client, int val
                         "the namespace of a key is being added or changed; nothing was done, try again in a moment");
             }
             throw new CommandError(
-                    "CROSSSLOT",
-                    "the key '" + Request.ofBytes(name).text(0, SHOWN_BYTES)
-                            + "' is in another namespace or slot than the command runs in; its namespace is "
-                            + keys.surroundings().namespaceOf(key));
+                    "CROSSSLOT", "the key '" + Request.ofBytes(name).text(0, SHOWN_BYTES) + "' " + whyNotHeld(key));
         }
         return key;
+    }
+
+    private String whyNotHeld(Key key) {
+        String namespace = keys.surroundings().namespaceOf(key);
+        if (!keys.surroundings().commitsWith(key)) {
+            return "is in another namespace or slot than the command runs in; its namespace is " + namespace;
+        } else if (name().startsWith("sort")) {
+            return "is in another slot; in the namespace " + namespace + " SORT cannot read such keys with BY or GET";
+        }
+        return "of database " + key.database() + " was not declared; in the namespace " + namespace
+                + " a script must get its keys in KEYS, and cannot SELECT another database";
     }
 
     /// The keys from argument `from` on, up to before `to`.

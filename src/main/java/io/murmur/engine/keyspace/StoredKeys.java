@@ -42,6 +42,11 @@ public interface StoredKeys {
         return surroundings.holds(key);
     }
 
+    /// Whether the command is part of a transaction across groups, which has lower limits.
+    default boolean isAcrossGroups() {
+        return false;
+    }
+
     /// The key under which a hidden row is found that is in the same group as `owner`. Each group numbers its
     /// pages, so this matters to a command whose keys are in several groups.
     default Key beside(Key owner, Key hidden) {

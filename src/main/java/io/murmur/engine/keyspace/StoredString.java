@@ -112,6 +112,9 @@ public final class StoredString {
     public byte[] read(int from, int to) {
         long readable = Math.min(Math.max(valueBytesMax, READABLE_BYTES), keys.bytesMax());
         if (chunks != null && to - from > readable) {
+            if (keys.isAcrossGroups()) {
+                throw keys.tooLarge();
+            }
             throw new Aborted(
                     "TOOLARGE",
                     "the command needs " + (to - from) + " bytes of a string at once, and the limit is " + readable

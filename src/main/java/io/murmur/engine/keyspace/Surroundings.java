@@ -13,6 +13,11 @@ public interface Surroundings {
         return true;
     }
 
+    /// Whether a key is in the namespace of this partition, and that commits across groups. For errors.
+    default boolean commitsWith(Key key) {
+        return false;
+    }
+
     /// Whether a key must not be used at the moment, since its namespace is being added or changes its protocol.
     default boolean isReserved(Key key) {
         return false;

@@ -277,7 +277,19 @@ public final class Workspace {
         }
     }
 
-    private Aborted tooLarge() {
+    /// See [StoredKeys#isAcrossGroups].
+    boolean isAcrossGroups() {
+        return stored.isAcrossGroups();
+    }
+
+    /// The error for exceeding [#bytesMax].
+    Aborted tooLarge() {
+        if (isAcrossGroups()) {
+            return new Aborted(
+                    "TOOLARGE",
+                    "a command or transaction whose keys are in several slots may change, or read at once, " + bytesMax
+                            + " bytes; nothing was done. Give the keys the same {tag}");
+        }
         return new Aborted(
                 "TOOLARGE",
                 "in a namespace with protocol = " + stored.protocol()

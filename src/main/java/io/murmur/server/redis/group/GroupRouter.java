@@ -122,14 +122,15 @@ public final class GroupRouter implements CommandRoute {
             return PaxosCommands.entryOf(facts, keys, session, plan, sender);
         }
         GroupId group = plan.groupOf(keys.getFirst());
-        if (group != null
-                && (isKnown || facts.name().equals(WATCH))
-                && keys.stream().allMatch(key -> CrossGroupCommands.joins(plan, group, plan.groupOf(key)))) {
-            return anySlots(facts, request, group, crossGroup.keysOf(facts, request, database), open, plan);
+        if (group != null && keys.stream().allMatch(key -> CrossGroupCommands.joins(plan, group, plan.groupOf(key)))) {
+            return isKnown || facts.name().equals(WATCH)
+                    ? anySlots(facts, request, group, crossGroup.keysOf(facts, request, database), open, plan)
+                    : notServed(facts, plan.namespaceOf(group));
         }
         for (int i = keys.size() - 1; i > 0; i--) {
             Key other = keys.get(i);
-            if (!Objects.equals(plan.groupOf(other), group)) {
+            GroupId its = plan.groupOf(other);
+            if (!Objects.equals(its, group) && (group == null || !CrossGroupCommands.joins(plan, group, its))) {
                 return refusal(
                         facts, NamespaceErrors.apart(plan.namespaceOf(keys.getFirst()), plan.namespaceOf(other)));
             }
@@ -150,7 +151,7 @@ public final class GroupRouter implements CommandRoute {
             return new CommandRegistry.Entry(
                     facts, facts.shownName(), call -> transactions.watch(call, group, keys), true, false);
         } else if (!isKnown) {
-            return facts.isServed() ? refusal(facts, NamespaceErrors.notServed(facts, plan.namespaceOf(group))) : null;
+            return notServed(facts, plan.namespaceOf(group));
         }
         return open != null ? queued(facts, group) : plain(facts, request, group);
     }
@@ -260,6 +261,10 @@ public final class GroupRouter implements CommandRoute {
             namesDatabase |= request.is(i, "DB");
         }
         return namesDatabase ? NamespaceErrors.otherDatabase(namespace) : null;
+    }
+
+    private static CommandRegistry.@Nullable Entry notServed(CommandFacts facts, Namespace namespace) {
+        return facts.isServed() ? refusal(facts, NamespaceErrors.notServed(facts, namespace)) : null;
     }
 
     static CommandRegistry.Entry refusal(CommandFacts facts, Reply reply) {

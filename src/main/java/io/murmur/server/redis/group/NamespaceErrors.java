@@ -1,5 +1,6 @@
 package io.murmur.server.redis.group;
 
+import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.resp.CommandFacts;
@@ -29,10 +30,15 @@ public final class NamespaceErrors {
         if (one.equals(other)) {
             return Transaction.SPREAD;
         }
-        String reason = one.protocol() == other.protocol()
-                ? Transaction.SPREAD.sentence()
-                : "some of the keys are in a namespace with protocol = "
-                        + (one.isLeaderless() ? other : one).protocol().word() + ", others are not; not executed";
+        String reason;
+        if (one.protocol() != other.protocol()) {
+            reason = "some of the keys are in a namespace with protocol = "
+                    + (one.isLeaderless() ? other : one).protocol().word() + ", others are not; not executed";
+        } else if (one.commit() == CommitProtocol.OFF && other.commit() == CommitProtocol.OFF) {
+            reason = Transaction.SPREAD.sentence();
+        } else {
+            reason = "all keys of a command or transaction must be in one namespace; not executed";
+        }
         return new Reply.Failure(
                 "CROSSSLOT",
                 reason + ". They are in the namespaces " + one.described() + " and " + other.described() + ".");

@@ -1,0 +1,116 @@
+package io.murmur.server.redis.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.TestNamespace;
+import io.murmur.server.redis.fixture.RaftServer;
+import io.murmur.server.redis.fixture.RawClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What a namespace that commits across groups refuses, and the reasons that it gives.
+final class CrossGroupCommandsTest {
+
+    /// These two keys are in different groups.
+    private static final String ONE = "bank:{a}";
+
+    private static final String OTHER = "bank:{b}";
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private RaftServer server;
+    private RawClient client;
+
+    private static Namespaces with(CommitProtocol commit) {
+        return new Namespaces(
+                TestNamespace.active("default", 1, 1),
+                List.of(Namespace.raft("raft", 1, true), Namespace.spread("bank", 1, commit)));
+    }
+
+    @BeforeEach
+    void open() throws IOException {
+        server = new RaftServer(folder.resolve("node"), with(CommitProtocol.THREE_PHASE));
+        client = server.connect();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        client.close();
+        server.close();
+    }
+
+    private void assertReplyHas(String expected, String... command) throws IOException {
+        String reply = client.ask(command);
+        assertTrue(reply.contains(expected), reply);
+    }
+
+    @Test
+    void namesAKeyThatAScriptHasNotDeclared() throws IOException {
+        String script = "return redis.call('get', ARGV[1])";
+        assertReplyHas("-CROSSSLOT the key 'bank:{b}' of database 0 was not declared", "EVAL", script, "1", ONE, OTHER);
+        assertReplyHas("'bank:{a}x' of database 0 was not declared", "EVAL", script, "2", ONE, OTHER, ONE + "x");
+        assertReplyHas("its namespace is raft", "EVAL", script, "2", ONE, OTHER, "raft:a");
+    }
+
+    @Test
+    void saysThatAScriptCannotSelect() throws IOException {
+        String script = "redis.call('select', 1) return redis.call('get', KEYS[1])";
+        assertReplyHas(
+                "of database 1 was not declared; in the namespace bank a script must get its keys in KEYS, and cannot"
+                        + " SELECT another database",
+                "EVAL", script, "2", ONE, OTHER);
+    }
+
+    @Test
+    void saysThatSortCannotReadOtherSlots() throws IOException {
+        client.ask("RPUSH", ONE, "1");
+        assertReplyHas("SORT cannot read such keys with BY or GET", "SORT", ONE, "GET", OTHER + "*");
+    }
+
+    @Test
+    void namesBothNamespaces() throws IOException {
+        String reason = "must be in one namespace; not executed. They are in the namespaces bank (protocol = raft) and"
+                + " raft (protocol = raft).";
+        assertReplyHas(reason, "MGET", ONE, "raft:a");
+        assertReplyHas(reason, "MGET", ONE, "raft:a", OTHER);
+        assertReplyHas("others are not", "MGET", ONE, "plain", OTHER);
+        client.ask("MULTI");
+        client.ask("GET", ONE);
+        client.ask("GET", "raft:a");
+        assertReplyHas(reason, "EXEC");
+    }
+
+    @Test
+    void namesACommandThatIsNotServed() throws IOException {
+        client.ask("MULTI");
+        client.ask("GET", ONE);
+        client.ask("HTTL", OTHER, "FIELDS", "1", "f");
+        assertReplyHas("HTTL is not served", "EXEC");
+    }
+
+    /// The limit is a third of what this server allows a command in one group.
+    @Test
+    void namesTheLimitOfTransactionsThatAStringExceeds() throws IOException {
+        String reason = "-TOOLARGE a command or transaction whose keys are in several slots may change, or read at once,"
+                + " 349525 bytes";
+        String large = "v".repeat(400_000);
+        assertReplyHas(reason, "MSET", ONE, large, OTHER, "v");
+        assertReplyHas(reason, "MSETNX", ONE, large, OTHER, "v");
+        assertEquals("OK", client.ask("SET", ONE, large));
+        assertReplyHas(reason, "EVAL", "return #redis.call('get', KEYS[1])", "2", ONE, OTHER);
+        client.ask("MULTI");
+        client.ask("GET", ONE);
+        client.ask("INCR", OTHER);
+        assertReplyHas(reason, "EXEC");
+    }
+}
