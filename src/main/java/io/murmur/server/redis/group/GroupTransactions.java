@@ -149,7 +149,7 @@ public final class GroupTransactions {
             }
             then.accept(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
         };
-        if (!plan.isTogether(group)) {
+        if (!plan.isTogether(group) && (transaction.mayCrossGroups() || !isIn(group, watched, plan))) {
             // The setting may have changed since the commands were queued.
 
             CrossGroup across = crossGroup.of(
@@ -166,5 +166,9 @@ public final class GroupTransactions {
         var operation = new GroupOperation.Transaction(
                 requests.isEmpty() ? List.of(Request.of("PING")) : requests, watched.keys());
         sender.sendGuarded(call, group, GroupSender.requestOf(call, operation), answered);
+    }
+
+    private static boolean isIn(GroupId group, WatchedKeys watched, GroupPlan plan) {
+        return watched.keys().stream().allMatch(one -> group.equals(plan.groupOf(one.key())));
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.session;
 
 import io.murmur.consensus.group.GroupId;
+import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -50,6 +51,7 @@ public final class Transaction {
     private String foreign = "";
     private int foreigners;
     private boolean mayFlush;
+    private boolean mayCrossGroups;
     private String leaderless = "";
 
     /// @param database of the connection at `MULTI`
@@ -85,6 +87,16 @@ public final class Transaction {
     /// The group of the keys; null if they have none.
     public @Nullable GroupId group() {
         return group;
+    }
+
+    /// Whether keys may be in other groups than [#group], because their namespace allowed that when they were queued.
+    public boolean mayCrossGroups() {
+        return mayCrossGroups;
+    }
+
+    /// See [#mayCrossGroups].
+    public void allowAnyGroups() {
+        mayCrossGroups = true;
     }
 
     /// Whether one of the commands [may flush][#mayFlush(Request)].

@@ -113,4 +113,34 @@ final class CrossGroupCommandsTest {
         client.ask("INCR", OTHER);
         assertReplyHas(reason, "EXEC");
     }
+
+    @Test
+    void discardsATransactionAcrossGroupsIfCommitIsSwitchedOff() throws IOException {
+        client.ask("MULTI");
+        client.ask("INCR", ONE);
+        client.ask("INCR", OTHER);
+        server.change(with(CommitProtocol.OFF));
+        client.ask("INCR", ONE);
+        assertReplyHas("the protocol of its namespace has changed", "EXEC");
+        assertEquals("0", client.ask("DBSIZE"));
+    }
+
+    @Test
+    void discardsATransactionThatWatchesOtherGroupsIfCommitIsSwitchedOff() throws IOException {
+        assertEquals("OK", client.ask("WATCH", ONE, OTHER));
+        server.change(with(CommitProtocol.OFF));
+        client.ask("MULTI");
+        client.ask("INCR", ONE);
+        assertReplyHas("the protocol of its namespace has changed", "EXEC");
+    }
+
+    @Test
+    void executesATransactionDuringWhichCommitIsSwitchedOn() throws IOException {
+        server.change(with(CommitProtocol.OFF));
+        client.ask("MULTI");
+        client.ask("INCR", ONE);
+        server.change(with(CommitProtocol.TWO_PHASE));
+        client.ask("INCR", OTHER);
+        assertEquals("[1, 1]", client.ask("EXEC"));
+    }
 }
