@@ -1,11 +1,9 @@
 package io.murmur.engine.lock;
 
-import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Invocation;
-import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
@@ -50,11 +48,10 @@ final class Tokens {
 
     /// The token in a hidden row; 0 if there is none.
     static long read(Workspace keys, Key row) {
-        Item item = keys.find(row);
-        return item == null ? 0 : new BytesReader(item.content().value().bytes()).varint();
+        return Pages.numberIn(keys.find(row));
     }
 
     static void write(Workspace keys, Key row, long token) {
-        keys.put(row, Item.text(new BytesWriter(Long.BYTES).varint(token).toByteArray()));
+        keys.put(row, Pages.counterAt(token));
     }
 }
