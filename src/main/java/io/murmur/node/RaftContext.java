@@ -62,7 +62,8 @@ public record RaftContext(
             @Override
             public boolean commitsWith(Key key) {
                 Namespace own = plan.get().namespaceOf(group);
-                return own.commit() != CommitProtocol.OFF && own.equals(plan.get().namespaceOf(key));
+                return own.commit() != CommitProtocol.OFF
+                        && own.equals(plan.get().namespaceOf(key));
             }
 
             @Override

@@ -105,11 +105,11 @@ final class TransactionsCommandTest {
 
         assertEquals(0, run("--resolve", "b"), output);
         assertEquals("""
-                transaction           outcome
-                a10b0c0d0e0f0001-1-1  ended
-                0 committed, 0 aborted, 1 ended before, 0 undecided.
-                A transaction that had ended before has either committed or aborted. Its groups no longer know which.
-                """, output);
+            transaction           outcome
+            a10b0c0d0e0f0001-1-1  ended
+            0 committed, 0 aborted, 1 ended before, 0 undecided.
+            A transaction that had ended before has either committed or aborted. Its groups no longer know which.
+            """, output);
     }
 
     @Test

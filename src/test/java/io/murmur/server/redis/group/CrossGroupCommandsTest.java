@@ -68,7 +68,11 @@ final class CrossGroupCommandsTest {
         assertReplyHas(
                 "of database 1 was not declared; in the namespace bank a script must get its keys in KEYS, and cannot"
                         + " SELECT another database",
-                "EVAL", script, "2", ONE, OTHER);
+                "EVAL",
+                script,
+                "2",
+                ONE,
+                OTHER);
     }
 
     @Test
@@ -101,8 +105,9 @@ final class CrossGroupCommandsTest {
     /// The limit is a third of what this server allows a command in one group.
     @Test
     void namesTheLimitOfTransactionsThatAStringExceeds() throws IOException {
-        String reason = "-TOOLARGE a command or transaction whose keys are in several slots may change, or read at once,"
-                + " 349525 bytes";
+        String reason =
+                "-TOOLARGE a command or transaction whose keys are in several slots may change, or read at once,"
+                        + " 349525 bytes";
         String large = "v".repeat(400_000);
         assertReplyHas(reason, "MSET", ONE, large, OTHER, "v");
         assertReplyHas(reason, "MSETNX", ONE, large, OTHER, "v");
