@@ -172,7 +172,6 @@ public final class GroupRouter implements CommandRoute {
                     facts, facts.shownName(), call -> transactions.watch(call, group, keys), true, false);
         } else if (open != null) {
             // The first group stands for the namespace. EXEC finds the groups of all keys.
-            open.allowAnyGroups();
             return queued(facts, earlier == null ? group : earlier);
         } else if (keys.stream().allMatch(key -> group.equals(plan.groupOf(key)))) {
             return plain(facts, request, group);

@@ -54,6 +54,10 @@ public final class GroupTransactions {
         return !sender.plan().isEmpty();
     }
 
+    void begin(Transaction transaction) {
+        transaction.beginUnder(sender.plan());
+    }
+
     void watch(Call call, GroupId group, List<Key> keys) {
         Session session = call.session();
         if (session.transaction() != null) {
@@ -149,7 +153,7 @@ public final class GroupTransactions {
             }
             then.accept(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
         };
-        if (!plan.isTogether(group) && (transaction.mayCrossGroups() || !isIn(group, watched, plan))) {
+        if (!plan.isTogether(group) && !isSurelyIn(group, transaction, watched, plan)) {
             // The setting may have changed since the commands were queued.
 
             CrossGroup across = crossGroup.of(
@@ -168,7 +172,10 @@ public final class GroupTransactions {
         sender.sendGuarded(call, group, GroupSender.requestOf(call, operation), answered);
     }
 
-    private static boolean isIn(GroupId group, WatchedKeys watched, GroupPlan plan) {
-        return watched.keys().stream().allMatch(one -> group.equals(plan.groupOf(one.key())));
+    /// Without `commit`, commands on keys of other groups were refused when they were queued.
+    private static boolean isSurelyIn(GroupId group, Transaction transaction, WatchedKeys watched, GroupPlan plan) {
+        return plan.namespaceOf(group).commit() == CommitProtocol.OFF
+                && transaction.isRoutedBy(plan)
+                && watched.keys().stream().allMatch(one -> group.equals(plan.groupOf(one.key())));
     }
 }

@@ -8,6 +8,7 @@ import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.server.redis.session.WatchedKeys;
 import java.util.Collections;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// `MULTI`, `EXEC` and related commands. A transaction on keys of `raft` namespaces is executed at `EXEC`, and may
@@ -26,7 +27,7 @@ public final class TransactionCommands {
 
     /// Registers them.
     public void writeInto(CommandRegistry registry) {
-        registry.serveInTransaction("MULTI", TransactionCommands::begin)
+        registry.serveInTransaction("MULTI", this::begin)
                 .serveInTransaction("EXEC", call -> execute(call, registry))
                 .serveInTransaction("DISCARD", TransactionCommands::discard)
                 .serveInTransaction("WATCH", TransactionCommands::watch)
@@ -37,12 +38,15 @@ public final class TransactionCommands {
                 });
     }
 
-    private static void begin(Call call) {
+    private void begin(Call call) {
         if (call.session().transaction() != null) {
             call.answer(Reply.error("MULTI calls can not be nested"));
             return;
         }
         call.session().beginTransaction();
+        if (groups != null) {
+            groups.begin(Objects.requireNonNull(call.session().transaction()));
+        }
         call.answer(Replies.OK);
     }
 

@@ -4,6 +4,7 @@ import io.murmur.consensus.group.GroupId;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.shard.GroupPlan;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,7 +51,7 @@ public final class Transaction {
     private String foreign = "";
     private int foreigners;
     private boolean mayFlush;
-    private boolean mayCrossGroups;
+    private @Nullable GroupPlan firstPlan;
     private String leaderless = "";
 
     /// @param database of the connection at `MULTI`
@@ -88,14 +89,14 @@ public final class Transaction {
         return group;
     }
 
-    /// Whether keys may be in other groups than [#group], because their namespace allowed that when they were queued.
-    public boolean mayCrossGroups() {
-        return mayCrossGroups;
+    /// Notes the plan that is in force at `MULTI`.
+    public void beginUnder(GroupPlan plan) {
+        firstPlan = plan;
     }
 
-    /// See [#mayCrossGroups].
-    public void allowAnyGroups() {
-        mayCrossGroups = true;
+    /// Whether the current plan has routed all commands.
+    public boolean isRoutedBy(GroupPlan current) {
+        return current.equals(firstPlan);
     }
 
     /// Whether one of the commands [may flush][#mayFlush(Request)].
