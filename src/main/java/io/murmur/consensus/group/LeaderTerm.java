@@ -229,6 +229,7 @@ final class LeaderTerm {
             locks.load(rows);
         }
         layLogOverRows(state.index());
+        locks.beginTerm();
     }
 
     long term() {

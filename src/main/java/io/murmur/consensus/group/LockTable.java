@@ -58,6 +58,10 @@ final class LockTable {
     private final LookupTable<Key, Long> refused = new LookupTable<>();
     private final ArrayDeque<Unlisted> unlisted = new ArrayDeque<>();
     private long sequence;
+
+    /// The steps up to this [#sequence] were taken by earlier leaders.
+    private long inherited;
+
     private long lastIndex;
     private long lookNanos;
     private boolean hasNews;
@@ -70,6 +74,11 @@ final class LockTable {
     /// Reads the committed rows.
     void load(Rows rows) {
         forEachRow(rows, row -> note(row.key(), row.row().item(), 0));
+    }
+
+    /// All that was noted so far comes from earlier leaders.
+    void beginTerm() {
+        inherited = sequence;
     }
 
     /// Whether committed rows have a transaction that a leader has to finish.
@@ -242,7 +251,9 @@ final class LockTable {
             int looks = open.looks++;
             NodeId coordinator = open.part.id().coordinator();
             boolean isReachable = step.isReachable(coordinator);
-            int first = open.part.state() == Participation.State.COMMITTED ? FORGET_LOOKS : REPORT_LOOKS;
+            // An inherited decision may be old. If each leader waited anew, short terms would keep it for ever.
+            boolean isNewDecision = open.part.state() == Participation.State.COMMITTED && open.sequence > inherited;
+            int first = isNewDecision ? FORGET_LOOKS : REPORT_LOOKS;
             GroupMessage.InDoubt doubt = new GroupMessage.InDoubt(open.part.header(), false);
             if (isReachable && looks >= first && looks % REPORT_LOOKS == 0) {
                 step.send(coordinator, doubt);
