@@ -45,6 +45,9 @@ public final class GroupReplica {
     /// Set while this replica leads.
     private @Nullable LeaderTerm leaderTerm;
 
+    /// Whether the last call of [#expire] needed a leader and knew none.
+    private boolean hasWantedLeader;
+
     /// @param raft the log behind `state`
     /// @param rows the rows as of `state`
     public GroupReplica(
@@ -283,17 +286,19 @@ public final class GroupReplica {
         }
         long nowMillis = LogTime.now(wallMillis, step.now().wallMillis(), settings.surroundings());
         List<Key> ended = rows.endedBy(nowMillis, leaderTerm == null ? 1 : EXPIRED_MAX);
-        if (!ended.isEmpty()) {
-            if (leaderTerm != null) {
-                leaderTerm.expire(ended, step);
-            } else {
-                raft.want(false, step);
+        boolean wantsLeader = leaderTerm == null && (!ended.isEmpty() || hasOrphanedLocks(step));
+        if (wantsLeader) {
+            if (hasWantedLeader && raft.leader() == null) {
+                // This replica may lack entries, so that it cannot win. The others may see no need for a leader.
+                raft.urgeElection(step);
             }
-            react(step);
-        } else if (hasOrphanedLocks(step)) {
             raft.want(false, step);
             react(step);
+        } else if (leaderTerm != null && !ended.isEmpty()) {
+            leaderTerm.expire(ended, step);
+            react(step);
         }
+        hasWantedLeader = wantsLeader && raft.leader() == null;
     }
 
     /// Only a leader sees to it that a transaction ends whose coordinator has failed.

@@ -487,6 +487,10 @@ public final class RaftReplica {
             case Role.Candidate campaign -> {
                 if (step.now().hasReached(campaign.untilNanos)) {
                     becomeFollower(null, step);
+                    if (!campaign.isPreVote) {
+                        // Its term has deposed the leader. An idle group would now stay without one.
+                        urgeElection(step);
+                    }
                 }
             }
             case Leader leading -> {

@@ -65,6 +65,11 @@ final class TestGroup implements GroupStep {
         }
 
         @Override
+        public boolean mayShareTransactions() {
+            return true;
+        }
+
+        @Override
         public boolean reportsQueueTime() {
             return true;
         }
@@ -183,6 +188,11 @@ final class TestGroup implements GroupStep {
         return replies;
     }
 
+    /// Whether it has reported an open transaction to a node.
+    boolean hasReportedTo(NodeId to) {
+        return sent.stream().anyMatch(one -> one.to().equals(to) && one.message() instanceof GroupMessage.InDoubt);
+    }
+
     /// The answer to a command; null if there is none yet.
     @Nullable
     Reply answer(long caller, long number) {
@@ -282,6 +292,10 @@ final class TestGroup implements GroupStep {
         return joining;
     }
 
+    void endBatch() {
+        replica.endBatch(this);
+    }
+
     void tick() {
         replica.tick(this);
     }
@@ -312,6 +326,10 @@ final class TestGroup implements GroupStep {
 
     boolean has(String key) {
         return rows.find(Key.of(key)) != null;
+    }
+
+    boolean hasTransaction() {
+        return LockTable.hasOpen(rows);
     }
 
     /// A replica of another node whose disk is blank asks for rows.

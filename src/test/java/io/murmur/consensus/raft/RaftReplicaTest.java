@@ -333,6 +333,36 @@ class RaftReplicaTest {
         assertEquals(b.raft.lastIndex(), a.raft.lastIndex());
     }
 
+    /// The preferred replica was slow, and the leader has gone on appending. No command follows.
+    @Test
+    void electsALeaderAfterAHandoverThatCameTooLate() {
+        b.lead(c);
+        b.pass(TestReplica.PATIENCE_MILLIS);
+        TestReplica.settle(a, b, c);
+        b.pass(TestReplica.PATIENCE_MILLIS);
+        assertTrue(b.raft.isHandingOver(b));
+        long index = b.append("x");
+        TestReplica.settle(b, c);
+        TestReplica.settle(a, b, c);
+        assertFalse(a.raft.isLeader() || b.raft.isLeader() || c.raft.isLeader());
+        assertTrue(a.raft.lastIndex() < index);
+
+        a.pass(2 * TestReplica.PATIENCE_MILLIS);
+        TestReplica.settle(a, b, c);
+        assertTrue(b.raft.isReady() || c.raft.isReady());
+        assertTrue(a.raft.lastIndex() > index);
+    }
+
+    /// Otherwise a minority would never come to rest.
+    @Test
+    void staysQuietAfterAPreVoteThatHasFailed() {
+        a.raft.want(false, a);
+        a.sent.clear();
+        a.pass(2 * TestReplica.PATIENCE_MILLIS);
+        assertFalse(a.raft.isCampaigning());
+        assertEquals(List.of(), a.sent);
+    }
+
     @Test
     void confirmsThatItLeads() {
         a.lead(b, c);
