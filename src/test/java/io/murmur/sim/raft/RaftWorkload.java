@@ -39,7 +39,7 @@ final class RaftWorkload {
     static final String LAST_READS = "reads after the faults";
 
     private static final int ANSWER_MILLIS = 3_000;
-    private static final long RUNS_MAX = 1_000_000;
+    private static final long RUNS_MAX = 3_000_000;
 
     /// The nodes to which the clients connect.
     interface Nodes {
