@@ -49,6 +49,7 @@ import io.murmur.node.transport.HeartbeatDispatcher;
 import io.murmur.node.transport.LocalExchange;
 import io.murmur.node.transport.Network;
 import io.murmur.node.transport.PeerAddresses;
+import io.murmur.node.transport.PeerLinks;
 import io.murmur.node.transport.PekkoTransport;
 import io.murmur.node.transport.StuckConnections;
 import io.murmur.node.transport.WaitingReport;
@@ -335,6 +336,7 @@ final class NodeActors {
         var listeners = new MembershipActor.Listeners(
                 view -> {
                     tracker.update(view);
+                    greeter.setConfirmed(view.isConfirmed());
                     outages.update(view);
                     stuck.listenFor(portsOfSilent(view));
                 },
@@ -421,14 +423,13 @@ final class NodeActors {
             addresses
                     .current()
                     .addressOf(name)
-                    // A copy of a running node announces its port, too. It must not take over the link.
-                    .filter(configured -> peers.isCurrent(process) || !all.isOpen(configured.target()))
-                    .ifPresent(configured -> all.reach(
-                            configured.target(),
-                            process.boot(),
-                            new FrameLinks.Place(configured.host(), port, address),
-                            () -> membership.tell(
-                                    new MembershipActor.Command.NoteEnd(process.node(), process.boot()))));
+                    .ifPresent(configured -> new PeerLinks(all, peers)
+                            .reach(
+                                    configured.target(),
+                                    process,
+                                    new FrameLinks.Place(configured.host(), port, address),
+                                    () -> membership.tell(
+                                            new MembershipActor.Command.NoteEnd(process.node(), process.boot()))));
         }
     }
 

@@ -61,6 +61,12 @@ public final class FeatureTracker implements CommonFeatures {
         return feature == Feature.DATABASES ? hasDatabases() : feature.isIn(kept.common());
     }
 
+    /// Whether a member ran release `b0c0f80f` or an earlier one when it was last heard. False in a new cluster, whose
+    /// level is not known yet.
+    boolean hasEarlierRelease() {
+        return has(Feature.SLOTS_IN_RUNS) && !has(Feature.PROTOCOL_CHANGES);
+    }
+
     /// The other members are these now.
     public synchronized void follow(List<NodeId> others) {
         agreement.follow(others);

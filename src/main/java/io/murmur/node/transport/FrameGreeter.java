@@ -41,6 +41,7 @@ public final class FrameGreeter implements AddressSender {
     private volatile @Nullable FrameLinks links;
     private volatile @Nullable String address;
     private volatile int commonPort;
+    private volatile boolean isConfirmed;
     private volatile @Nullable FeatureTracker features;
     private volatile Supplier<List<Message>> company = List::of;
 
@@ -70,6 +71,18 @@ public final class FrameGreeter implements AddressSender {
         links = opened;
     }
 
+    /// Sets whether another member has confirmed that this process is not the copy of a running node.
+    public void setConfirmed(boolean confirmed) {
+        isConfirmed = confirmed;
+    }
+
+    /// Nodes of earlier releases lack [PeerLinks], and would move their links to a copy. In other clusters the port
+    /// is announced at once, because a link also tells quickly that its process has ended.
+    private boolean mayAnnouncePort() {
+        FeatureTracker tracker = features;
+        return isConfirmed || commonPort != 0 || tracker == null || !tracker.hasEarlierRelease();
+    }
+
     /// Reports the feature level of this node with each heartbeat from now on.
     public void tell(FeatureTracker tracker) {
         features = tracker;
@@ -94,7 +107,7 @@ public final class FrameGreeter implements AddressSender {
         }
         messages.add(new FramedMessage(message, Timing.NONE));
         FrameLinks opened = links;
-        if (message instanceof Heartbeat && opened != null) {
+        if (message instanceof Heartbeat && opened != null && mayAnnouncePort()) {
             if (address != null) {
                 messages.add(new FramedMessage(new LinkAt(address, opened.port()), Timing.NONE));
             }

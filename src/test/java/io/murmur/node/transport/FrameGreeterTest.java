@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.actor.FrameStatistics;
 import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.NodeClock;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.heartbeat.Contact;
 import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
@@ -18,10 +20,14 @@ import io.murmur.cluster.ring.ClusterId;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.link.FrameLinks;
 import io.murmur.machine.NodeId;
+import io.murmur.storage.DurableFile;
+import io.murmur.storage.StateFile;
 import io.murmur.wire.Frame;
 import io.murmur.wire.FrameLimits;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -32,6 +38,9 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// How frames are sent to a node that does not read its connection.
 final class FrameGreeterTest {
@@ -72,6 +81,42 @@ final class FrameGreeterTest {
                 return assertInstanceOf(Frame.class, taken.poll());
             });
         }
+    }
+
+    /// Level 3 is that of release `b0c0f80f`, and a new cluster has 0.
+    @ParameterizedTest
+    @CsvSource({"3, false, false", "3, true, true", "0, false, true", "6, false, true"})
+    void keepsThePortOfAPossibleCopyFromEarlierReleases(
+            int level, boolean isConfirmed, boolean isAnnounced, @TempDir Path folder) throws Exception {
+        FrameStatistics statistics = new FrameStatistics();
+        FrameGreeter greeter = new FrameGreeter(
+                kit.system(),
+                new LocalIdentity(new Peer(new NodeId(1), 1, 1), NodeClock.SYSTEM),
+                FrameLimits.DEFAULT,
+                statistics,
+                new PeerAddresses(List.of(), Network.OF_SYSTEM, Runnable::run));
+        greeter.tell(trackerAt(level, folder));
+        greeter.setConfirmed(isConfirmed);
+        try (FrameLinks links =
+                FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, LARGE.length(), null), () -> _ -> {})) {
+            greeter.use(links, null, 0);
+
+            greeter.greet(HOST + ":7355", heartbeat());
+
+            assertEquals(isAnnounced ? 3 : 2, statistics.messagesOut(), "heartbeat, level, and perhaps the port");
+        }
+    }
+
+    private static FeatureTracker trackerAt(int level, Path folder) throws IOException {
+        DurableFile file = new DurableFile(folder.resolve("features"));
+        file.write(FeatureTracker.FORM.encode().apply(new FeatureTracker.Kept(level, false)));
+        FormedCluster formed = FormedCluster.first(
+                new ClusterId(1, 2),
+                new ClusterTerms(List.of("here", "there"), List.of(), 1, 4, "w=1"),
+                List.of(
+                        new FormedCluster.Member("here", new NodeId(1)),
+                        new FormedCluster.Member("there", new NodeId(2))));
+        return new FeatureTracker(new NodeId(1), formed, new StateFile<>(file, FeatureTracker.FORM));
     }
 
     private static Heartbeat heartbeat() {
