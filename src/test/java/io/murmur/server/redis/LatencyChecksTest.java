@@ -12,12 +12,15 @@ import io.murmur.machine.trace.Turn;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.server.redis.fixture.HeldOperations;
 import io.murmur.server.redis.fixture.MemoryOperations;
+import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// `KV.DELAYS`, `SLOWLOG` and `LATENCY`, over operations that report a latency breakdown.
 class LatencyChecksTest {
@@ -125,6 +128,20 @@ class LatencyChecksTest {
             ServerFixture.await(() -> held.waiting() == 1, "the second write");
             assertTrue(held.releaseOldest());
             assertTrue(client.read().contains("door-line"));
+        }
+    }
+
+    @Test
+    void slowlogShowsOnePathForCommandOfSeveralGroups(@TempDir Path folder) throws IOException {
+        try (RaftServer server = new RaftServer(folder, slowAfter(0));
+                RawClient client = server.connect()) {
+            client.ask("SCRIPT", "LOAD", "return 1");
+
+            String shown = client.ask("SLOWLOG", "GET", "1");
+
+            assertTrue(shown.contains("\"LOAD\""), shown);
+            assertFalse(shown.matches("(?s).* -[0-9].*"), shown);
+            assertEquals(2, shown.substring(shown.indexOf("path")).split("door-return", -1).length, shown);
         }
     }
 

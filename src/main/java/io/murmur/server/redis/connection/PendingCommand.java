@@ -310,8 +310,14 @@ final class PendingCommand implements Call {
         }
         Span.add(backward, Stage.DOOR_RETURN, self, now - leftNanos - passed);
         backward.addAll(path.reversed());
-        Span.add(backward, Stage.DOOR_LINE, self, leftNanos - readNanos);
-        Span.add(backward, Stage.DOOR, self, readNanos - untilNanos());
+        // Requests that ran beside this one have ended earlier, so they are not on the critical path.
+        while (chain != null && chain.untilNanos() - leftNanos > 0) {
+            chain = chain.before();
+        }
+        long before = Math.max(0, leftNanos - untilNanos());
+        long inLine = Math.min(before, leftNanos - readNanos);
+        Span.add(backward, Stage.DOOR_LINE, self, inLine);
+        Span.add(backward, Stage.DOOR, self, before - inLine);
         LatencyChain last = new LatencyChain(chain, null, backward, now);
         chain = last;
         if (delays != null) {

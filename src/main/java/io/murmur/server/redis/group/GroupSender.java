@@ -135,14 +135,16 @@ public final class GroupSender {
                 }
 
                 private void fail(Failure failure) {
-                    meter.ended(isRead, new Outcome.Failed(failure), System.nanoTime() - began);
+                    long nanos = System.nanoTime() - began;
+                    meter.ended(isRead, new Outcome.Failed(failure), nanos);
                     Reply told = failure == Failure.UNKNOWN ? MAY_HAVE_RUN : FailureReplies.of(failure);
-                    answer.complete(new Answer(told, List.of()));
+                    Stage stage = failure == Failure.OVERLOADED ? Stage.COORDINATOR_QUEUE : Stage.SILENCE;
+                    answer.complete(new Answer(told, List.of(new Span(stage, self, nanos))));
                 }
             });
             call.await(answer, answered -> {
-                session.order().ended();
                 call.spent(read, began, answered.path());
+                session.order().ended();
                 then.accept(answered.reply());
             });
         });
