@@ -6,6 +6,7 @@ import io.murmur.consensus.group.GroupMessage;
 import io.murmur.log.LogSettings;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.Turn;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +44,17 @@ final class Batch {
     private Arrivals.@Nullable Addressed handled;
     private long workEndedNanos;
     private long lastWorkNanos;
+    private long lastSyncNanos;
+    private boolean isBusy;
+
+    private Turn turn;
 
     Batch(ShardThread thread, Peers peers, LogSettings log) {
         this.thread = thread;
         this.self = peers.self();
         this.outgoing = new Outgoing(peers.links);
         this.bytesMax = log.recordBytesMax() / RECORD_PART;
+        this.turn = new Turn(thread.nanos());
     }
 
     void send(GroupId group, NodeId to, GroupMessage message) {
@@ -72,7 +78,15 @@ final class Batch {
 
     /// Sends one frame to each node for which there are messages.
     void sendAll() {
+        long nanos = thread.nanos();
+        turn.leave(nanos);
+        turn = new Turn(nanos);
         outgoing.sendAll();
+    }
+
+    /// Learns when the messages leave that are added now.
+    Turn turn() {
+        return turn;
     }
 
     void write(GroupHost host, int kind, Consumer<BytesWriter> written) {
@@ -122,10 +136,27 @@ final class Batch {
         lastWorkNanos = workEndedNanos - (dueNanos - WORK_NANOS);
     }
 
-    /// When a frame that is read now counts as having arrived. If commands ran just before, the frame lay in its
-    /// socket or would have if it had come earlier, so the network did not cause that part of the delay.
+    /// The thread was blocked for so long by the sync of the record.
+    void endSync(long nanos) {
+        lastSyncNanos = nanos;
+    }
+
+    /// Sets whether the next batch follows as soon as the sockets are read.
+    void setBusy(boolean busy) {
+        isBusy = busy;
+    }
+
+    long lastSyncNanos() {
+        return lastSyncNanos;
+    }
+
+    /// When a frame that is read now counts as having arrived. If the thread was busy just before, the frame lay in
+    /// its socket or would have if it had come earlier, so the network did not cause that part of the delay.
     long frameArrivedNanos() {
         long nanos = thread.nanos();
+        if (isBusy) {
+            return workEndedNanos - lastWorkNanos;
+        }
         return nanos - workEndedNanos < WORK_NANOS ? nanos - lastWorkNanos : nanos;
     }
 

@@ -68,6 +68,7 @@ final class BatchLoop {
     private void end() {
         boolean hasReadAgain = state == State.READING_AGAIN;
         state = State.RUNNING;
+        batch.setBusy(false);
         if (!thread.isClosed()) {
             thread.guard(() -> run(hasReadAgain));
         }
@@ -107,7 +108,9 @@ final class BatchLoop {
         if (!thread.isClosed()) {
             // Queued first, so that batches go on if a replica meets corrupt rows.
             endAfterReading(State.OPEN);
+            long began = thread.nanos();
             files.append();
+            batch.endSync(thread.nanos() - began);
             finish();
         }
     }
@@ -120,6 +123,7 @@ final class BatchLoop {
     /// An event loop reads its sockets before a scheduled task. The tasks that this queues must run first, too.
     private void endAfterReading(State next) {
         state = next;
+        batch.setBusy(true);
         loop.schedule(() -> loop.execute(this::end), 0);
     }
 

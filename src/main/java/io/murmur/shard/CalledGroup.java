@@ -10,6 +10,7 @@ import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.machine.trace.Turn;
 import io.murmur.resp.Reply;
 import java.util.List;
 
@@ -80,6 +81,11 @@ final class CalledGroup implements CallerStep, Ticking {
     @Override
     public long replyArrivedNanos() {
         return batch.arrivedNanos();
+    }
+
+    @Override
+    public Turn turn() {
+        return batch.turn();
     }
 
     @Override

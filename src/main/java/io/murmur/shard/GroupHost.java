@@ -84,6 +84,11 @@ public final class GroupHost {
         return shared.batch().arrivedNanos();
     }
 
+    /// How long the last sync of the log took.
+    public long lastSyncNanos() {
+        return shared.batch().lastSyncNanos();
+    }
+
     /// The monotonic time, which goes on during a long command.
     public long runningNanos() {
         return shared.thread().nanos();

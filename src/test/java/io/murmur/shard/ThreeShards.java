@@ -105,6 +105,7 @@ final class ThreeShards implements AutoCloseable {
 
         @Override
         public void answered(long id, Reply reply, Served served) {
+            all.lastServed.put(this.id, served);
             answered(id, reply);
         }
 
@@ -124,6 +125,7 @@ final class ThreeShards implements AutoCloseable {
     private final Path folder;
     private final List<Node> nodes = new ArrayList<>();
     private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong skippedNanos = new AtomicLong();
     /// For the next starts.
     int checkpointMillis = 50;
     /// For the next starts: another one than before means that something was lost.
@@ -135,6 +137,13 @@ final class ThreeShards implements AutoCloseable {
 
     /// For the next starts: the protocols of a shard, given Raft.
     BiFunction<ShardView, GroupProtocol, List<GroupProtocol>> protocols = (_, raft) -> List.of(raft);
+
+    /// For the next starts.
+    long bufferBytes = 1 << 19;
+    /// Runs on the thread of a shard, as a part of each sync.
+    volatile Consumer<NodeId> whileSyncing = _ -> {};
+    /// The times of the last reply that each node got.
+    final Map<NodeId, Served> lastServed = new ConcurrentHashMap<>();
 
     final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
@@ -175,11 +184,12 @@ final class ThreeShards implements AutoCloseable {
                 node,
                 node,
                 new Plain(),
-                ShardLoop.of(node.loop),
+                loopOf(node),
                 node.background,
                 node.background,
                 System::currentTimeMillis,
                 (groups, bytes, nanos) -> {
+                    whileSyncing.accept(node.id);
                     node.figures.synced(nanos);
                     node.commits.committed(groups, bytes, true, nanos);
                 },
@@ -190,6 +200,31 @@ final class ThreeShards implements AutoCloseable {
                 failures::add);
         node.figures.logIsIn(new ShardDirectory(folderOf(place)).log());
         on(node, () -> node.shard = new Shard(new ShardDirectory(folderOf(place)), settingsOf(node), supplies));
+    }
+
+    private ShardLoop loopOf(Node node) {
+        ShardLoop real = ShardLoop.of(node.loop);
+        return new ShardLoop() {
+            @Override
+            public void execute(Runnable task) {
+                real.execute(task);
+            }
+
+            @Override
+            public void schedule(Runnable task, long millis) {
+                real.schedule(task, millis);
+            }
+
+            @Override
+            public long nanos() {
+                return real.nanos() + skippedNanos.get();
+            }
+        };
+    }
+
+    /// Advances the monotonic clocks of all nodes.
+    void skip(long nanos) {
+        skippedNanos.addAndGet(nanos);
     }
 
     private ShardSettings settingsOf(Node node) {
@@ -203,7 +238,7 @@ final class ThreeShards implements AutoCloseable {
                 checkpointMillis,
                 1 << 16,
                 1 << 20,
-                1 << 19,
+                bufferBytes,
                 1 << 24);
     }
 
@@ -361,6 +396,13 @@ final class ThreeShards implements AutoCloseable {
         return nodes.get(place).commits;
     }
 
+    /// How many segments the log of a node has.
+    long segments(int place) throws IOException {
+        try (Stream<Path> files = Files.list(folderOf(place).resolve("log"))) {
+            return files.filter(file -> file.toString().endsWith(".log")).count();
+        }
+    }
+
     /// Takes the disk of a node that is not running.
     void loseDisk(int place) throws IOException {
         try (Stream<Path> files = Files.walk(folderOf(place))) {
@@ -471,7 +513,12 @@ final class ThreeShards implements AutoCloseable {
 
         @Override
         public Surroundings surroundingsOf(GroupId group) {
-            return Surroundings.ALONE;
+            return new Surroundings() {
+                @Override
+                public boolean reportsQueueTime() {
+                    return true;
+                }
+            };
         }
 
         @Override

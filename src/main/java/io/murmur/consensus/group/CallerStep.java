@@ -4,6 +4,7 @@ import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.machine.trace.Turn;
 import io.murmur.resp.Reply;
 
 /// What a [GroupCaller] sees and does in one step.
@@ -14,6 +15,13 @@ public interface CallerStep {
     /// When the reply that is being handled reached this node.
     default long replyArrivedNanos() {
         return now().nanos();
+    }
+
+    /// Learns when the messages of this step leave the node.
+    default Turn turn() {
+        Turn atOnce = new Turn(now().nanos());
+        atOnce.leave(now().nanos());
+        return atOnce;
     }
 
     /// Whether a node was heard from lately.

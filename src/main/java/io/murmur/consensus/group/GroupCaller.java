@@ -8,12 +8,14 @@ import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.trace.Turn;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ public final class GroupCaller implements Requester {
         private boolean isSent;
         private boolean mayHaveRun;
         private long sentNanos;
+        private @Nullable Turn sentIn;
         private @Nullable Reply reply;
         private @Nullable Served served;
 
@@ -69,7 +72,6 @@ public final class GroupCaller implements Requester {
 
     private static final int VAIN_MAX = 5;
     private static final int ANNOUNCED_MAX = 128;
-    private static final long NANOS_PER_MICRO = 1_000;
     private static final long NANOS_PER_MILLI = 1_000_000;
     /// After so many times its patience a caller sends a command again to a leader that answers others.
     private static final int LOST_AFTER = 3;
@@ -175,6 +177,7 @@ public final class GroupCaller implements Requester {
         one.attempt++;
         one.isSent = true;
         one.sentNanos = step.now().nanos();
+        one.sentIn = step.turn();
         GroupRequest call = one.call;
         step.send(
                 target,
@@ -223,7 +226,7 @@ public final class GroupCaller implements Requester {
                 Open one = find(answered.name());
                 if (one != null) {
                     one.reply = answered.reply();
-                    one.served = servedBy(from, answered, step.replyArrivedNanos() - one.sentNanos);
+                    one.served = servedBy(from, answered, Objects.requireNonNull(one.sentIn), step);
                     lastAnswered = Math.max(lastAnswered, one.number);
                     fence = one.number > fence ? 0 : fence;
                     if (one.number == oldest().number) {
@@ -250,14 +253,11 @@ public final class GroupCaller implements Requester {
         }
     }
 
-    private Served servedBy(NodeId leader, Answered answered, long awayNanos) {
-        long nanos = answered.micros() * NANOS_PER_MICRO;
-        return new Served(
-                leader,
-                nanos,
-                answered.queuedMicros() * NANOS_PER_MICRO,
-                answered.ranMicros() * NANOS_PER_MICRO,
-                leader.equals(self.node()) ? 0 : Math.max(0, awayNanos - nanos));
+    private Served servedBy(NodeId leader, Answered answered, Turn sentIn, CallerStep step) {
+        Served served = Served.of(leader, answered);
+        long now = step.now().nanos();
+        long left = sentIn.leftNanos(now);
+        return leader.equals(self.node()) ? served : served.overLink(now - left, step.replyArrivedNanos() - left);
     }
 
     /// Goes on under a start number above that of an earlier process. A leader would not recognise a command under

@@ -18,6 +18,12 @@ public interface GroupStep extends RaftStep {
         return now().nanos();
     }
 
+    /// How long the last sync of this node's log took. Messages that lay unread meanwhile count as having arrived
+    /// before it.
+    default long lastSyncNanos() {
+        return 0;
+    }
+
     /// Sends a message to all nodes, this one included.
     void announce(GroupMessage.Announced announced);
 

@@ -93,11 +93,12 @@ final class PendingReplies {
 
     /// Gives the replies that are due.
     void answer(GroupStep step) {
-        answer(writes, true, step);
-        answer(reads, safeguards.has(Safeguard.ANSWER_WHAT_IS_COMMITTED), step);
+        // The leader's own sync is part of the majority for a write. A read only waits behind it.
+        answer(writes, true, step.lastSyncNanos(), step);
+        answer(reads, safeguards.has(Safeguard.ANSWER_WHAT_IS_COMMITTED), 0, step);
     }
 
-    private void answer(ArrayDeque<Pending> queue, boolean waits, GroupStep step) {
+    private void answer(ArrayDeque<Pending> queue, boolean waits, long syncNanos, GroupStep step) {
         if (!isDue(queue.peek(), waits)) {
             return;
         }
@@ -108,7 +109,8 @@ final class PendingReplies {
         while (isDue(queue.peek(), waits)) {
             Pending one = queue.remove();
             long total = nanos - one.arrivedNanos;
-            long queued = total - one.ranNanos - Math.max(0, dueNanos - one.sentNanos);
+            long majority = Math.min(Math.max(syncNanos, dueNanos - one.sentNanos), nanos - one.sentNanos);
+            long queued = total - one.ranNanos - majority;
             step.send(
                     one.name.caller().node(),
                     isDetailed

@@ -323,6 +323,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
+    public long lastSyncNanos() {
+        return host.lastSyncNanos();
+    }
+
+    @Override
     public void announce(GroupMessage.Announced announced) {
         host.announce(announced);
     }

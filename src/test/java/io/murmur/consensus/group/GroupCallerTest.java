@@ -9,6 +9,8 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.trace.Turn;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -25,13 +27,49 @@ final class GroupCallerTest implements CallerStep {
     private final List<Long> sentToNew = new ArrayList<>();
     private final List<Notice> delivered = new ArrayList<>();
 
+    private final Turn turn = new Turn(0);
+    private final List<Served> served = new ArrayList<>();
+    private long nanos;
+
+    @Test
+    void countsNoTimeBeforeTheDepartureAsLink() {
+        ping(1);
+        turn.leave(400_000);
+        nanos = 450_000;
+
+        caller.receive(OLD, answered(30, 10, 5), this);
+
+        assertEquals(List.of(new Served(OLD, 30_000, 10_000, 5_000, 20_000)), served);
+    }
+
+    /// The command was sent just after a long one had ended at the leader.
+    @Test
+    void limitsTheWaitingTimeOfTheLeaderToTheRoundTrip() {
+        ping(1);
+        turn.leave(0);
+        nanos = 50_000;
+
+        caller.receive(OLD, answered(430, 410, 5), this);
+
+        assertEquals(List.of(new Served(OLD, 50_000, 30_000, 5_000, 0)), served);
+    }
+
+    private void ping(long id) {
+        caller.submit(
+                new GroupRequest(id, id, 0, GroupOperation.of(false, List.of(), List.of(Request.of("PING")))),
+                5_000,
+                this);
+    }
+
+    private GroupMessage.Answered answered(long micros, long queuedMicros, long ranMicros) {
+        return new GroupMessage.Answered(
+                new GroupMessage.Name(self, 1, 1), Replies.OK, micros, queuedMicros, ranMicros);
+    }
+
     @Test
     void sendsAgainWhatTheLastLeaderDeclinesLate() {
         for (long id = 1; id <= 2; id++) {
-            caller.submit(
-                    new GroupRequest(id, id, 0, GroupOperation.of(false, List.of(), List.of(Request.of("PING")))),
-                    5_000,
-                    this);
+            ping(id);
         }
         for (long number = 1; number <= 2; number++) {
             caller.receive(OLD, new GroupMessage.Declined(new GroupMessage.Name(self, number, 1), false, NEW), this);
@@ -62,7 +100,12 @@ final class GroupCallerTest implements CallerStep {
 
     @Override
     public Now now() {
-        return new Now(0, 0);
+        return new Now(nanos, 0);
+    }
+
+    @Override
+    public Turn turn() {
+        return turn;
     }
 
     @Override
@@ -78,7 +121,9 @@ final class GroupCallerTest implements CallerStep {
     }
 
     @Override
-    public void answer(long id, Reply reply, Served served) {}
+    public void answer(long id, Reply reply, Served times) {
+        served.add(times);
+    }
 
     @Override
     public void giveUp(long id, boolean mayHaveRun) {}
