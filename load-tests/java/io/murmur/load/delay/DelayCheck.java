@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /// Adds a delay in one part of three real nodes after the other. It compares the latency breakdown of
 /// `KV.DELAYS` with the part that was delayed, and with the latency that the client measured. Exit code 0:
@@ -28,6 +30,11 @@ public final class DelayCheck {
     private static final double FOUND_MIN = 0.8;
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int SETTLE_MILLIS = 500;
+    private static final String ACTIVE_KEY = "warm:0";
+    private static final String RAFT_KEY = "raft:k";
+    /// A pipeline that keeps a leader busy for longer than the delay.
+    private static final List<List<String>> SCRIPTS =
+            Collections.nCopies(32, List.of("EVAL", "for i = 1, 2000000 do end", "1", RAFT_KEY));
 
     /// Runs one command while one part is slow.
     private interface Slowed {
@@ -53,8 +60,11 @@ public final class DelayCheck {
                 .toAbsolutePath();
         Folders.renew(data);
         DiskFaults faults = new DiskFaults(data);
-        MurmurFleet fleet =
-                new MurmurFleet(Path.of("bin/murmur").toAbsolutePath(), data.resolve("murmur"), faults.environment());
+        MurmurFleet fleet = new MurmurFleet(
+                Path.of("bin/murmur").toAbsolutePath(),
+                data.resolve("murmur"),
+                faults.environment(),
+                "murmur.namespaces.raft.protocol = raft\n");
         boolean allWell;
         try (MurmurTarget target = new MurmurTarget(fleet)) {
             DelayCheck check = new DelayCheck(target, faults, data);
@@ -79,11 +89,65 @@ public final class DelayCheck {
             for (int i = 0; i < 200; i++) {
                 ReportedTrace.of(client, "SET", "warm:" + i, "v");
             }
-            report("on the way to the other nodes", "network", client, this::withOthersStopped);
-            report("disks sync slowly", "processing", client, this::withSlowSyncs);
+            report(
+                    "on the way to the other nodes",
+                    "network",
+                    client,
+                    one -> withStopped(othersThan(0), one, ACTIVE_KEY));
+            report("disks sync slowly", "processing", client, one -> withSlowSyncs(one, ACTIVE_KEY));
             report("disk busy with another's batch", "waiting", client, this::behindAnotherBatch);
             report("behind a write of its connection", "waiting", client, this::behindAnEarlierCommand);
         }
+        runRaft(findLeader());
+    }
+
+    private int findLeader() throws IOException {
+        try (RespClient client = new RespClient(address(0), TIMEOUT_MILLIS)) {
+            for (int i = 0; i < 2_000; i++) {
+                ReportedTrace.of(client, "SET", RAFT_KEY, "v");
+            }
+            String name = ReportedTrace.of(client, "SET", RAFT_KEY, "v").nodeOf("majority");
+            return IntStream.range(0, target.pids().size())
+                    .filter(node -> MurmurFleet.name(node).equals(name))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private void runRaft(int leader) throws Exception {
+        List<Long> leaderAlone = List.of(target.pids().get(leader));
+        try (RespClient near = new RespClient(address(leader), TIMEOUT_MILLIS);
+                RespClient far = new RespClient(address(leader == 0 ? 1 : 0), TIMEOUT_MILLIS)) {
+            report(
+                    "raft: on the way to the followers",
+                    "majority",
+                    near,
+                    one -> withStopped(othersThan(leader), one, RAFT_KEY));
+            report("raft: on the way to the leader", "link", far, one -> withStopped(leaderAlone, one, RAFT_KEY));
+            report("raft: disks sync slowly", "majority", near, one -> withSlowSyncs(one, RAFT_KEY));
+            report("raft: leader syncs another's batch", "replica-queue", far, one -> behindSyncOf(leader, near, one));
+            for (RespClient client : List.of(near, far)) {
+                String place = "raft: long queue, " + (client.equals(near) ? "leader's node" : "other node");
+                report(place, "replica-queue", client, one -> ReportedTrace.after(SCRIPTS, one, "SET", RAFT_KEY, "v"));
+            }
+        }
+    }
+
+    private List<Long> othersThan(int node) {
+        List<Long> others = new ArrayList<>(target.pids());
+        others.remove(node);
+        return others;
+    }
+
+    /// The leader syncs the write of another client when a read arrives.
+    private ReportedTrace behindSyncOf(int leader, RespClient writer, RespClient reader) throws Exception {
+        Thread waker = holdSyncs(data.resolve("murmur").resolve(MurmurFleet.name(leader)));
+        writer.send("SET", RAFT_KEY, "v");
+        Pause.millis(DELAY_MILLIS / 10);
+        ReportedTrace told = ReportedTrace.of(reader, "GET", RAFT_KEY);
+        waker.join();
+        var _ = writer.receive();
+        return told;
     }
 
     private InetSocketAddress address(int node) {
@@ -98,9 +162,9 @@ public final class DelayCheck {
         }
         all.sort(Comparator.comparingDouble(ReportedTrace::difference));
         ReportedTrace median = all.get(ROUNDS / 2);
-        long found = all.stream().mapToLong(told -> told.number(part)).sorted().toArray()[ROUNDS / 2];
+        long found = all.stream().mapToLong(told -> told.timeOf(part)).sorted().toArray()[ROUNDS / 2];
         boolean isWell = median.difference() <= DIFFERENCE_MAX
-                && found >= FOUND_MIN * TimeUnit.MILLISECONDS.toMicros(DELAY_MILLIS);
+                && found >= FOUND_MIN * Math.max(median.measured(), TimeUnit.MILLISECONDS.toMicros(DELAY_MILLIS));
         allWell &= isWell;
         System.out.printf(
                 Locale.ROOT,
@@ -115,22 +179,21 @@ public final class DelayCheck {
     }
 
     /// Requests to the stopped processes wait in their kernels.
-    private ReportedTrace withOthersStopped(RespClient client) throws Exception {
-        List<Long> others = target.pids().subList(1, target.pids().size());
+    private ReportedTrace withStopped(List<Long> others, RespClient client, String key) throws Exception {
         signal("-STOP", others);
         Thread waker = Thread.ofVirtual().start(() -> {
             Pause.millis(DELAY_MILLIS);
             signal("-CONT", others);
         });
-        ReportedTrace told = ReportedTrace.of(client, "SET", "warm:0", "v");
+        ReportedTrace told = ReportedTrace.of(client, "SET", key, "v");
         waker.join();
         return told;
     }
 
     /// The sync of the command's own batch is slow.
-    private ReportedTrace withSlowSyncs(RespClient client) throws Exception {
+    private ReportedTrace withSlowSyncs(RespClient client, String key) throws Exception {
         Thread waker = holdSyncs();
-        ReportedTrace told = ReportedTrace.of(client, "SET", "warm:0", "v");
+        ReportedTrace told = ReportedTrace.of(client, "SET", key, "v");
         waker.join();
         return told;
     }
@@ -141,7 +204,7 @@ public final class DelayCheck {
         try (RespClient second = new RespClient(address(0), TIMEOUT_MILLIS)) {
             second.send("SET", "other", "v");
             Pause.millis(DELAY_MILLIS / 10);
-            ReportedTrace told = ReportedTrace.of(client, "SET", "warm:0", "v");
+            ReportedTrace told = ReportedTrace.of(client, "SET", ACTIVE_KEY, "v");
             waker.join();
             var _ = second.receive();
             return told;
@@ -150,16 +213,20 @@ public final class DelayCheck {
 
     private ReportedTrace behindAnEarlierCommand(RespClient client) throws Exception {
         Thread waker = holdSyncs();
-        client.send("SET", "warm:0", "first");
+        client.send("SET", ACTIVE_KEY, "first");
         Pause.millis(DELAY_MILLIS / 10);
-        ReportedTrace told = ReportedTrace.behind(1, client, "SET", "warm:0", "v");
+        ReportedTrace told = ReportedTrace.behind(1, client, "SET", ACTIVE_KEY, "v");
         waker.join();
         return told;
     }
 
     /// From now on no disk completes a sync until the delay is over.
     private Thread holdSyncs() throws IOException {
-        faults.set("path=" + data.resolve("murmur") + " sync_hang=1");
+        return holdSyncs(data.resolve("murmur"));
+    }
+
+    private Thread holdSyncs(Path folder) throws IOException {
+        faults.set("path=" + folder + " sync_hang=1");
         return Thread.ofVirtual().start(() -> {
             Pause.millis(DELAY_MILLIS);
             try {

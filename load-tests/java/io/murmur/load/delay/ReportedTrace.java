@@ -2,8 +2,10 @@ package io.murmur.load.delay;
 
 import io.murmur.load.target.RespClient;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The latency breakdown that a node reported for one command, and the latency that the client measured. All
 /// times are in microseconds.
@@ -21,11 +23,20 @@ record ReportedTrace(long measured, List<String> words) {
 
     /// Does the same on a connection whose last `earlier` commands are not answered yet.
     static ReportedTrace behind(int earlier, RespClient client, String... command) throws IOException {
-        String[] words = new String[command.length + 1];
-        words[0] = "KV.DELAYS";
-        System.arraycopy(command, 0, words, 1, command.length);
+        return measure(earlier, List.of(), client, command);
+    }
+
+    /// Does the same at the end of a pipeline.
+    static ReportedTrace after(List<List<String>> pipeline, RespClient client, String... command) throws IOException {
+        return measure(pipeline.size(), pipeline, client, command);
+    }
+
+    private static ReportedTrace measure(int earlier, List<List<String>> pipeline, RespClient client, String... command)
+            throws IOException {
+        List<List<String>> commands = new ArrayList<>(pipeline);
+        commands.add(Stream.concat(Stream.of("KV.DELAYS"), Stream.of(command)).toList());
         long began = System.nanoTime();
-        client.send(words);
+        client.sendAll(commands);
         for (int i = 0; i < earlier; i++) {
             var _ = client.receive();
         }
@@ -37,6 +48,22 @@ record ReportedTrace(long measured, List<String> words) {
     /// The number that follows the first `name`.
     long number(String name) {
         return Long.parseLong(words.get(words.indexOf(name) + 1));
+    }
+
+    /// The time of a kind, such as `waiting`, or of a stage of the path, such as `link`.
+    long timeOf(String name) {
+        long micros = 0;
+        // Each span has a stage, a node, a kind and a time.
+        for (int at = words.indexOf("path") + 1; !words.get(at).equals("hops"); at += 4) {
+            boolean counts = words.get(at).equals(name) || words.get(at + 2).equals(name);
+            micros += counts ? Long.parseLong(words.get(at + 3)) : 0;
+        }
+        return micros;
+    }
+
+    /// The first node at which this stage took time.
+    String nodeOf(String stage) {
+        return words.get(words.indexOf(stage) + 1);
     }
 
     long total() {
