@@ -11,10 +11,8 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.storage.Room;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -61,9 +59,7 @@ final class IdleGroupTest {
             assertEquals(
                     Replies.OK, shards.ask(0, BUSY, 1, "SET", "busy", value).join());
         }
-        try (Stream<Path> files = Files.list(shards.folderOf(0).resolve("log"))) {
-            return files.filter(file -> file.toString().endsWith(".log")).count();
-        }
+        return shards.segments(0);
     }
 
     @Test
