@@ -253,6 +253,9 @@ public enum Safeguard {
     /// An idle Raft group does not keep the node's log from being released.
     RELEASE_IDLE_LOG,
 
+    /// The log is released only after the flush of the rows has ended, not when it begins.
+    RELEASE_AFTER_FLUSH,
+
     /// A steward whose disk may have forgotten a promise gives none until others have decided an epoch for it.
     BLANK_STEWARD_IS_SILENT,
 

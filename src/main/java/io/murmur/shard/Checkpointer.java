@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// Writes changed rows to RocksDB in the background, each group's together with the state of its protocol. When a flush
 /// has brought them to the disk, it releases the log records before them. For the thread of the shard.
@@ -24,6 +25,12 @@ final class Checkpointer {
 
     private static final long LOGGED_BYTES_MIN = 128 << 10;
     private static final long LOGGED_BYTES_MAX = 1 << 20;
+
+    /// What a flush that has begun will make unnecessary.
+    ///
+    /// @param needed the first record of the log that is still needed afterwards
+    /// @param replayedBytes how much less a start will replay
+    private record Flush(long needed, long replayedBytes) {}
 
     private final ShardThread thread;
     private final ShardFiles files;
@@ -46,6 +53,8 @@ final class Checkpointer {
 
     /// The last record of the log at the previous flush.
     private long flushedRecord;
+
+    private @Nullable Flush flush;
 
     Checkpointer(ShardThread thread, ShardFiles files, Batch batch, ShardFiles.Owner owner, Executor background) {
         this.thread = thread;
@@ -125,11 +134,16 @@ final class Checkpointer {
         background.execute(() -> {
             try {
                 stored.write(changes, last);
-                boolean isFlushed = isFlushDue || stored.isFull();
-                if (isFlushed) {
+                boolean flushes = isFlushDue || stored.isFull();
+                // A second full buffer waits for the first, which limits their memory.
+                if (isFlushDue || (flushes && stored.isFlushing())) {
                     stored.flush();
+                } else if (flushes) {
+                    // Checkpoints continue meanwhile. Rows that waited for the flush would grow old in the heap.
+                    stored.beginFlush();
                 }
-                end(() -> written(some, bytes, last, isFlushed));
+                boolean isFlushing = stored.isFlushing();
+                end(() -> written(some, bytes, last, flushes, isFlushing));
             } catch (IOException failed) {
                 end(() -> thread.interrupted(String.valueOf(failed.getMessage()), failed));
             }
@@ -146,22 +160,29 @@ final class Checkpointer {
     }
 
     /// @param last the last record of the log when the checkpoint began
-    private void written(List<GroupHost> some, long bytes, long last, boolean isFlushed) {
-        isUnflushed = !isFlushed;
+    /// @param flushes whether a flush has begun that includes this checkpoint
+    /// @param isFlushing whether that flush, or an earlier one, has not ended
+    private void written(List<GroupHost> some, long bytes, long last, boolean flushes, boolean isFlushing) {
+        isUnflushed = !flushes || isFlushing;
         dirtyBytes -= bytes;
         some.forEach(GroupHost::endCheckpoint);
-        if (isFlushed) {
+        if (flushes) {
+            flush = new Flush(firstNeeded(last), replayedBytes - dirtyBytes);
+        }
+        boolean waits = isFlushing && files.settings().safeguards().has(Safeguard.RELEASE_AFTER_FLUSH);
+        if (flush != null && !waits) {
             flushNanos = thread.now().nanosAfterMillis(FLUSH_MILLIS);
-            replayedBytes = dirtyBytes;
-            release(last);
+            replayedBytes -= flush.replayedBytes();
+            log.release(flush.needed());
+            flush = null;
         }
     }
 
-    /// Releases the records up to `last`, except those that a group still needs.
+    /// The first record that a group still needs when the checkpoint at `last` is on the disk.
     ///
     /// A group without a leader or a majority cannot commit its last entries. It would keep the log of all other
     /// groups for as long, so its entries are written again at the end of the log.
-    private void release(long last) {
+    private long firstNeeded(long last) {
         long needed = last + 1;
         long stale = Math.min(flushedRecord + 1, log.firstOfSegment());
         boolean rewrites = files.settings().safeguards().has(Safeguard.RELEASE_IDLE_LOG);
@@ -173,6 +194,6 @@ final class Checkpointer {
             }
         }
         flushedRecord = last;
-        log.release(needed);
+        return needed;
     }
 }

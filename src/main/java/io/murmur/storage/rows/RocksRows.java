@@ -84,6 +84,7 @@ public final class RocksRows implements StoredRows {
     private final WriteOptions synced;
     private final WriteOptions unlogged;
     private final FlushOptions flushing;
+    private final FlushOptions flushingInBackground;
     private final long bufferBytes;
     /// What was written since the last flush.
     private volatile long unflushedBytes;
@@ -107,7 +108,10 @@ public final class RocksRows implements StoredRows {
         NativeLibrary.load(folder);
         synced = own(new WriteOptions().setSync(true));
         unlogged = own(new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true));
-        flushing = own(new FlushOptions().setWaitForFlush(true));
+        // By default a flush waits for compactions that are behind, while changed rows pile up in the heap. With
+        // write stalls allowed, RocksDB slows the checkpoints down gradually instead.
+        flushing = own(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(true));
+        flushingInBackground = own(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(false));
         reading = own(new ReadOptions().setVerifyChecksums(true));
         cached = own(new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER));
         Options options = own(new Options()
@@ -305,10 +309,32 @@ public final class RocksRows implements StoredRows {
 
     @Override
     public void flush() throws IOException {
+        flush(flushing);
+    }
+
+    @Override
+    public void beginFlush() throws IOException {
+        flush(flushingInBackground);
+    }
+
+    /// RocksDB drops a write buffer only when its file and the manifest are synced.
+    @Override
+    public boolean isFlushing() throws IOException {
+        use.lock();
+        try {
+            return isClosed || rocks.getLongProperty("rocksdb.num-immutable-mem-table") > 0;
+        } catch (RocksDBException failed) {
+            throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
+        } finally {
+            use.unlock();
+        }
+    }
+
+    private void flush(FlushOptions options) throws IOException {
         use.lock();
         try {
             if (!isClosed) {
-                rocks.flush(flushing);
+                rocks.flush(options);
                 unflushedBytes = 0;
                 unflushedDeletions = 0;
             }

@@ -104,6 +104,12 @@ public interface StoredRows extends AutoCloseable {
     /// Brings to the disk what was written.
     void flush() throws IOException;
 
+    /// Begins a flush and does not wait for it. Writes can continue meanwhile.
+    void beginFlush() throws IOException;
+
+    /// Whether a flush has begun whose rows are not on the disk yet.
+    boolean isFlushing() throws IOException;
+
     /// Runs one step of a compaction that frees space, on any thread.
     boolean reclaim(LongPredicate fits) throws IOException;
 

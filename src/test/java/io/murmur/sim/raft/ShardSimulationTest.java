@@ -31,7 +31,7 @@ final class ShardSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"APPEND_IS_SYNCED", "REMEMBER_RESULTS"})
+    @EnumSource(names = {"APPEND_IS_SYNCED", "REMEMBER_RESULTS", "RELEASE_AFTER_FLUSH"})
     void noticesWhenSafeguardIsOff(Safeguard off) {
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
                 .anyMatch(seed -> !ShardSimulation.run(seed, Safeguards.without(off))

@@ -33,6 +33,9 @@ final class SimRows implements StoredRows {
     /// A flush is due after this many rows.
     private static final int UNFLUSHED_ROWS_MAX = 30;
 
+    /// One of this many looks at a running flush finds it ended.
+    private static final int FLUSH_ENDS_EVERY = 4;
+
     /// All that is stored.
     private static final class Table {
         final Map<GroupId, NavigableMap<Key, Row>> rows = new TreeMap<>();
@@ -56,6 +59,8 @@ final class SimRows implements StoredRows {
     private final List<Write> writes = new ArrayList<>();
 
     private int flushed;
+    /// How many writes will be on the disk when the running flush ends.
+    private int flushing;
     private int unflushedRows;
     private Table table = new Table();
 
@@ -132,8 +137,22 @@ final class SimRows implements StoredRows {
 
     @Override
     public void flush() {
-        flushed = writes.size();
+        beginFlush();
+        flushed = flushing;
+    }
+
+    @Override
+    public void beginFlush() {
+        flushing = writes.size();
         unflushedRows = 0;
+    }
+
+    @Override
+    public boolean isFlushing() {
+        if (flushed < flushing && random.nextInt(FLUSH_ENDS_EVERY) == 0) {
+            flushed = flushing;
+        }
+        return flushed < flushing;
     }
 
     @Override

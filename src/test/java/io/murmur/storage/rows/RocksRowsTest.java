@@ -106,6 +106,22 @@ final class RocksRowsTest {
     }
 
     @Test
+    void hasRowsInFileWhenBackgroundFlushHasEnded() throws IOException {
+        try (RocksRows rows = open()) {
+            write(rows, GROUP, mixedRows());
+
+            rows.beginFlush();
+            while (rows.isFlushing()) {
+                Thread.onSpinWait();
+            }
+
+            long entries =
+                    rows.tables().stream().mapToLong(RowFiles.Table::entries).sum();
+            assertTrue(entries >= mixedRows().size(), entries + " entries");
+        }
+    }
+
+    @Test
     void forgetsKeysThatHaveNoPagesAnyMore() throws IOException {
         Key replaced = Key.of("replaced");
         Key dropped = Key.in(5, Value.of("dropped").bytes());
