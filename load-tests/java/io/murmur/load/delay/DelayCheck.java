@@ -162,20 +162,25 @@ public final class DelayCheck {
         }
         all.sort(Comparator.comparingDouble(ReportedTrace::difference));
         ReportedTrace median = all.get(ROUNDS / 2);
-        long found = all.stream().mapToLong(told -> told.timeOf(part)).sorted().toArray()[ROUNDS / 2];
-        boolean isWell = median.difference() <= DIFFERENCE_MAX
-                && found >= FOUND_MIN * Math.max(median.measured(), TimeUnit.MILLISECONDS.toMicros(DELAY_MILLIS));
+        double found =
+                all.stream().mapToDouble(told -> shareOf(part, told)).sorted().toArray()[ROUNDS / 2];
+        boolean isWell = median.difference() <= DIFFERENCE_MAX && found >= FOUND_MIN;
         allWell &= isWell;
         System.out.printf(
                 Locale.ROOT,
-                "%-34s %10.1f %10.1f %7.2f%%  %s %.1f%s%n",
+                "%-34s %10.1f %10.1f %7.2f%%  %s %.0f%%%s%n",
                 place,
                 median.measured() / 1e3,
                 median.total() / 1e3,
                 100 * median.difference(),
                 part,
-                found / 1e3,
+                100 * found,
                 isWell ? "" : "  WRONG");
+    }
+
+    /// The time of a part, relative to the latency of the same command or to the delay, whichever is longer.
+    private static double shareOf(String part, ReportedTrace told) {
+        return (double) told.timeOf(part) / Math.max(told.measured(), TimeUnit.MILLISECONDS.toMicros(DELAY_MILLIS));
     }
 
     /// Requests to the stopped processes wait in their kernels.
