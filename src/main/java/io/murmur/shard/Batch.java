@@ -1,12 +1,12 @@
 package io.murmur.shard;
 
 import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.Departure;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
 import io.murmur.log.LogSettings;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
-import io.murmur.machine.trace.Turn;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,14 +47,13 @@ final class Batch {
     private long lastSyncNanos;
     private boolean isBusy;
 
-    private Turn turn;
+    private Departure departure = new Departure();
 
     Batch(ShardThread thread, Peers peers, LogSettings log) {
         this.thread = thread;
         this.self = peers.self();
         this.outgoing = new Outgoing(peers.links);
         this.bytesMax = log.recordBytesMax() / RECORD_PART;
-        this.turn = new Turn(thread.nanos());
     }
 
     void send(GroupId group, NodeId to, GroupMessage message) {
@@ -78,15 +77,14 @@ final class Batch {
 
     /// Sends one frame to each node for which there are messages.
     void sendAll() {
-        long nanos = thread.nanos();
-        turn.leave(nanos);
-        turn = new Turn(nanos);
+        departure.leave(thread.nanos());
+        departure = new Departure();
         outgoing.sendAll();
     }
 
     /// Learns when the messages leave that are added now.
-    Turn turn() {
-        return turn;
+    Departure departure() {
+        return departure;
     }
 
     void write(GroupHost host, int kind, Consumer<BytesWriter> written) {

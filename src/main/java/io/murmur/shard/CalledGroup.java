@@ -1,6 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.consensus.group.CallerStep;
+import io.murmur.consensus.group.Departure;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupRequest;
@@ -10,7 +11,6 @@ import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
-import io.murmur.machine.trace.Turn;
 import io.murmur.resp.Reply;
 import java.util.List;
 
@@ -84,8 +84,8 @@ final class CalledGroup implements CallerStep, Ticking {
     }
 
     @Override
-    public Turn turn() {
-        return batch.turn();
+    public Departure departure() {
+        return batch.departure();
     }
 
     @Override

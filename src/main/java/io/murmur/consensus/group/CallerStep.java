@@ -4,7 +4,6 @@ import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
-import io.murmur.machine.trace.Turn;
 import io.murmur.resp.Reply;
 
 /// What a [GroupCaller] sees and does in one step.
@@ -18,8 +17,8 @@ public interface CallerStep {
     }
 
     /// Learns when the messages of this step leave the node.
-    default Turn turn() {
-        Turn atOnce = new Turn(now().nanos());
+    default Departure departure() {
+        Departure atOnce = new Departure();
         atOnce.leave(now().nanos());
         return atOnce;
     }

@@ -8,7 +8,6 @@ import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import io.murmur.machine.trace.Turn;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -43,7 +42,7 @@ public final class GroupCaller implements Requester {
         private boolean isSent;
         private boolean mayHaveRun;
         private long sentNanos;
-        private @Nullable Turn sentIn;
+        private @Nullable Departure sentIn;
         private @Nullable Reply reply;
         private @Nullable Served served;
 
@@ -177,7 +176,7 @@ public final class GroupCaller implements Requester {
         one.attempt++;
         one.isSent = true;
         one.sentNanos = step.now().nanos();
-        one.sentIn = step.turn();
+        one.sentIn = step.departure();
         GroupRequest call = one.call;
         step.send(
                 target,
@@ -253,7 +252,7 @@ public final class GroupCaller implements Requester {
         }
     }
 
-    private Served servedBy(NodeId leader, Answered answered, Turn sentIn, CallerStep step) {
+    private Served servedBy(NodeId leader, Answered answered, Departure sentIn, CallerStep step) {
         Served served = Served.of(leader, answered);
         long now = step.now().nanos();
         long left = sentIn.leftNanos(now);

@@ -24,7 +24,7 @@ public final class Turn {
 
     /// When they were sent, or `latest` if that is earlier: the first message may have arrived before the last one was
     /// sent.
-    public long leftNanos(long latest) {
+    long leftNanos(long latest) {
         return hasLeft ? Math.min(leftNanos, latest) : latest;
     }
 }

@@ -9,7 +9,6 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import io.murmur.machine.trace.Turn;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -27,14 +26,14 @@ final class GroupCallerTest implements CallerStep {
     private final List<Long> sentToNew = new ArrayList<>();
     private final List<Notice> delivered = new ArrayList<>();
 
-    private final Turn turn = new Turn(0);
+    private final Departure departure = new Departure();
     private final List<Served> served = new ArrayList<>();
     private long nanos;
 
     @Test
     void countsNoTimeBeforeTheDepartureAsLink() {
         ping(1);
-        turn.leave(400_000);
+        departure.leave(400_000);
         nanos = 450_000;
 
         caller.receive(OLD, answered(30, 10, 5), this);
@@ -46,7 +45,7 @@ final class GroupCallerTest implements CallerStep {
     @Test
     void limitsTheWaitingTimeOfTheLeaderToTheRoundTrip() {
         ping(1);
-        turn.leave(0);
+        departure.leave(0);
         nanos = 50_000;
 
         caller.receive(OLD, answered(430, 410, 5), this);
@@ -104,8 +103,8 @@ final class GroupCallerTest implements CallerStep {
     }
 
     @Override
-    public Turn turn() {
-        return turn;
+    public Departure departure() {
+        return departure;
     }
 
     @Override
