@@ -12,6 +12,7 @@ enum Action {
     IDLE(false),
     RESIZE(true),
     PLAN(true),
+    PROTOCOL(true),
     WIPE(true),
     WIPE_FOUNDER(true),
     ROLL_BACK(true),

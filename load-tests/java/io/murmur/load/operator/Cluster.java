@@ -37,6 +37,7 @@ final class Cluster {
     static final String SETTINGS = "murmur.cluster.partitions = " + PARTITIONS + "\n" + """
         murmur.ports.single = 0
         murmur.namespaces.default.protocol = active
+        murmur.namespaces.changing.protocol = paxos
         """ + Kind.configuration();
 
     static final String ACCEPT_LOSS = "--accept-loss";

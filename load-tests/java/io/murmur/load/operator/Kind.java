@@ -10,7 +10,8 @@ enum Kind {
     ACTIVE("protocol = active", true, false),
     PASSIVE("protocol = passive", false, false),
     TOGETHER("protocol = raft", true, true),
-    SPREAD("protocol = raft, together = off", true, true);
+    SPREAD("protocol = raft, together = off", true, true),
+    PAXOS("protocol = paxos", true, true);
 
     private final String settings;
     private final boolean isSynchronous;
@@ -38,7 +39,7 @@ enum Kind {
         return isSynchronous;
     }
 
-    /// Whether its writes go through the replicated log of the nodes.
+    /// Whether its writes go through the log that the Raft and Paxos groups of a node share.
     boolean hasLog() {
         return hasLog;
     }

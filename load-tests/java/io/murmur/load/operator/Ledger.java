@@ -23,6 +23,9 @@ final class Ledger {
     private static final int OPEN_PAGES = 8;
 
     private static final int PAGE_FIELDS = 32;
+    /// With single pages, one of this many fields has a page to itself.
+    private static final int FIELDS_PER_SINGLE = 3;
+
     private static final int VIOLATIONS_MAX = 100;
 
     /// What a client knows about its command.
@@ -37,14 +40,16 @@ final class Ledger {
     /// The increment of a field, or its delete.
     static final class Write {
         private final int field;
+        private final int page;
         private final long sent;
         private long answered = Long.MAX_VALUE;
         private Outcome outcome = Outcome.UNKNOWN;
         /// An accepted loss may have undone it.
         private boolean isExcused;
 
-        private Write(int field, long sent) {
+        private Write(int field, int page, long sent) {
             this.field = field;
+            this.page = page;
             this.sent = sent;
         }
 
@@ -53,7 +58,7 @@ final class Ledger {
         }
 
         int page() {
-            return pageOf(field);
+            return page;
         }
 
         private boolean bindsReadAt(long began) {
@@ -72,12 +77,22 @@ final class Ledger {
     private final NavigableMap<Integer, List<Write>> pages = new TreeMap<>();
     private final Map<Integer, Long> lastChanges = new HashMap<>();
     private final Map<Integer, String> violations = new LinkedHashMap<>();
+    private final boolean hasSinglePages;
     private long clock;
     private long acknowledged;
     private long reads;
     private long judged;
 
-    private static int pageOf(int field) {
+    /// @param hasSinglePages whether some pages have one field only, so that its delete removes the key
+    Ledger(boolean hasSinglePages) {
+        this.hasSinglePages = hasSinglePages;
+    }
+
+    /// Single pages have negative numbers.
+    private int pageOf(int field) {
+        if (hasSinglePages && (field + 1) % FIELDS_PER_SINGLE == 0) {
+            return -field;
+        }
         return field / (OPEN_PAGES * PAGE_FIELDS) * OPEN_PAGES + field % OPEN_PAGES;
     }
 
@@ -87,7 +102,7 @@ final class Ledger {
 
     /// Notes the increment of a new field, before it is sent.
     synchronized Write beginIncrement() {
-        Write write = new Write(increments.size(), now());
+        Write write = new Write(increments.size(), pageOf(increments.size()), now());
         increments.add(write);
         pages.computeIfAbsent(write.page(), _ -> new ArrayList<>()).add(write);
         lastChanges.put(write.page(), write.sent);
@@ -103,7 +118,7 @@ final class Ledger {
         if (field < 0 || increments.get(field).outcome != Outcome.ACKNOWLEDGED || deletes.containsKey(field)) {
             return null;
         }
-        Write write = new Write(field, now());
+        Write write = new Write(field, pageOf(field), now());
         deletes.put(field, write);
         lastChanges.put(write.page(), write.sent);
         return write;

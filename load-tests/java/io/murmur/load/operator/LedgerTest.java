@@ -14,7 +14,7 @@ final class LedgerTest {
     private static final Map<Integer, Long> NOTHING = Map.of();
     private static final Map<Integer, Long> ONCE = Map.of(0, 1L);
 
-    private final Ledger ledger = new Ledger();
+    private final Ledger ledger = new Ledger(true);
 
     @Test
     void rejectsLostWrite() {
@@ -58,6 +58,23 @@ final class LedgerTest {
         delete(Ledger.Outcome.ACKNOWLEDGED);
         assertAccepts(NOTHING);
         assertRejects(ONCE, "is back after its acknowledged delete");
+    }
+
+    @Test
+    void rejectsDeletedKeyThatIsBack() {
+        increment(Ledger.Outcome.ACKNOWLEDGED);
+        increment(Ledger.Outcome.ACKNOWLEDGED);
+        Ledger.Write single = ledger.beginIncrement();
+        ledger.end(single, Ledger.Outcome.ACKNOWLEDGED);
+        delete(Ledger.Outcome.ACKNOWLEDGED);
+        for (int write = 0; write < 100; write++) {
+            increment(Ledger.Outcome.ACKNOWLEDGED);
+        }
+
+        ledger.judge(single.page(), ledger.now(), NOTHING, "here");
+        assertEquals(List.of(), ledger.violations());
+        ledger.judge(single.page(), ledger.now(), Map.of(single.field(), 1L), "here");
+        assertEquals(1, ledger.violations().size());
     }
 
     @Test
@@ -116,7 +133,7 @@ final class LedgerTest {
         ledgers.acceptLossOfOneDisk(before);
         Kind.all().stream().map(ledgers::of).forEach(one -> one.judge(0, one.now(), NOTHING, "here"));
         assertEquals(
-                List.of(Kind.ACTIVE, Kind.TOGETHER, Kind.SPREAD),
+                List.of(Kind.ACTIVE, Kind.TOGETHER, Kind.SPREAD, Kind.PAXOS),
                 Kind.where(kind -> !ledgers.of(kind).violations().isEmpty()));
     }
 

@@ -34,7 +34,7 @@ final class Ledgers {
 
     Ledgers(List<Application> applications) {
         this.applications = applications;
-        Kind.all().forEach(kind -> ledgers.put(kind, new Ledger()));
+        Kind.all().forEach(kind -> ledgers.put(kind, new Ledger(kind == Kind.PAXOS)));
     }
 
     Ledger of(Kind kind) {

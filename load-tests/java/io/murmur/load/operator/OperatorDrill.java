@@ -123,6 +123,7 @@ final class OperatorDrill implements AutoCloseable {
             case IDLE -> outages.idle(random);
             case RESIZE -> plans.resize(random);
             case PLAN -> plans.change(random);
+            case PROTOCOL -> plans.changeProtocol(random);
             case WIPE -> losses.wipeOther(random);
             case WIPE_FOUNDER -> losses.wipeFounder(random);
             case ROLL_BACK -> losses.rollBack(random);

@@ -1,10 +1,13 @@
 package io.murmur.load.operator;
 
 import io.murmur.load.target.MurmurFleet;
+import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Forms the cluster and changes it with `murmur plan`, as `src/docs/membership.md` says.
@@ -12,6 +15,11 @@ final class Plans {
 
     private static final int WRITES = 5;
     private static final List<Integer> WEIGHTS = List.of(50, 100, 200, 400);
+
+    private static final List<String> CONSENSUS_PROTOCOLS = List.of("raft", "paxos");
+
+    /// A `paxos` namespace of [Cluster#SETTINGS] that has no keys between steps.
+    private static final String CHANGING = "changing";
 
     private final Cluster cluster;
     private final Inspection inspection;
@@ -114,15 +122,54 @@ final class Plans {
     /// The new namespace gets one write and stays idle from then on.
     private void addNamespace(RandomGenerator random) throws IOException {
         String name = "added" + namespaces++;
-        cluster.insist(Cluster.FOUNDER, "plan", "namespace", name, "protocol=raft");
+        String protocol = CONSENSUS_PROTOCOLS.get(random.nextInt(CONSENSUS_PROTOCOLS.size()));
+        cluster.insist(Cluster.FOUNDER, "plan", "namespace", name, "protocol=" + protocol);
         commit(Cluster.REPLICAS, random);
         for (int node : cluster.members()) {
-            // Only a namespace with a leader has lists.
+            // The default namespace has no lists.
             cluster.await(MurmurFleet.name(node) + " serves the namespace " + name, () -> {
                 String answer = cluster.questions().ask(node, "RPUSH", name + ":list", "element");
                 return answer.matches("\\d+") ? "" : answer;
             });
         }
+    }
+
+    /// Changes an empty namespace from `paxos` to another protocol, and back.
+    void changeProtocol(RandomGenerator random) throws IOException {
+        useAndEmpty();
+        for (String protocol : List.of(random.nextBoolean() ? "raft" : "active", "paxos")) {
+            cluster.insist(Cluster.FOUNDER, "plan", "namespace", CHANGING, "protocol=" + protocol);
+            commit(Cluster.REPLICAS, random);
+            String now =
+                    Objects.requireNonNull(
+                                    cluster.questions().status(Cluster.FOUNDER).cluster())
+                            .namespaces()
+                            .stream()
+                            .filter(namespace -> namespace.name().equals(CHANGING))
+                            .map(NodeStatus.Namespace::protocol)
+                            .collect(Collectors.joining());
+            inspection.require("plan namespace", now.equals(protocol) ? List.of() : List.of("the protocol is " + now));
+            useAndEmpty();
+        }
+    }
+
+    /// Writes and deletes one key through each member. Its value from under the previous protocol must not return.
+    private void useAndEmpty() throws IOException {
+        String key = CHANGING + ":key";
+        for (int node : cluster.members()) {
+            awaitReply("0", node, "EXISTS", key);
+            awaitReply("OK", node, "SET", key, "value");
+            awaitReply("value", cluster.membersExcept(List.of(node)).getFirst(), "GET", key);
+            // This is repeated until nothing is left to delete.
+            awaitReply("0", node, "DEL", key);
+        }
+    }
+
+    private void awaitReply(String expected, int node, String... words) throws IOException {
+        cluster.await(MurmurFleet.name(node) + " replies " + expected + " to " + String.join(" ", words), () -> {
+            String reply = cluster.questions().ask(node, words);
+            return reply.equals(expected) ? "" : "it replies " + reply;
+        });
     }
 
     /// Commits the draft and watches the plan. One time in three a node is killed while it runs.
