@@ -9,6 +9,7 @@ import io.murmur.linear.Operation.Outcome;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,21 @@ final class JudgementTest {
         assertEquals(30, Wait.longestNanos(waits, Set.of(0), 40, 60));
         assertEquals(29, Wait.longestNanos(waits, Set.of(0), 66, 200));
         assertEquals(0, Wait.longestNanos(waits, Set.of(0, 1, 2), 0, 200));
+    }
+
+    @Test
+    void holdsOnlyPaxosToShortWaitWhenNodeFallsSilent() {
+        List<Wait> second = List.of(new Wait(1, 0, 1_000_000_000));
+        Map<Protocol, List<Wait>> waits = Map.of(Protocol.RAFT, second, Protocol.PAXOS, second);
+        Stage stage = new Stage(1, Hit.PAUSED, Set.of(0), 0, 1, 2, List.of(), List.of(), waits, Map.of(), List.of());
+
+        RaftReport report = RaftReport.of(List.of(stage), new RaftPlan(1, 500, 1, 1, 1, 300, 2_000, 300));
+
+        assertEquals(
+                List.of("BROKEN: 01-paused-0, paxos: a client of another node waited 1000 ms, more than 300"),
+                report.lines("").stream()
+                        .filter(line -> line.contains("waited"))
+                        .toList());
     }
 
     @Test

@@ -4,16 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Three keys that may be in one transaction. Families have no key in common, so each has a history of its own.
+/// Three keys, which with `raft` may be in one transaction. Families have no key in common, so each has a
+/// history of its own.
 ///
 /// @param prefix of its keys, which decides their namespace
-record KeyFamily(String prefix) {
+record KeyFamily(Protocol protocol, String prefix) {
 
     /// The default namespace keeps its keys together, so that `CLUSTER SLOTS` names its leader.
     static final String SETTINGS = """
         murmur.namespaces {
           default { protocol = raft }
           spread { protocol = raft, together = off }
+          paxos { protocol = paxos }
         }
         """;
 
@@ -21,14 +23,20 @@ record KeyFamily(String prefix) {
     /// More, since each has a leader of its own.
     private static final int SPREAD = 4;
 
-    /// New families for one stage of a drill, in both namespaces.
+    /// Their keys have no hash tag, so that each node is the usual proposer of some.
+    private static final int PAXOS = 6;
+
+    /// New families for one stage of a drill, in all namespaces.
     static List<KeyFamily> of(int stage) {
         List<KeyFamily> families = new ArrayList<>();
         for (int i = 0; i < TOGETHER; i++) {
-            families.add(new KeyFamily("together:" + stage + "." + i + ":"));
+            families.add(new KeyFamily(Protocol.RAFT, "together:" + stage + "." + i + ":"));
         }
         for (int i = 0; i < SPREAD; i++) {
-            families.add(new KeyFamily("spread:{" + stage + "." + i + "}:"));
+            families.add(new KeyFamily(Protocol.RAFT, "spread:{" + stage + "." + i + "}:"));
+        }
+        for (int i = 0; i < PAXOS; i++) {
+            families.add(new KeyFamily(Protocol.PAXOS, "paxos:" + stage + "." + i + ":"));
         }
         return families;
     }

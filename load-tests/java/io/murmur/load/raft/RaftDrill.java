@@ -110,10 +110,12 @@ final class RaftDrill {
             write(stage);
             progress.accept(String.format(
                     Locale.ROOT,
-                    "%s: %d operations, others waited %.2f s, all served %.1f s after its end, errors %s",
+                    "%s: %d operations, others waited %.2f s with raft and %.2f s with paxos,"
+                            + " all served %.1f s after its end, errors %s",
                     stage.name(),
                     stage.history().size(),
-                    Wait.longestNanos(stage.waits(), victims, fromNanos, healNanos) / NANOS,
+                    stage.waitNanos(Protocol.RAFT) / NANOS,
+                    stage.waitNanos(Protocol.PAXOS) / NANOS,
                     (servedNanos - healNanos) / NANOS,
                     stage.errors()));
             faults.forEach(fault -> progress.accept("  " + fault));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RaftDrillTest {
 
     /// Without limits of time, which a busy machine might break.
-    private static final RaftPlan QUICK = new RaftPlan(2, 500, 150, 100, 20_000, 0, 0);
+    private static final RaftPlan QUICK = new RaftPlan(2, 500, 150, 100, 20_000, 0, 0, 0);
 
     @TempDir
     private Path folder = Path.of("");
@@ -67,9 +67,7 @@ final class RaftDrillTest {
             drill.begin();
             drill.run(Hit.KILLED, 1);
             drill.run(Hit.ALL_KILLED, 0);
-            return new RaftReport(drill.finish().stream()
-                    .map(stage -> StageResult.of(stage, QUICK))
-                    .toList());
+            return RaftReport.of(drill.finish(), QUICK);
         }
     }
 

@@ -19,13 +19,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line of the drill for `raft` namespaces.
+/// The command line of the drill for `raft` and `paxos` namespaces.
 @Command(
         name = "load-tests/raft-faults",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Kills, stops and cuts off nodes while clients use namespaces with protocol = raft, and checks that all"
+            "Kills, stops and cuts off nodes while clients use raft and paxos namespaces, and checks that all"
                     + " they were told fits into one order.",
             "Faults of the network need root, iproute2 and iptables, and are left out without them."
         },
@@ -62,7 +62,7 @@ public final class RaftFaults implements Callable<Integer> {
     @Option(names = "--rounds", description = "How often all of it happens (default: 2, or 1 with --quick).")
     private @Nullable Integer rounds;
 
-    @Option(names = "--clients", description = "Clients of each node (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--clients", description = "Clients per node and protocol (default: ${DEFAULT-VALUE}).")
     private int clientsPerNode = 3;
 
     @Option(
@@ -72,12 +72,15 @@ public final class RaftFaults implements Callable<Integer> {
 
     @Option(
             names = "--wait-ended",
-            description = "Seconds that clients of other nodes may wait when a process ends; 0: no limit (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Seconds that raft clients of other nodes may wait when a process ends; 0: no limit"
+                    + " (default: ${DEFAULT-VALUE}).")
     private double endedSeconds = 0.3;
 
     @Option(names = "--wait-silent", description = "The same when a node falls silent (default: ${DEFAULT-VALUE}).")
     private double silentSeconds = 2;
+
+    @Option(names = "--wait-paxos", description = "The same for paxos, in both cases (default: ${DEFAULT-VALUE}).")
+    private double paxosSeconds = 0.3;
 
     @Mixin
     private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/raft-faults.txt");
@@ -127,8 +130,7 @@ public final class RaftFaults implements Callable<Integer> {
             hitAll(drill, hits, Leader.of(fleet));
             stages = drill.finish();
         }
-        RaftReport report = new RaftReport(
-                stages.stream().map(stage -> StageResult.of(stage, plan)).toList());
+        RaftReport report = RaftReport.of(stages, plan);
         List<String> lines = new ArrayList<>(List.of(Machine.description()));
         lines.addAll(report.lines(histories.toString()));
         options.tell(lines);
@@ -171,7 +173,8 @@ public final class RaftFaults implements Callable<Integer> {
                 millis(hitSeconds != null ? hitSeconds : isQuick ? QUICK_HIT_SECONDS : HIT_SECONDS),
                 millis(60),
                 millis(endedSeconds),
-                millis(silentSeconds));
+                millis(silentSeconds),
+                millis(paxosSeconds));
     }
 
     private static long millis(double seconds) {

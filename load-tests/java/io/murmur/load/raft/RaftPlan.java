@@ -2,13 +2,14 @@ package io.murmur.load.raft;
 
 /// The parameters of a drill.
 ///
-/// @param clientsPerNode how many clients each node has
+/// @param clientsPerNode how many clients each node has for each protocol
 /// @param thinkMicros pause of a client between steps, on average
 /// @param steadyMillis load before and after a hit
 /// @param hitMillis how long a hit lasts
 /// @param readyMillis limit for all nodes to serve again, and for all reads afterwards
-/// @param endedMillis how long clients of other nodes may wait when a process ends; 0 for any time
+/// @param endedMillis how long `raft` clients of other nodes may wait when a process ends; 0 for any time
 /// @param silentMillis the same when a node falls silent
+/// @param paxosMillis the same for `paxos` clients, in both cases
 record RaftPlan(
         int clientsPerNode,
         int thinkMicros,
@@ -16,7 +17,8 @@ record RaftPlan(
         long hitMillis,
         long readyMillis,
         long endedMillis,
-        long silentMillis) {
+        long silentMillis,
+        long paxosMillis) {
 
     private static final int CLIENTS_MAX = 50;
     private static final int THINK_MICROS_MIN = 100;
@@ -38,10 +40,10 @@ record RaftPlan(
     }
 
     /// How long clients of other nodes may wait; 0 for any time.
-    long waitMillisMax(Hit hit) {
+    long waitMillisMax(Hit hit, Protocol protocol) {
         return switch (hit.silence()) {
-            case ENDED -> endedMillis;
-            case SILENT -> silentMillis;
+            case ENDED -> protocol == Protocol.PAXOS ? paxosMillis : endedMillis;
+            case SILENT -> protocol == Protocol.PAXOS ? paxosMillis : silentMillis;
             case EVERYWHERE -> 0;
         };
     }

@@ -4,19 +4,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
-/// The report of a drill: a line for each kind of hit, and what was broken.
-record RaftReport(List<StageResult> results) {
+/// The report of a drill: a line for each kind of hit and protocol, and what was broken.
+record RaftReport(List<Stage> stages, List<StageResult> results) {
 
     private static final double NANOS = 1e9;
     private static final int SHOWN_MAX = 20;
 
     RaftReport {
+        stages = List.copyOf(stages);
         results = List.copyOf(results);
     }
 
+    static RaftReport of(List<Stage> stages, RaftPlan plan) {
+        return new RaftReport(
+                stages,
+                stages.stream()
+                        .flatMap(stage ->
+                                Stream.of(Protocol.values()).map(protocol -> StageResult.of(stage, protocol, plan)))
+                        .toList());
+    }
+
     boolean allKept() {
-        return results.stream().allMatch(result -> result.broken().isEmpty());
+        return stages.stream().allMatch(stage -> stage.faults().isEmpty())
+                && results.stream().allMatch(result -> result.broken().isEmpty());
     }
 
     /// Whether all histories were judged.
@@ -29,8 +41,9 @@ record RaftReport(List<StageResult> results) {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
-                "%-11s %5s %9s %8s %8s %5s %6s %10s %7s %8s %9s",
+                "%-12s %-8s %5s %9s %8s %8s %5s %6s %10s %7s %8s %9s",
                 "fault",
+                "protocol",
                 "times",
                 "answered",
                 "refused",
@@ -42,16 +55,25 @@ record RaftReport(List<StageResult> results) {
                 "later s",
                 "served s"));
         for (Hit hit : Hit.values()) {
-            List<StageResult> same = results.stream()
-                    .filter(result -> result.stage().hit() == hit)
-                    .toList();
-            if (!same.isEmpty()) {
-                lines.add(line(hit, same));
+            for (Protocol protocol : Protocol.values()) {
+                List<StageResult> same = results.stream()
+                        .filter(result -> result.stage().hit() == hit && result.protocol() == protocol)
+                        .toList();
+                if (!same.isEmpty()) {
+                    lines.add(line(hit, same));
+                }
             }
+        }
+        for (Stage stage : stages) {
+            stage.faults().stream()
+                    .limit(SHOWN_MAX)
+                    .forEach(text -> lines.add("BROKEN: " + stage.name() + ": " + text));
         }
         for (StageResult result : results) {
             String name = result.stage().name();
-            result.broken().stream().limit(SHOWN_MAX).forEach(text -> lines.add("BROKEN: " + name + ": " + text));
+            result.broken().stream()
+                    .limit(SHOWN_MAX)
+                    .forEach(text -> lines.add("BROKEN: " + name + ", " + result.protocol() + ": " + text));
             if (!result.broken().isEmpty() || result.undecided() > 0) {
                 lines.add("  load-tests/check-history " + folder + "/" + name + ".jsonl");
             }
@@ -64,8 +86,9 @@ record RaftReport(List<StageResult> results) {
         boolean isAnybodySpared = hit.silence() != Hit.Silence.EVERYWHERE;
         return String.format(
                 Locale.ROOT,
-                "%-11s %5d %9d %8d %8d %5d %6d %10d %7s %8s %9s",
+                "%-12s %-8s %5d %9d %8d %8d %5d %6d %10d %7s %8s %9s",
                 hit.shownName(),
+                same.getFirst().protocol(),
                 same.size(),
                 sum(same, StageResult::answered),
                 sum(same, StageResult::refused),

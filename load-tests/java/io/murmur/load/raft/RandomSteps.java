@@ -25,6 +25,9 @@ final class RandomSteps {
 
     Step next() {
         KeyFamily family = families.get(random.nextInt(families.size()));
+        if (family.protocol() == Protocol.PAXOS) {
+            return new Step(family, null, false, List.of(command(family)));
+        }
         int draw = random.nextInt(100);
         if (draw < WATCH_PERCENT) {
             String watched = random.nextBoolean() ? family.text() : family.count();

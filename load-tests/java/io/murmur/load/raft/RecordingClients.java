@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /// Clients of all nodes that carry out random steps until they are stopped. What they have recorded is read after
 /// [#stop].
@@ -20,21 +21,28 @@ final class RecordingClients implements AutoCloseable {
     private static final int STEPS_MAX = 100_000;
 
     private final List<RecordingClient> clients = new ArrayList<>();
+    private final Map<RecordingClient, Protocol> protocols = new HashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile boolean running = true;
 
     /// Starts the clients.
     ///
     /// @param stage numbers the part of the run, so that names and random steps differ
+    /// @param perNode clients of each protocol at each node
     /// @param thinkMicros pause of a client between steps, on average
     RecordingClients(Fleet fleet, int stage, List<KeyFamily> families, int perNode, int thinkMicros) {
-        for (int i = 0; i < fleet.size() * perNode; i++) {
+        for (int i = 0; i < Protocol.values().length * fleet.size() * perNode; i++) {
+            Protocol protocol = Protocol.values()[i / (fleet.size() * perNode)];
+            List<KeyFamily> own = families.stream()
+                    .filter(family -> family.protocol() == protocol)
+                    .toList();
             int node = i % fleet.size();
             String name = "c" + stage + "." + i;
             RecordingClient client = new RecordingClient(name, node, fleet.address(node));
             clients.add(client);
+            protocols.put(client, protocol);
             SplittableRandom random = new SplittableRandom(stage * 1_000L + i);
-            RandomSteps steps = new RandomSteps(name, families, random.split());
+            RandomSteps steps = new RandomSteps(name, own, random.split());
             threads.execute(() -> work(client, steps, random, thinkMicros));
         }
     }
@@ -52,8 +60,11 @@ final class RecordingClients implements AutoCloseable {
         return clients.stream().flatMap(client -> client.history().stream()).toList();
     }
 
-    List<Wait> waits() {
-        return clients.stream().flatMap(client -> client.waits().stream()).toList();
+    Map<Protocol, List<Wait>> waits() {
+        return clients.stream()
+                .collect(Collectors.groupingBy(
+                        protocols::get,
+                        Collectors.flatMapping(client -> client.waits().stream(), Collectors.toList())));
     }
 
     List<String> faults() {

@@ -23,9 +23,19 @@ record Stage(
         long servedNanos,
         List<KeyFamily> families,
         List<Recorded> history,
-        List<Wait> waits,
+        Map<Protocol, List<Wait>> waits,
         Map<String, Integer> errors,
         List<String> faults) {
+
+    /// The longest wait of a client of another node during the hit.
+    long waitNanos(Protocol protocol) {
+        return Wait.longestNanos(waits.getOrDefault(protocol, List.of()), nodes, fromNanos, healNanos);
+    }
+
+    /// The same after the hit.
+    long laterNanos(Protocol protocol) {
+        return Wait.longestNanos(waits.getOrDefault(protocol, List.of()), nodes, healNanos + 1, Long.MAX_VALUE);
+    }
 
     /// A name for its history, such as `03-cut-off-0`.
     String name() {

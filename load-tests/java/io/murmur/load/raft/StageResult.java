@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/// The judgement of a stage.
+/// The judgement of one protocol in a stage.
 ///
 /// @param answered operations
 /// @param refused operations that were certainly not carried out
@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 /// @param broken promises, a text each
 record StageResult(
         Stage stage,
+        Protocol protocol,
         long answered,
         long refused,
         long open,
@@ -36,11 +37,14 @@ record StageResult(
         broken = List.copyOf(broken);
     }
 
-    static StageResult of(Stage stage, RaftPlan plan) {
-        List<String> broken = new ArrayList<>(stage.faults());
+    static StageResult of(Stage stage, Protocol protocol, RaftPlan plan) {
+        List<String> broken = new ArrayList<>();
+        List<KeyFamily> families = stage.families().stream()
+                .filter(family -> family.protocol() == protocol)
+                .toList();
         Marks marks = Marks.NONE;
         int undecided = 0;
-        for (KeyFamily family : stage.families()) {
+        for (KeyFamily family : families) {
             List<Operation> history = stage.history().stream()
                     .filter(recorded -> recorded.family().equals(family))
                     .map(Recorded::operation)
@@ -56,8 +60,8 @@ record StageResult(
             broken.add(marks.lost() + " acknowledged operations are lost, " + marks.twice() + " were done twice, "
                     + marks.refused() + " that were refused were done");
         }
-        long waitNanos = Wait.longestNanos(stage.waits(), stage.nodes(), stage.fromNanos(), stage.healNanos());
-        long limitMillis = plan.waitMillisMax(stage.hit());
+        long waitNanos = stage.waitNanos(protocol);
+        long limitMillis = plan.waitMillisMax(stage.hit(), protocol);
         if (limitMillis > 0 && waitNanos / NANOS_PER_MILLI > limitMillis) {
             broken.add(String.format(
                     Locale.ROOT,
@@ -65,24 +69,26 @@ record StageResult(
                     waitNanos / NANOS_PER_MILLI,
                     limitMillis));
         }
-        long answered = count(stage, Outcome.Answered.class::isInstance);
+        long answered = count(stage, protocol, Outcome.Answered.class::isInstance);
         if (answered == 0) {
             broken.add("no operation was answered: nothing was tested");
         }
         return new StageResult(
                 stage,
+                protocol,
                 answered,
-                count(stage, Outcome.Refused.class::isInstance),
-                count(stage, Outcome.Unanswered.class::isInstance),
+                count(stage, protocol, Outcome.Refused.class::isInstance),
+                count(stage, protocol, Outcome.Unanswered.class::isInstance),
                 marks,
                 undecided,
                 waitNanos,
-                Wait.longestNanos(stage.waits(), stage.nodes(), stage.healNanos() + 1, Long.MAX_VALUE),
+                stage.laterNanos(protocol),
                 broken);
     }
 
-    private static long count(Stage stage, Predicate<Outcome> which) {
+    private static long count(Stage stage, Protocol protocol, Predicate<Outcome> which) {
         return stage.history().stream()
+                .filter(recorded -> recorded.family().protocol() == protocol)
                 .filter(recorded -> which.test(recorded.operation().outcome()))
                 .count();
     }
