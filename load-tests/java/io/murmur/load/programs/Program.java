@@ -15,6 +15,8 @@ enum Program {
     SOCKET_IO(Delivery.PUBLISHED),
     SHEDLOCK(Delivery.DIRECT),
     REDISSON(Delivery.DIRECT),
+    REDIS_PY_LOCK(Delivery.DIRECT),
+    REDLOCK(Delivery.DIRECT),
     RATE_LIMITER(Delivery.DIRECT);
 
     /// How work reaches the one who does it.

@@ -109,7 +109,7 @@ public final class Programs implements Callable<Integer> {
                 options.program(),
                 folder.resolve("murmur"),
                 MurmurFleet.SHORT_LIVED,
-                "murmur.namespaces.default { protocol = raft }\n");
+                "murmur.namespaces { default.protocol = raft, locks.protocol = paxos }\n");
         for (int node = 0; node < fleet.size(); node++) {
             fleet.configure(node, "murmur.ports.single = " + plain.get(node).getPort() + "\n");
         }
