@@ -1,6 +1,7 @@
 package io.murmur.load.bench;
 
 import io.murmur.load.codec.Encrypted;
+import io.murmur.load.codec.RespCodec;
 import io.murmur.load.drill.Folders;
 import io.murmur.load.peer.CassandraTarget;
 import io.murmur.load.peer.PekkoDataTarget;
@@ -47,8 +48,8 @@ import picocli.CommandLine.Spec;
 public final class Compare implements Callable<Integer> {
 
     private static final String TARGETS =
-            "murmur, raft, spread, direct, tls, before, raft-before, spread-before, etcd, redis, cassandra, pekko-data,"
-                    + " attached";
+            "murmur, passive, raft, spread, direct, two-phase, three-phase, paxos, tls, before, raft-before,"
+                    + " spread-before, etcd, redis, cassandra, pekko-data, attached";
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -232,6 +233,12 @@ public final class Compare implements Callable<Integer> {
             case "murmur" -> murmur(name, murmur, folder);
             case "tls" -> encrypted(name, murmur, folder);
             case "raft", "spread", "direct" -> led(name, murmur, folder);
+            case "passive", "paxos" -> new MurmurTarget(name, fleet(murmur, folder, "protocol = " + name));
+            case "two-phase", "three-phase" ->
+                new MurmurTarget(
+                        name,
+                        fleet(murmur, folder, "protocol = raft, together = off, commit = " + name),
+                        RespCodec::inPairs);
             case "before" -> murmur(name, otherBuild(), folder);
             case "raft-before", "spread-before" -> led(name, otherBuild(), folder);
             case "etcd" -> new EtcdTarget(folder);
@@ -255,10 +262,15 @@ public final class Compare implements Callable<Integer> {
     /// The default namespace has leaders: one, or one for each partition.
     private static Target led(String name, Path script, Path folder) throws IOException {
         String together = name.startsWith("raft") ? "on" : "off";
-        String settings = "murmur.namespaces.default { protocol = raft, together = " + together + " }\n";
-        MurmurFleet fleet = new MurmurFleet(script.toAbsolutePath(), folder, Map.of(), settings);
+        MurmurFleet fleet = fleet(script, folder, "protocol = raft, together = " + together);
         MurmurTarget target = new MurmurTarget(name, fleet);
         return name.equals("direct") ? target.direct(Leader.ofSlots(fleet)) : target;
+    }
+
+    /// @param namespace the settings of the default namespace
+    private static MurmurFleet fleet(Path script, Path folder, String namespace) throws IOException {
+        String settings = "murmur.namespaces.default { " + namespace + " }\n";
+        return new MurmurFleet(script.toAbsolutePath(), folder, Map.of(), settings);
     }
 
     /// All connections of clients and between nodes are encrypted. `optional` lets the meters in without.
@@ -318,7 +330,10 @@ public final class Compare implements Callable<Integer> {
         return List.of(
                 Machine.description(),
                 Machine.disk(data),
-                settings.keys() + " keys, values of " + settings.valueBytes() + " bytes, uniform",
+                settings.keys() + " keys, values of " + settings.valueBytes() + " bytes, uniform"
+                        + (names().stream().anyMatch(name -> name.endsWith("-phase"))
+                                ? "; with a commit protocol, each write sets two keys"
+                                : ""),
                 "medians of " + settings.rounds() + " interleaved rounds of " + settings.seconds() + " s after "
                         + settings.warmUpSeconds() + " s of warm-up for "
                         + (workloads == null ? "each target" : "Murmur")

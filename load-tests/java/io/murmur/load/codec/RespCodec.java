@@ -13,6 +13,8 @@ public final class RespCodec implements Codec {
 
     private final KeySpace space;
     private final byte[] setHead;
+    private final byte[] pairHead = ascii("*5\r\n$4\r\nMSET\r\n$" + KeySpace.KEY_BYTES + "\r\n");
+    private final byte[] pairMiddle = ascii("\r\n$" + KeySpace.KEY_BYTES + "\r\n");
     private final byte[] setMiddle;
     private final byte[] setTail;
     private final byte[] getHead;
@@ -21,6 +23,7 @@ public final class RespCodec implements Codec {
     private final byte[] looseTail = ascii("\r\n$1\r\nR\r\n$1\r\n1\r\n$4\r\nWEAK\r\n");
     private final int repliesToSet;
 
+    private boolean writesPairs;
     private long sent;
     private int repliesDue;
     private Reply worst = Reply.DONE;
@@ -44,6 +47,12 @@ public final class RespCodec implements Codec {
         repliesToSet = waitForReplicas == 0 ? 1 : 2;
     }
 
+    /// From now on a write is an MSET of its key and the next one, which is in another slot.
+    public RespCodec inPairs() {
+        writesPairs = true;
+        return this;
+    }
+
     @Override
     public void open(ByteBuffer out) {
         // RESP2 needs no handshake.
@@ -56,15 +65,22 @@ public final class RespCodec implements Codec {
         switch (operation) {
             case SET -> {
                 repliesDue = repliesToSet;
-                out.put(setHead);
-                space.putKey(key, out);
-                out.put(setMiddle);
-                space.putValue(key + sent, out);
+                write(writesPairs ? pairHead : setHead, key, out);
+                if (writesPairs) {
+                    write(pairMiddle, (key + 1) % space.keys(), out);
+                }
                 out.put(setTail);
             }
             case GET -> ask(getHead, key, getTail, out);
             case GET_FROM_ONE -> ask(looseHead, key, looseTail, out);
         }
+    }
+
+    private void write(byte[] head, long key, ByteBuffer out) {
+        out.put(head);
+        space.putKey(key, out);
+        out.put(setMiddle);
+        space.putValue(key + sent, out);
     }
 
     private void ask(byte[] head, long key, byte[] tail, ByteBuffer out) {

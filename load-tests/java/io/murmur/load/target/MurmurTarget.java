@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -28,7 +28,7 @@ public final class MurmurTarget implements Target {
 
     private final String name;
     private final MurmurFleet fleet;
-    private final UnaryOperator<Codec> way;
+    private final Function<RespCodec, Codec> way;
 
     /// The node that leads each slot, if clients send each key there; else empty.
     private int[] leaders = {};
@@ -44,11 +44,11 @@ public final class MurmurTarget implements Target {
     ///
     /// @param name distinguishes this build from others
     public MurmurTarget(String name, MurmurFleet fleet) throws IOException {
-        this(name, fleet, UnaryOperator.identity());
+        this(name, fleet, codec -> codec);
     }
 
     /// Does the same for clients whose protocol is changed by `way`, such as by [io.murmur.load.codec.Encrypted].
-    public MurmurTarget(String name, MurmurFleet fleet, UnaryOperator<Codec> way) throws IOException {
+    public MurmurTarget(String name, MurmurFleet fleet, Function<RespCodec, Codec> way) throws IOException {
         this.name = name;
         this.fleet = fleet;
         this.way = way;
@@ -79,7 +79,7 @@ public final class MurmurTarget implements Target {
 
     @Override
     public String description() {
-        return "three nodes, N=3, W=R=2, durability fsync, connections to all three"
+        return "three nodes, N=3, default quorums, durability fsync, connections to all three"
                 + (leaders.length == 0 ? "" : ", each key to its leader");
     }
 
