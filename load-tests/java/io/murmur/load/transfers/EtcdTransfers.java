@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /// A transfer in etcd, which has no increment. One transaction reads the accounts. A second one writes them if their
-/// revisions are unchanged. After a conflict the transfer starts again at once.
+/// revisions are unchanged. Otherwise it returns the current balances, and is sent again with those.
+///
+/// This is the cheapest correct way. The first read need not be linearizable, because the comparison rejects stale
+/// values.
 final class EtcdTransfers implements Codec {
 
     private enum Phase {
@@ -43,16 +46,12 @@ final class EtcdTransfers implements Codec {
     @Override
     public void encode(Operation operation, long key, ByteBuffer out) {
         accounts = draw.get();
-        begin(out);
-    }
-
-    private void begin(ByteBuffer out) {
         EtcdTxn txn = new EtcdTxn();
         for (int account : accounts) {
             if (isBlind) {
                 txn.write(keyOf(account, true), Bank.OPENING_BALANCE);
             } else {
-                txn.read(keyOf(account, false));
+                txn.readLocally(keyOf(account, false));
             }
         }
         txn.send(calls, out);
@@ -69,13 +68,10 @@ final class EtcdTransfers implements Codec {
         ByteBuffer answer = calls.answer();
         if (answer == null) {
             return Reply.REFUSED;
-        } else if (ended == Phase.READING) {
-            return write(EtcdTxn.accounts(answer), out);
-        } else if (EtcdTxn.hasSucceeded(answer)) {
-            return Reply.DONE;
         }
-        begin(out);
-        return Reply.PENDING;
+        return ended == Phase.WRITING && EtcdTxn.hasSucceeded(answer)
+                ? Reply.DONE
+                : write(EtcdTxn.accounts(answer), out);
     }
 
     private Reply write(List<EtcdTxn.Account> read, ByteBuffer out) {
@@ -87,6 +83,7 @@ final class EtcdTransfers implements Codec {
             String key = keyOf(accounts[at], false);
             txn.expect(key, read.get(at).revision());
             txn.write(key, read.get(at).balance() + Shape.gainAt(at));
+            txn.readOnConflict(key);
         }
         txn.send(calls, out);
         phase = Phase.WRITING;

@@ -29,6 +29,16 @@ final class EtcdTxn {
         request.writeBytes(field(2, field(1, text(1, key))));
     }
 
+    /// Reads from the node that is asked, without consulting the leader. The value may be stale.
+    void readLocally(String key) {
+        request.writeBytes(field(2, field(1, text(1, key), number(7, 1))));
+    }
+
+    /// Reads the key if a revision was not as expected.
+    void readOnConflict(String key) {
+        request.writeBytes(field(3, field(1, text(1, key))));
+    }
+
     void write(String key, long balance) {
         request.writeBytes(field(2, field(2, text(1, key), text(2, Long.toString(balance)))));
     }

@@ -8,15 +8,14 @@ import java.util.Locale;
 /// Judges the rounds, and formats them as Markdown.
 record TransferTable(Results<Shape> results) {
 
-    /// The rate of transfers between two accounts, as a multiple of etcd's.
+    /// The rate of a judged load, as a multiple of etcd's.
     private static final double REQUIRED = 1.5;
 
     private static final double AIM = 3;
 
     String text() {
         StringBuilder text = new StringBuilder(
-                "| load | store | transfers/s | p50 ms | p99 ms | CPU us/transfer | other cores | failed | times etcd"
-                        + " |\n"
+                "| load | store | op/s | p50 ms | p99 ms | CPU us/op | other cores | failed | times etcd |\n"
                         + "|---|---|--:|--:|--:|--:|--:|--:|--:|\n");
         for (Shape shape : results.steps()) {
             results.of(shape).keySet().forEach(bank -> text.append(line(shape, bank)));
@@ -39,19 +38,20 @@ record TransferTable(Results<Shape> results) {
                 ratio(shape, bank));
     }
 
-    /// Whether a bank reached the required ratio, and neither it nor etcd failed a transfer between two accounts.
-    boolean passes(String bank) {
-        return isValid(bank) && ratio(Shape.TWO, bank) >= REQUIRED;
+    /// Whether a store reached the required ratio, and neither it nor etcd failed an operation.
+    boolean passes(Shape shape, String bank) {
+        return isValid(shape, bank) && ratio(shape, bank) >= REQUIRED;
     }
 
-    String verdict(String bank) {
-        String reached = ratio(Shape.TWO, bank) >= AIM ? "aim reached" : passes(bank) ? "required reached" : "MISSED";
-        return bank + ", two accounts (required " + REQUIRED + " times etcd, aim " + AIM + "): "
-                + (isValid(bank) ? reached : "NO RESULT");
+    String verdict(Shape shape, String bank) {
+        String reached =
+                ratio(shape, bank) >= AIM ? "aim reached" : passes(shape, bank) ? "required reached" : "MISSED";
+        return bank + ", " + shape.title() + " (required " + REQUIRED + " times etcd, aim " + AIM + "): "
+                + (isValid(shape, bank) ? reached : "NO RESULT");
     }
 
-    private boolean isValid(String bank) {
-        return failures(Shape.TWO, bank) + failures(Shape.TWO, EtcdBank.NAME) == 0;
+    private boolean isValid(Shape shape, String bank) {
+        return failures(shape, bank) + failures(shape, EtcdBank.NAME) == 0;
     }
 
     private double ratio(Shape shape, String bank) {

@@ -3,7 +3,6 @@ package io.murmur.load.transfers;
 import io.murmur.load.bench.Machine;
 import io.murmur.load.bench.Results;
 import io.murmur.load.bench.Turns;
-import io.murmur.load.codec.KeySpace;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.profile.Profiler;
 import io.murmur.load.target.EtcdTarget;
@@ -31,35 +30,41 @@ import picocli.CommandLine.Option;
         name = "load-tests/transfers",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measures bank transfers with three-phase and two-phase commit beside etcd. Needs etcd.",
+        description = {
+            "Measures bank transfers with three-phase and two-phase commit, and writes with paxos, beside etcd.",
+            "Needs etcd on the PATH. Use 3.5 or later, because transactions are much slower in 3.4."
+        },
         footer = {
             "",
-            "Exit code 0: the totals are right and the required ratio is reached; 1: not so; 2: wrong options."
+            "Exit code 0: the totals are right and the required ratios are reached; 1: not so; 2: wrong options."
         })
 public final class Transfers implements Callable<Integer> {
 
     private static final List<String> PROTOCOLS = List.of("three-phase", "two-phase");
-    private static final double QUIET_SECONDS_MAX = 1;
+    private static final String PAXOS = "paxos";
+    private static final double QUIET_SECONDS_MAX = 2;
     private static final double SETTLE_SECONDS_MAX = 5;
-    private static final double PEER_WARM_UP_SECONDS = 0.5;
+    private static final double PEER_WARM_UP_SECONDS = 1;
     private static final int ACCOUNTS_MIN = 100;
 
-    @Option(names = "--accounts", description = "Accounts in each store (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--accounts",
+            description = "Accounts, and existing keys, in each store (default: ${DEFAULT-VALUE}).")
     private int accounts = 100_000;
 
     @Option(names = "--rounds", description = "Measured rounds (default: ${DEFAULT-VALUE}).")
     private int rounds = 2;
 
     @Option(names = "--seconds", description = "Recorded seconds of a round (default: ${DEFAULT-VALUE}).")
-    private double seconds = 2;
+    private double seconds = 3;
 
     @Option(names = "--warm-up", description = "Seconds of warm-up for Murmur (default: ${DEFAULT-VALUE}).")
-    private double warmUpSeconds = 60;
+    private double warmUpSeconds = 120;
 
-    @Option(names = "--loads", split = ",", description = "Some of two, eight and hot (default: all).")
+    @Option(names = "--loads", split = ",", description = "Some of ${COMPLETION-CANDIDATES} (default: all).")
     private List<Shape> shapes = List.of(Shape.values());
 
-    @Option(names = "--profile", description = "Afterwards shows where three-phase commit spends its CPU time.")
+    @Option(names = "--profile", description = "Afterwards shows where Murmur spends its CPU time in the first load.")
     private boolean profile;
 
     @Mixin
@@ -73,75 +78,91 @@ public final class Transfers implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Turns turns = options.checked(this::turns);
+        options.checked(() -> turns(Shape.TWO));
         Path data = options.newFolder().toAbsolutePath();
         List<String> lines = new ArrayList<>(List.of(
-                "# Transfers\n",
+                "# Transfers and Paxos writes\n",
                 "- " + Machine.description(),
                 "- " + Machine.disk(data) + "; " + Machine.version("etcd"),
                 "- " + accounts + " accounts; medians of " + rounds + " interleaved rounds of " + seconds + " s after "
                         + warmUpSeconds + " s of warm-up for Murmur\n"));
-        String settings = PROTOCOLS.stream().map(MurmurBank::configuration).collect(Collectors.joining());
+        String settings = "murmur.namespaces.default.protocol = paxos\n"
+                + PROTOCOLS.stream().map(MurmurBank::configuration).collect(Collectors.joining());
         MurmurFleet fleet = new MurmurFleet(options.program(), data.resolve("murmur"), Map.of(), settings);
         List<InetSocketAddress> plain =
                 Ports.free(fleet.size()).stream().map(Ports::loopback).toList();
         for (int node = 0; node < fleet.size(); node++) {
             fleet.configure(node, "murmur.ports.single = " + plain.get(node).getPort() + "\n");
         }
-        try (Targets stores =
-                new Targets(List.of(() -> new MurmurTarget(fleet), () -> new EtcdTarget(data.resolve("etcd"))))) {
+        try (Targets stores = new Targets(
+                List.of(() -> new MurmurTarget(PAXOS, fleet), () -> new EtcdTarget(data.resolve("etcd"))))) {
             List<Bank> banks = new ArrayList<>();
             PROTOCOLS.forEach(
                     name -> banks.add(new MurmurBank(name, stores.all().getFirst(), plain)));
             banks.add(new EtcdBank(stores.all().getLast(), false));
             banks.add(new EtcdBank(stores.all().getLast(), true));
-            boolean passes = run(turns, banks, lines);
+            boolean passes = run(banks, lines);
             if (profile) {
-                lines.add(profile(turns, banks.getFirst(), data.resolve("profiles")));
+                lines.add(profile(banks, data.resolve("profiles")));
             }
             options.tell(lines);
             return passes ? 0 : 1;
         }
     }
 
-    private Turns turns() {
+    private Turns turns(Shape shape) {
         if (accounts < ACCOUNTS_MIN || rounds < 1 || seconds < 0.1 || warmUpSeconds < 0) {
             throw new IllegalArgumentException(
                     "the minimum is 100 for --accounts, 1 for --rounds, 0.1 for --seconds and 0 for --warm-up");
         }
-        return new Turns(new KeySpace(accounts, 1), seconds, 1, System.err::println);
+        return new Turns(shape.space(accounts), seconds, 1, System.err::println);
     }
 
     /// Adds the results to `lines`, and returns whether all checks passed.
-    private boolean run(Turns turns, List<Bank> banks, List<String> lines) throws IOException, InterruptedException {
-        for (Bank bank : banks) {
+    private boolean run(List<Bank> banks, List<String> lines) throws IOException, InterruptedException {
+        boolean hasTransfers = shapes.stream().anyMatch(Shape::isTransfer);
+        List<Bank> used = hasTransfers ? banks : List.of();
+        for (Bank bank : used) {
             bank.open(accounts);
             System.err.println(bank.name() + ": opened " + accounts + " accounts");
         }
-        // The first load comes last, so that the JIT compiler has seen all others before it settles.
-        for (Shape shape : shapes.reversed()) {
-            for (Target load : loads(banks, shape)) {
-                double share = warmUpSeconds / PROTOCOLS.size() / shapes.size();
-                double time = PROTOCOLS.contains(load.name()) ? share : Math.min(share, PEER_WARM_UP_SECONDS);
-                turns.warmUp(load, time, List.of(shape.scenario()));
+        warmUp(banks);
+        Quiet.await(pidsOf(banks), SETTLE_SECONDS_MAX);
+        TransferTable table = new TransferTable(measure(banks));
+        lines.add(table.text());
+        boolean passes = true;
+        for (Shape shape : shapes.stream().filter(Shape::isJudged).toList()) {
+            for (String protocol : protocolsOf(shape)) {
+                lines.add("- " + table.verdict(shape, protocol));
+                passes &= table.passes(shape, protocol);
             }
         }
         Quiet.await(pidsOf(banks), SETTLE_SECONDS_MAX);
-        TransferTable table = new TransferTable(measure(turns, banks));
-        lines.add(table.text());
-        boolean passes = true;
-        for (String protocol : shapes.contains(Shape.TWO) ? PROTOCOLS : List.<String>of()) {
-            lines.add("- " + table.verdict(protocol));
-            passes &= table.passes(protocol);
-        }
-        Quiet.await(pidsOf(banks), SETTLE_SECONDS_MAX);
-        for (Bank bank : banks) {
+        for (Bank bank : used) {
             passes &= isBlind(bank) || checkTotal(bank, lines);
         }
         return passes;
     }
 
-    private Results<Shape> measure(Turns turns, List<Bank> banks) throws IOException, InterruptedException {
+    private static List<String> protocolsOf(Shape shape) {
+        return shape.isTransfer() ? PROTOCOLS : List.of(PAXOS);
+    }
+
+    /// The first load comes last, so that the JIT compiler has seen all others before it settles.
+    private void warmUp(List<Bank> banks) throws IOException, InterruptedException {
+        for (Shape shape : shapes.reversed()) {
+            double share = warmUpSeconds / protocolsOf(shape).size() / shapes.size();
+            for (Target load : loads(banks, shape)) {
+                if (shape == Shape.WRITES) {
+                    turns(shape).fill(load, shape.scenario());
+                }
+                double time = protocolsOf(shape).contains(load.name()) ? share : Math.min(share, PEER_WARM_UP_SECONDS);
+                turns(shape).warmUp(load, time, List.of(shape.scenario()));
+            }
+        }
+    }
+
+    private Results<Shape> measure(List<Bank> banks) throws IOException, InterruptedException {
         Results<Shape> results = new Results<>();
         for (int round = 1; round <= rounds; round++) {
             for (Shape shape : shapes) {
@@ -149,7 +170,7 @@ public final class Transfers implements Callable<Integer> {
                 for (Target load : loads(round % 2 == 1 ? banks : banks.reversed(), shape)) {
                     // Work left over from the previous turn would slow down this store.
                     Quiet.await(pidsOf(banks), QUIET_SECONDS_MAX);
-                    results.add(shape, load.name(), turns.measure(load, shape.scenario(), round));
+                    results.add(shape, load.name(), turns(shape).measure(load, shape.scenario(), round));
                 }
             }
         }
@@ -157,6 +178,9 @@ public final class Transfers implements Callable<Integer> {
     }
 
     private List<Target> loads(List<Bank> banks, Shape shape) {
+        if (!shape.isTransfer()) {
+            return banks.stream().map(Bank::store).distinct().toList();
+        }
         return banks.stream()
                 .filter(bank -> shape == Shape.TWO || !isBlind(bank))
                 .<Target>map(bank -> new BankLoad(bank, shape, accounts))
@@ -186,13 +210,12 @@ public final class Transfers implements Callable<Integer> {
         return isRight;
     }
 
-    private String profile(Turns turns, Bank bank, Path folder) throws IOException, InterruptedException {
+    private String profile(List<Bank> banks, Path folder) throws IOException, InterruptedException {
         Shape shape = shapes.getFirst();
-        Profiler profiler = new Profiler(bank.store().pids(), folder);
+        Target load = loads(banks, shape).getFirst();
+        Profiler profiler = new Profiler(load.pids(), folder);
         profiler.begin();
-        long done = turns.run(new BankLoad(bank, shape, accounts), shape.scenario(), profiler)
-                .tally()
-                .done();
-        return "\n## CPU of " + bank.name() + ": " + shape.title() + "\n\n" + profiler.end(done);
+        long done = turns(shape).run(load, shape.scenario(), profiler).tally().done();
+        return "\n## CPU of " + load.name() + ": " + shape.title() + "\n\n" + profiler.end(done);
     }
 }

@@ -1,4 +1,5 @@
-/// The benchmark of bank transfers (`load-tests/transfers`): Murmur's commit protocols beside etcd's transactions.
+/// The benchmark `load-tests/transfers`: bank transfers with Murmur's commit protocols beside etcd's transactions, and
+/// `paxos` writes beside etcd's puts.
 ///
 /// [Transfers] is the command line. Each [Bank] runs each [Shape] of transfer, and [TransferTable] judges the rounds.
 @NullMarked
