@@ -56,6 +56,7 @@ public final class TrainingCommand implements Callable<Integer> {
               cluster { nodes = ["rehearsal=127.0.0.1:%d"], replicas = 1 }
               formation.founder-wait = 0 s
               namespaces.raft { protocol = raft }
+              namespaces.paxos { protocol = paxos }
               access.users.trainee { password = "for the JVM to see how it is checked", rules = "+@all" }
             }
             """.formatted(

@@ -6,13 +6,15 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /// The workload of the training run: typical requests of clients, operators and metrics collectors.
 final class TrainingWorkload {
 
-    private static final int ROUNDS = 1_000;
+    private static final List<String> PREFIXES = List.of("key", "raft:", "paxos:");
+    private static final int ROUNDS = 1_500;
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long READY_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -23,7 +25,7 @@ final class TrainingWorkload {
         awaitService(redisPort);
         try (Socket redis = connect(redisPort)) {
             for (int round = 0; round < ROUNDS; round++) {
-                String key = (round % 2 == 0 ? "key" : "raft:") + round % 100;
+                String key = PREFIXES.get(round % PREFIXES.size()) + round % 100;
                 ask(redis, "SET " + key + " some-value");
                 ask(redis, "GET " + key);
                 ask(redis, "EXISTS " + key + " " + key + "-other");
