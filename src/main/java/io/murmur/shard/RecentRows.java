@@ -162,6 +162,16 @@ final class RecentRows implements Rows {
     @Override
     public void put(Key key, Row row) {
         cache.replace(group, key, row);
+        noteChange(key, row);
+    }
+
+    @Override
+    public void putAndCache(Key key, Row row) {
+        cache.add(group, key, row);
+        noteChange(key, row);
+    }
+
+    private void noteChange(Key key, Row row) {
         changed.put(key, row);
         quietUntil = quietUntil.including(row.item().expiresAt());
     }

@@ -65,6 +65,20 @@ final class RecentRowsTest {
     }
 
     @Test
+    void cachesNewRowOnlyOnRequest() {
+        RowCache cache = new RowCache(1 << 16);
+        RecentRows caching = new RecentRows(GROUP, stored, cache);
+        Key other = Key.of("other");
+
+        caching.put(KEY, ending(500, 2));
+        caching.putAndCache(other, ending(50, 3));
+
+        assertNull(cache.find(GROUP, KEY));
+        assertEquals(ending(50, 3), cache.find(GROUP, other));
+        assertEquals(List.of(other), caching.endedBy(50, 10));
+    }
+
+    @Test
     void findsWhatHasEnded() {
         assertEquals(List.of(), rows.endedBy(99, 10));
         assertEquals(List.of(KEY), rows.endedBy(100, 10));

@@ -24,6 +24,11 @@ public interface Rows {
 
     void put(Key key, Row row);
 
+    /// The same for a row that will probably be read again, even if it is new.
+    default void putAndCache(Key key, Row row) {
+        put(key, row);
+    }
+
     void remove(Key key);
 
     /// Keys whose time is over.

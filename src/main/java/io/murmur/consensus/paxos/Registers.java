@@ -77,7 +77,8 @@ final class Registers {
         ledger.noteReplaced(key, before, proposal.ballot());
         keep(key, proposal);
         if (proposal.exists()) {
-            rows.put(key, proposal.toRow());
+            // Every replica reads the row again for the next command on the key, also for a plain write.
+            rows.putAndCache(key, proposal.toRow());
         } else {
             rows.remove(key);
         }
