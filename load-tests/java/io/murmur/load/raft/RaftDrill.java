@@ -53,6 +53,16 @@ final class RaftDrill {
         }
     }
 
+    /// Runs the load without a fault, and discards its history. Nodes that have just started pause for hundreds of
+    /// milliseconds while their code is compiled, which would count as a wait for the first fault.
+    void warmUp(long millis) throws IOException {
+        try (RecordingClients clients =
+                new RecordingClients(nodes.fleet(), 0, KeyFamily.of(0), plan.clientsPerNode(), plan.thinkMicros())) {
+            Pause.millis(millis);
+            clients.stop();
+        }
+    }
+
     private Set<Integer> all() {
         return IntStream.range(0, nodes.fleet().size()).boxed().collect(Collectors.toSet());
     }

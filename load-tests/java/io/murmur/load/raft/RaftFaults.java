@@ -62,6 +62,9 @@ public final class RaftFaults implements Callable<Integer> {
     @Option(names = "--rounds", description = "How often all of it happens (default: 2, or 1 with --quick).")
     private @Nullable Integer rounds;
 
+    @Option(names = "--warm-up", description = "Seconds of load before the first fault (default: ${DEFAULT-VALUE}).")
+    private double warmUpSeconds = 20;
+
     @Option(names = "--clients", description = "Clients per node and protocol (default: ${DEFAULT-VALUE}).")
     private int clientsPerNode = 3;
 
@@ -127,6 +130,7 @@ public final class RaftFaults implements Callable<Integer> {
             RaftDrill drill =
                     new RaftDrill(new HittableNodes(fleet, fleet::pid, network), plan, histories, System.err::println);
             drill.begin();
+            drill.warmUp(millis(warmUpSeconds));
             hitAll(drill, hits, Leader.of(fleet));
             stages = drill.finish();
         }
