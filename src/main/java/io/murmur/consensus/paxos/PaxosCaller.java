@@ -189,6 +189,7 @@ public final class PaxosCaller implements Requester {
 
     private boolean isAlive(NodeId node, CallerStep step) {
         if (!step.isReachable(node)) {
+            suspects.noteUnreachable(node, step.now());
             return false;
         }
         boolean isSuspect = suspects.has(node);

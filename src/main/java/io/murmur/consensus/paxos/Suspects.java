@@ -15,6 +15,10 @@ public final class Suspects {
     private static final long REPLY_NANOS_MAX = 500 * NANOS_PER_MILLI;
     private static final int PROBE_MILLIS = 200;
 
+    /// For this long after a node was unreachable, its other frames do not excuse a missing reply. Its links may
+    /// lose frames while they are reconnected, and a new process is slow.
+    private static final int PROBATION_MILLIS = 5_000;
+
     /// A node is silent after so many times the usual time of a reply.
     private static final int REPLY_TIMES = 4;
 
@@ -24,6 +28,7 @@ public final class Suspects {
     private final ToLongFunction<NodeId> heardNanos;
     private final Map<NodeId, Long> sinceNanos = new TreeMap<>();
     private final Map<NodeId, Long> probeNanos = new TreeMap<>();
+    private final Map<NodeId, Long> probationNanos = new TreeMap<>();
     private long replyNanos;
 
     /// @param heardNanos when the last frame of a node has arrived
@@ -41,7 +46,17 @@ public final class Suspects {
     /// @param doublings how often to double the usual patience
     boolean isSilent(NodeId node, long sentNanos, int doublings, Now now) {
         long patience = Math.max(PATIENCE_NANOS_MIN, REPLY_TIMES * replyNanos) << doublings;
-        return now.hasReached(sentNanos + patience) && now.hasReached(heardNanos.applyAsLong(node) + patience);
+        return now.hasReached(sentNanos + patience)
+                && (now.hasReached(heardNanos.applyAsLong(node) + patience) || isOnProbation(node, now));
+    }
+
+    void noteUnreachable(NodeId node, Now now) {
+        probationNanos.put(node, now.nanosAfterMillis(PROBATION_MILLIS));
+    }
+
+    private boolean isOnProbation(NodeId node, Now now) {
+        Long until = probationNanos.get(node);
+        return until != null && !now.hasReached(until);
     }
 
     void add(NodeId node, Now now) {

@@ -24,6 +24,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What commands cost in a Paxos group, and what the group does by itself.
@@ -87,6 +88,22 @@ final class PaxosRoundsTest {
         group.heal();
         assertEquals(Reply.number(3), caller.ask(1_000, "INCR", "k"));
         assertEquals(1, Collections.frequency(group.events, Event.TAKEOVER));
+    }
+
+    /// The time is simulated.
+    @ParameterizedTest
+    @CsvSource({"0, 1", "6000, 0"})
+    void callerTakesOverFromProposerThatIsHeardOnlyIfItHasJustReturned(int backMillis, int takeovers) {
+        PlayedCaller caller = new PlayedCaller(group);
+        group.node(A).stop();
+        assertEquals(Reply.number(1), caller.ask(150, "INCR", "k"));
+        group.restart(A);
+        group.pass(backMillis);
+        caller.hearAll();
+        group.hold(one -> one.from().equals(PlayedCaller.SELF) && one.to().equals(A));
+
+        assertEquals(takeovers > 0, caller.ask(150, "INCR", "k").equals(Reply.number(2)));
+        assertEquals(takeovers, Collections.frequency(group.events, Event.TAKEOVER));
     }
 
     @Test

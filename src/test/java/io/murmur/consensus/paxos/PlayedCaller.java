@@ -28,6 +28,7 @@ final class PlayedCaller implements CallerStep {
     private final Map<NodeId, Long> heardNanos = new TreeMap<>();
     private final PaxosCaller caller;
     private long requests;
+    private boolean hearsAll;
 
     PlayedCaller(PlayedGroup group) {
         this.group = group;
@@ -36,7 +37,7 @@ final class PlayedCaller implements CallerStep {
                 group.replicas.voters(),
                 new CallerSettings(10, 1_000, group.safeguards),
                 new PaxosNode(CommandTables.ALL, PlayedGroup.SETTINGS),
-                new Suspects(node -> heardNanos.getOrDefault(node, 0L)),
+                new Suspects(node -> hearsAll ? group.now().nanos() : heardNanos.getOrDefault(node, 0L)),
                 group.events::add);
         group.outside = one -> {
             if (one.to().equals(SELF)) {
@@ -44,6 +45,11 @@ final class PlayedCaller implements CallerStep {
                 caller.receive(one.from(), (GroupMessage.ToCaller) one.message(), this);
             }
         };
+    }
+
+    /// From now on all nodes keep sending it frames of other groups.
+    void hearAll() {
+        hearsAll = true;
     }
 
     /// Sends a command, and returns its reply or the error that its timeout causes.
