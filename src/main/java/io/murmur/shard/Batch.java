@@ -65,11 +65,11 @@ final class Batch {
         }
     }
 
-    /// Sends a message of a protocol.
+    /// Sends a message of a protocol. An acceptor answers its own node after a sync, when the time of the batch is
+    /// old.
     void send(GroupId group, NodeId to, Message message, GroupProtocol protocol) {
         if (to.equals(self)) {
-            arrived.add(
-                    new Arrivals.Addressed(to, group, message, 0, thread.now().nanos()));
+            arrived.add(new Arrivals.Addressed(to, group, message, 0, thread.nanos()));
         } else {
             outgoing.add(to, group, message, protocol);
         }

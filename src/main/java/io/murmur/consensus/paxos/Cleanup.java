@@ -69,8 +69,12 @@ final class Cleanup {
         // The others ask too, since the search removes the outdated expiry times that it passes.
         List<Key> due = registers.due(isFirst ? AT_ONCE : 1);
         hasMore = isFirst && due.size() >= AT_ONCE;
-        if (isFirst) {
-            due.forEach(this::clean);
+        for (Key key : isFirst ? due : List.<Key>of()) {
+            if (site.step.hasRoom()) {
+                clean(key);
+            } else {
+                hasMore = true;
+            }
         }
     }
 

@@ -18,6 +18,9 @@ final class Commands {
     /// A node with so many bytes of replies on their way to it gets no more.
     private static final long UNCONFIRMED_BYTES = 4 << 20;
 
+    /// A batch takes no further command after this time, since all groups of a node share one thread.
+    private static final long BATCH_NANOS_MAX = 20_000_000;
+
     private static final Reply NOT_OPEN =
             new Reply.Failure("TRYAGAIN", "the namespace of the key is being changed; not executed");
     private static final Reply CLOSED_MEANWHILE = new Reply.Failure(
@@ -49,14 +52,23 @@ final class Commands {
     /// Runs a batch on a value, and removes the commands from it that must not run.
     ///
     /// @param forgotten as a majority knows it
-    Register execute(List<Command> batch, Key key, Proposal base, Forgotten forgotten, Execution.Effects effects) {
-        Register register = new Register(key, base);
+    /// @return the commands that it has removed because the batch took too long
+    List<Command> execute(List<Command> batch, Register register, Forgotten forgotten, Execution.Effects effects) {
+        long began = site.step.runningNanos();
+        List<Command> all = List.copyOf(batch);
+        batch.clear();
         execution.expire(register, effects);
-        batch.removeIf(one -> !execute(one, register, forgotten, effects));
+        int next = 0;
+        while (next < all.size() && (next == 0 || site.step.runningNanos() - began < BATCH_NANOS_MAX)) {
+            Command one = all.get(next++);
+            if (execute(one, register, forgotten, effects)) {
+                batch.add(one);
+            }
+        }
         if (register.isChanged()) {
             execution.expire(register, effects);
         }
-        return register;
+        return all.subList(next, all.size());
     }
 
     private boolean execute(Command one, Register register, Forgotten forgotten, Execution.Effects effects) {

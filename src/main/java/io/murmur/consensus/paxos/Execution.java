@@ -59,9 +59,6 @@ final class Execution {
     private final Registers registers;
     private final PaxosStep step;
 
-    private Ballot loadedBallot = Ballot.NONE;
-    private Register loaded = new Register(HiddenKeys.KEYLESS, Proposal.NONE);
-
     Execution(PaxosSupplies supplies, Registers registers, PaxosStep step) {
         this.engine = supplies.engine();
         this.settings = supplies.settings();
@@ -92,7 +89,8 @@ final class Execution {
                     : engine.runAll(submit.operation().commands(), keys, submit.client());
             keys.requireRoom(Replies.weightOf(reply));
             Map<Key, @Nullable Item> changes = changesOf(keys, register.key());
-            if (!register.hasRoomFor(changes)) {
+            boolean isTight = !register.hasRoomFor(changes);
+            if (isTight && !fitsWithoutGarbage(changes, register)) {
                 throw new Aborted(
                         "TOOLARGE",
                         "with protocol = paxos a key holds at most " + Register.BYTES_MAX
@@ -102,6 +100,9 @@ final class Execution {
                 node.forgetScripts();
             }
             keep(changes, keys, register, effects);
+            if (isTight) {
+                expire(register, effects);
+            }
             Blocked blocked = submit.waiter() == null ? null : keys.takeBlocked();
             return new Outcome(
                     blocked == null ? reply : BlockedCalls.replyTo(blocked),
@@ -112,6 +113,14 @@ final class Execution {
         } catch (Aborted aborted) {
             return new Outcome(aborted.reply(), false, null);
         }
+    }
+
+    /// Deleting or replacing a collection only marks its pages.
+    private boolean fitsWithoutGarbage(Map<Key, @Nullable Item> changes, Register register) {
+        Register trial = register.copyOfRows();
+        changes.forEach(trial::put);
+        expire(trial, new Effects());
+        return trial.bytes() <= Register.BYTES_MAX;
     }
 
     private static boolean isScriptFlush(GroupOperation operation) {
@@ -176,12 +185,11 @@ final class Execution {
         if (item != null) {
             return item;
         }
-        Proposal held = registers.find(HiddenKeys.KEYLESS);
-        if (!held.ballot().equals(loadedBallot)) {
-            loadedBallot = held.ballot();
-            loaded = new Register(HiddenKeys.KEYLESS, held);
+        item = new Register(HiddenKeys.KEYLESS, registers.find(HiddenKeys.KEYLESS)).find(row);
+        if (item != null) {
+            node.putScript(row, item);
         }
-        return loaded.find(row);
+        return item;
     }
 
     /// A workspace on the value that this replica has accepted. Its changes are dropped.

@@ -115,19 +115,21 @@ public final class Ledger {
         return Key.beforeHash((long) range << RANGE_SHIFT);
     }
 
-    /// The row of a key has changed its ballot.
-    void noteReplaced(Key key, Ballot before, Ballot after) {
-        digests[rangeOf(key)] ^= before.digestWith(key) ^ after.digestWith(key);
-    }
-
-    /// Returns what writes the entry for a register.
+    /// Notes that a register is replaced, and returns what writes that entry. The entry has the change of the digest,
+    /// so that a replay reads no rows.
     ///
+    /// @param before the ballot that the register has had
     /// @param proposal [Proposal#NONE] if the register is removed
-    Consumer<BytesWriter> store(Key key, Proposal proposal, long wallMillis) {
+    Consumer<BytesWriter> store(Key key, Ballot before, Proposal proposal, long wallMillis) {
         long number = ++entries;
+        long change = before.digestWith(key) ^ proposal.ballot().digestWith(key);
+        digests[rangeOf(key)] ^= change;
         newestMillis = Math.max(newestMillis, wallMillis);
-        return out -> proposal.writeTo(
-                out.varint(number).u8(STORED).varint(wallMillis).bytes(key.bytes()));
+        return out -> proposal.writeTo(out.varint(number)
+                .u8(STORED)
+                .varint(wallMillis)
+                .bytes(key.bytes())
+                .i64(change));
     }
 
     /// Replaces the pledges, and returns what writes that entry.
@@ -150,7 +152,9 @@ public final class Ledger {
             entries = number;
             if (in.count(PLEDGED) == STORED) {
                 newestMillis = Math.max(newestMillis, in.varint());
-                replayed.put(Key.ofOwned(in.bytes()), Proposal.readFrom(in));
+                Key key = Key.ofOwned(in.bytes());
+                digests[rangeOf(key)] ^= in.i64();
+                replayed.put(key, Proposal.readFrom(in));
             } else {
                 pledges = readPledges(in);
             }

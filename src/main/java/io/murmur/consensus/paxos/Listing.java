@@ -71,6 +71,12 @@ final class Listing {
         return isDone;
     }
 
+    /// Whether it works on this or another attempt of a request.
+    boolean isFor(GroupMessage.Name name) {
+        GroupMessage.Name own = command.submit.name();
+        return !isDone && own.caller().equals(name.caller()) && own.number() == name.number();
+    }
+
     /// Has the caller send its request again.
     void decline() {
         if (!isDone) {

@@ -11,6 +11,7 @@ import io.murmur.consensus.group.Requester;
 import io.murmur.consensus.group.Served;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
@@ -28,8 +29,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the commands of a node's clients to a proposer of a group, and again until they are answered. It keeps no
-/// order between them. Not thread-safe.
+/// Sends the commands of a node's clients to a proposer of a group, and again until they are answered. It keeps
+/// only the order of one connection on one key. Not thread-safe.
 ///
 /// All callers choose the first voter that answers, so that one proposer has all commands for a key. If it falls
 /// silent, the next voter gets the same commands under the same names, and each takes effect once.
@@ -50,12 +51,21 @@ public final class PaxosCaller implements Requester {
     /// See `GroupCaller`.
     private static final long START_SPREAD = 1 << 20;
 
+    /// The commands of one connection for one key.
+    private record Sequence(long connection, Key key) {}
+
     /// A command without an answer.
     private static final class Open {
         private final GroupRequest call;
         private final GroupMessage.@Nullable Waiter waiter;
         private final long number;
         private final long untilNanos;
+        private final Target target;
+
+        /// The next command of its connection for the same key, which is sent when this one has ended.
+        private @Nullable Open next;
+
+        private boolean isHeld;
         private int attempt;
 
         /// How many attempts were left unanswered. They may take effect.
@@ -67,11 +77,17 @@ public final class PaxosCaller implements Requester {
         private long sentNanos;
         private boolean wasSilent;
 
-        private Open(GroupRequest call, GroupMessage.@Nullable Waiter waiter, long number, long untilNanos) {
+        private Open(
+                GroupRequest call, GroupMessage.@Nullable Waiter waiter, long number, long untilNanos, Target target) {
             this.call = call;
             this.waiter = waiter;
             this.number = number;
             this.untilNanos = untilNanos;
+            this.target = target;
+        }
+
+        private Sequence sequence() {
+            return new Sequence(call.connection(), target.key());
         }
     }
 
@@ -84,6 +100,8 @@ public final class PaxosCaller implements Requester {
     /// In the order of their numbers.
     private final LinkedHashMap<Long, Open> open = new LinkedHashMap<>();
 
+    private final LookupTable<Sequence, Open> lastOfSequence = new LookupTable<>();
+
     /// The keys that need a fence, each with the number of the command that writes it.
     private final Map<Key, Long> fences = new TreeMap<>();
 
@@ -94,6 +112,7 @@ public final class PaxosCaller implements Requester {
     private Caller self;
     private List<NodeId> voters;
     private long lastNumber;
+    private boolean isDropped;
 
     public PaxosCaller(
             Caller self,
@@ -119,6 +138,7 @@ public final class PaxosCaller implements Requester {
 
     @Override
     public void drop() {
+        isDropped = true;
         fences.clear();
     }
 
@@ -137,9 +157,29 @@ public final class PaxosCaller implements Requester {
     }
 
     private void begin(GroupRequest call, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
-        Open one = new Open(call, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis));
+        Target target = Target.of(call.operation(), call.client().database(), table);
+        Open one = new Open(call, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis), target);
         open.put(one.number, one);
-        send(one, step);
+        Open earlier = lastOfSequence.put(one.sequence(), one);
+        if (earlier == null) {
+            send(one, step);
+        } else {
+            // The earlier read may be sent again, and would then see a later value than this one.
+            earlier.next = one;
+            one.isHeld = true;
+        }
+    }
+
+    /// Returns the command that has waited for one that has ended; null if there is none.
+    private @Nullable Open release(Open ended, CallerStep step) {
+        Open next = ended.next;
+        if (next == null) {
+            lastOfSequence.remove(ended.sequence());
+        } else {
+            next.isHeld = false;
+            next.sentNanos = step.now().nanos();
+        }
+        return next;
     }
 
     private void send(Open one, CallerStep step) {
@@ -158,18 +198,11 @@ public final class PaxosCaller implements Requester {
 
     /// Whether an unanswered attempt, of this command or of an abandoned one, could otherwise run after it.
     private boolean mustBeStored(Open one) {
-        if (one.unanswered == 0 && fences.isEmpty()) {
-            return false;
-        }
-        Target target = targetOf(one);
+        Target target = one.target;
         return fences.containsKey(target.key())
                 || (one.unanswered > 0
                         && target.use() != Target.Use.READ
                         && settings.safeguards().has(Safeguard.LOG_BEHIND_RESENT));
-    }
-
-    private Target targetOf(Open one) {
-        return Target.of(one.call.operation(), one.call.client().database(), table);
     }
 
     private Open oldest() {
@@ -202,7 +235,13 @@ public final class PaxosCaller implements Requester {
     @Override
     public void receive(NodeId from, GroupMessage.ToCaller message, CallerStep step) {
         switch (message) {
-            case GroupMessage.Decided decided -> withOpen(decided.name(), one -> answer(one, from, decided, step));
+            case GroupMessage.Decided decided -> {
+                Open one = find(decided.name());
+                // A read has no effect, so the answer to any attempt will do.
+                if (one != null && (one.target.use() == Target.Use.READ || isLastAttempt(one, decided.name()))) {
+                    answer(one, from, decided, step);
+                }
+            }
             case GroupMessage.Declined(var name, var mayHaveRun, var proposer) ->
                 withOpen(name, one -> {
                     one.unanswered += mayHaveRun ? 1 : 0;
@@ -219,10 +258,18 @@ public final class PaxosCaller implements Requester {
         }
     }
 
-    /// Only the last attempt counts. An earlier one may have changed nothing, and the last one may still do so.
+    private @Nullable Open find(GroupMessage.Name name) {
+        return name.caller().equals(self) ? open.get(name.number()) : null;
+    }
+
+    /// An earlier attempt may have changed nothing, while the last one may still do so.
+    private static boolean isLastAttempt(Open one, GroupMessage.Name name) {
+        return one.attempt == name.attempt() && one.proposer != null;
+    }
+
     private void withOpen(GroupMessage.Name name, Consumer<Open> action) {
-        Open one = name.caller().equals(self) ? open.get(name.number()) : null;
-        if (one != null && one.attempt == name.attempt() && one.proposer != null) {
+        Open one = find(name);
+        if (one != null && isLastAttempt(one, name)) {
             action.accept(one);
         }
     }
@@ -233,10 +280,14 @@ public final class PaxosCaller implements Requester {
 
     private void answer(Open one, NodeId from, GroupMessage.Decided decided, CallerStep step) {
         open.remove(one.number);
+        Open next = release(one, step);
+        if (next != null) {
+            send(next, step);
+        }
         long awayNanos = step.replyArrivedNanos() - one.sentNanos;
         suspects.answered(awayNanos);
         if (one.call.id() == FENCE_ID) {
-            fences.remove(targetOf(one).key(), one.number);
+            fences.remove(one.target.key(), one.number);
         } else if (one.waiter != null) {
             blocked.answered(
                     one.call.id(), decided.reply(), servedBy(from, decided, awayNanos), one.unanswered > 0, step);
@@ -285,7 +336,7 @@ public final class PaxosCaller implements Requester {
         for (Open one : open.values()) {
             NodeId proposer = one.proposer;
             if (proposer == null) {
-                if (step.now().hasReached(one.sentNanos + settings.pauseMillis() * NANOS_PER_MILLI)) {
+                if (!one.isHeld && step.now().hasReached(one.sentNanos + settings.pauseMillis() * NANOS_PER_MILLI)) {
                     send(one, step);
                 }
             } else if (isTakenOver(one, proposer, step) || isLost(one, proposer, step)) {
@@ -323,7 +374,10 @@ public final class PaxosCaller implements Requester {
     /// A message may be lost. If that seems to happen twice, the proposer may be cut off from the other replicas.
     private boolean isLost(Open one, NodeId proposer, CallerStep step) {
         boolean isLost = !step.isDelayed(proposer)
-                && step.now().hasReached(one.sentNanos + settings.patienceMillis() * NANOS_PER_MILLI);
+                && step.now()
+                        .hasReached(one.sentNanos
+                                + (settings.patienceMillis() * NANOS_PER_MILLI
+                                        << Math.min(one.unanswered, DOUBLINGS_MAX)));
         if (isLost && one.unanswered > 0) {
             avoid(proposer, step);
         }
@@ -333,7 +387,8 @@ public final class PaxosCaller implements Requester {
     /// @param one it is no longer open
     private void giveUp(Open one, CallerStep step) {
         boolean mayHaveRun = one.unanswered > 0 || one.proposer != null;
-        Target target = targetOf(one);
+        release(one, step);
+        Target target = one.target;
         Key key = target.key();
         boolean needsFence;
         if (one.call.id() == FENCE_ID) {
@@ -343,7 +398,7 @@ public final class PaxosCaller implements Requester {
             step.giveUp(one.call.id(), mayHaveRun);
             needsFence = mayHaveRun && target.use() != Target.Use.READ && !HiddenKeys.isHidden(key);
         }
-        if (needsFence && settings.safeguards().has(Safeguard.FENCE_AFTER_TIMEOUT)) {
+        if (needsFence && !isDropped && settings.safeguards().has(Safeguard.FENCE_AFTER_TIMEOUT)) {
             fences.put(key, lastNumber + 1);
             var read = new GroupOperation.Command(
                     Request.ofBytes(Value.of("EXISTS").bytes(), key.name()));

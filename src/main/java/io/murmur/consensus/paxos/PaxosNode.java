@@ -18,22 +18,48 @@ public final class PaxosNode {
     /// A sweep that is stuck loses its turn after this time.
     private static final int TURN_MILLIS = 2_000;
 
+    /// Rounds on large registers wait while the open ones hold this much.
+    static final long ROUND_BYTES_MAX = 8 << 20;
+
     private static final long SCRIPT_BYTES_MAX = 8 << 20;
+
+    private record LargeRound(int bytes, long untilNanos) {}
 
     final CommandTable table;
     final PaxosSettings settings;
 
     private final Map<Sweep, Long> turns = new LinkedHashMap<>();
 
-    /// The hidden rows of scripts that were sent with `EVAL`. In a register they would outlive its key.
+    /// The hidden rows of the scripts that have run here. In a register, a script of `EVAL` would outlive the key.
     private final LookupTable<Key, Item> scripts = new LookupTable<>();
 
     private long scriptBytes;
+    private final LinkedHashMap<Long, LargeRound> largeRounds = new LinkedHashMap<>();
+    private long roundBytes;
 
     /// @param table tells where the key of a command is
     public PaxosNode(CommandTable table, PaxosSettings settings) {
         this.table = table;
         this.settings = settings;
+    }
+
+    /// A round stops counting after a while, since its replica may have been dropped.
+    boolean hasRoomForLargeRound(Now now) {
+        while (!largeRounds.isEmpty()
+                && now.hasReached(largeRounds.firstEntry().getValue().untilNanos())) {
+            endLargeRound(largeRounds.firstEntry().getKey());
+        }
+        return roundBytes < ROUND_BYTES_MAX;
+    }
+
+    void beginLargeRound(long question, int bytes, Now now) {
+        largeRounds.put(question, new LargeRound(bytes, now.nanosAfterMillis(Proposer.GIVE_UP_MILLIS)));
+        roundBytes += bytes;
+    }
+
+    void endLargeRound(long question) {
+        LargeRound ended = largeRounds.remove(question);
+        roundBytes -= ended == null ? 0 : ended.bytes();
     }
 
     boolean takeTurn(Sweep sweep, Now now) {

@@ -17,7 +17,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// One replica of a group: an acceptor and a proposer for all its keys. It passes messages to its parts, and holds
@@ -49,14 +48,13 @@ public final class PaxosReplica {
     private long synced;
 
     public PaxosReplica(PaxosSupplies supplies, Replicas replicas, PaxosStep step) {
-        RandomGenerator random = supplies.random();
         this.site = new Site(
                 supplies.self(),
                 replicas,
                 step,
                 supplies.node().settings,
                 supplies.settings().safeguards(),
-                random.nextLong());
+                supplies.random().nextLong());
         this.ledger = supplies.ledger();
         this.table = supplies.node().table;
         this.synced = ledger.entries();
@@ -64,7 +62,7 @@ public final class PaxosReplica {
         this.acceptor = new Acceptor(registers, ledger, site);
         this.execution = new Execution(supplies, registers, step);
         this.commands = new Commands(site, execution, supplies.engine());
-        this.proposer = new Proposer(site, acceptor, ask -> answer(site.self, ask), commands, random);
+        this.proposer = new Proposer(site, acceptor, ask -> answer(site.self, ask), commands, supplies);
         this.upkeep = new Upkeep(new Sweep.Parts(site, acceptor, proposer, supplies.node()), ledger);
         this.cleanup = new Cleanup(site, registers, acceptor, proposer);
     }
@@ -157,7 +155,10 @@ public final class PaxosReplica {
         if (!acceptor.isVoter() || !site.reachesMajority()) {
             site.step.send(command.node(), new GroupMessage.Declined(submit.name(), false, null));
         } else if (submit.operation() instanceof GroupOperation.Walk walk) {
-            listings.add(new Listing(site, proposer, execution, command, walk));
+            // The caller takes the answer to any attempt of a read.
+            if (listings.stream().noneMatch(listing -> listing.isFor(submit.name()))) {
+                listings.add(new Listing(site, proposer, execution, command, walk));
+            }
         } else if (target.use() != Target.Use.WRITE && execution.lacksScript(submit.operation())) {
             // This replica may have missed the SCRIPT LOAD.
             proposer.read(HiddenKeys.KEYLESS, scripts -> {

@@ -24,13 +24,20 @@ import org.jspecify.annotations.Nullable;
 /// | any other | prepare, accept |
 final class Proposer {
 
-    private static final int GIVE_UP_MILLIS = 10_000;
+    static final int GIVE_UP_MILLIS = 10_000;
     private static final int BACKOFF_MILLIS = 60;
 
     /// After more failures in a row a batch pauses, so that two proposers do not outdo each other forever.
     private static final int QUICK_RETRIES = 2;
 
     private static final int BATCH_COMMANDS_MAX = 1_000;
+    private static final Round NO_ROUND = Round.begin(Proposal.NONE);
+
+    /// A register above this size is large.
+    private static final int SMALL_BYTES_MAX = 16 << 10;
+
+    /// A large value takes a while to arrive, so it is sent again as late as after so many resends.
+    private static final int RESENDS_SKIPPED = 3;
 
     /// The acceptor of this replica. Its answers arrive as messages too, and count only then, when they are
     /// durable.
@@ -60,10 +67,11 @@ final class Proposer {
         /// Null between rounds.
         private PaxosMessage.@Nullable Ask ask;
 
-        private Round round = Round.begin(Proposal.NONE);
+        private Round round = NO_ROUND;
         private boolean isPaused;
         private int failures;
         private int resends;
+        private boolean isLarge;
         private long askedNanos;
         private long againNanos;
         private long giveUpNanos;
@@ -81,22 +89,27 @@ final class Proposer {
     private final Acceptor acceptor;
     private final OwnAcceptor own;
     private final Commands commands;
+    private final PaxosNode node;
     private final RandomGenerator random;
 
     private final Map<Key, Line> lines = new LinkedHashMap<>();
     private final LookupTable<Long, Line> asked = new LookupTable<>();
     private final ArrayDeque<Line> ready = new ArrayDeque<>();
 
+    /// The lines with large registers that wait for other rounds to end.
+    private final ArrayDeque<Line> large = new ArrayDeque<>();
+
     private Ballot highest = Ballot.NONE;
     private Forgotten forgotten = Forgotten.NONE;
     private long id;
 
-    Proposer(Site site, Acceptor acceptor, OwnAcceptor own, Commands commands, RandomGenerator random) {
+    Proposer(Site site, Acceptor acceptor, OwnAcceptor own, Commands commands, PaxosSupplies supplies) {
         this.site = site;
         this.acceptor = acceptor;
         this.own = own;
         this.commands = commands;
-        this.random = random;
+        this.node = supplies.node();
+        this.random = supplies.random();
         this.id = random.nextLong();
     }
 
@@ -139,8 +152,17 @@ final class Proposer {
 
     /// Begins the rounds that are due, while the log has room.
     void endBatch() {
+        while (!large.isEmpty() && site.step.hasRoom() && node.hasRoomForLargeRound(site.step.now())) {
+            begin(large.remove());
+        }
         while (!ready.isEmpty() && site.step.hasRoom()) {
-            begin(ready.remove());
+            Line line = ready.remove();
+            if (node.hasRoomForLargeRound(site.step.now())
+                    || acceptor.held(line.key).state().length() <= SMALL_BYTES_MAX) {
+                begin(line);
+            } else {
+                large.add(line);
+            }
         }
     }
 
@@ -186,7 +208,11 @@ final class Proposer {
         if (!base.ballot().equals(line.proposed)) {
             line.effects = new Execution.Effects();
         }
-        return commands.execute(line.batch, line.key, base, forgotten, line.effects);
+        Register register = new Register(line.key, base);
+        commands.execute(line.batch, register, forgotten, line.effects)
+                .reversed()
+                .forEach(line.waiting::addFirst);
+        return register;
     }
 
     private void accept(Line line, Register register, Ballot ballot, Proposal base) {
@@ -202,7 +228,11 @@ final class Proposer {
     private void ask(Line line, PaxosMessage.Ask ask, Proposal known) {
         line.ask = ask;
         line.round = Round.begin(known);
-        line.resends = 0;
+        line.isLarge = known.state().length() > SMALL_BYTES_MAX;
+        if (line.isLarge) {
+            node.beginLargeRound(ask.question(), known.state().length(), site.step.now());
+        }
+        line.resends = ask instanceof PaxosMessage.Accept && line.isLarge ? RESENDS_SKIPPED : 0;
         line.askedNanos = site.step.runningNanos();
         asked.put(ask.question(), line);
         if (acceptor.isVoter() && own.ask(ask) instanceof PaxosMessage.Refused refused) {
@@ -238,7 +268,7 @@ final class Proposer {
         switch (line.round.state()) {
             case OPEN -> {}
             case FAILED -> fail(line);
-            case SUCCEEDED -> succeed(line, endRound(line));
+            case SUCCEEDED -> succeed(line, line.round.latest(), endRound(line));
         }
     }
 
@@ -246,6 +276,10 @@ final class Proposer {
         PaxosMessage.Ask ask = Objects.requireNonNull(line.ask);
         asked.remove(ask.question());
         line.ask = null;
+        line.round = NO_ROUND;
+        if (line.isLarge) {
+            node.endLargeRound(ask.question());
+        }
         long nanos = Math.max(0, site.step.arrivedNanos() - line.askedNanos);
         line.batch.forEach(one -> one.waited(ask, nanos));
         return ask;
@@ -261,8 +295,7 @@ final class Proposer {
         }
     }
 
-    private void succeed(Line line, PaxosMessage.Ask ask) {
-        Proposal latest = line.round.latest();
+    private void succeed(Line line, Proposal latest, PaxosMessage.Ask ask) {
         if (ask instanceof PaxosMessage.Prepare prepare) {
             Register register = execute(line, latest);
             // A value that was found may not be chosen yet, so it is decided again even if nothing changes.

@@ -93,6 +93,16 @@ final class Register {
         return key;
     }
 
+    long bytes() {
+        return bytes;
+    }
+
+    Register copyOfRows() {
+        Register copy = new Register(key, Proposal.NONE);
+        items.forEach(copy::put);
+        return copy;
+    }
+
     boolean isChanged() {
         return isChanged;
     }

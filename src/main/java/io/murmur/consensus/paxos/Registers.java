@@ -26,7 +26,7 @@ final class Registers {
         this.rows = rows;
         this.ledger = ledger;
         this.step = step;
-        ledger.takeReplayed((key, proposal) -> put(key, find(key).ballot(), proposal));
+        ledger.takeReplayed(this::put);
     }
 
     /// Waits for the disk if it has to.
@@ -69,12 +69,11 @@ final class Registers {
     ///
     /// @param before the ballot that it has now
     void store(Key key, Ballot before, Proposal proposal) {
-        put(key, before, proposal);
-        step.write(ledger.store(key, proposal, step.now().wallMillis()));
+        put(key, proposal);
+        step.write(ledger.store(key, before, proposal, step.now().wallMillis()));
     }
 
-    private void put(Key key, Ballot before, Proposal proposal) {
-        ledger.noteReplaced(key, before, proposal.ballot());
+    private void put(Key key, Proposal proposal) {
         keep(key, proposal);
         if (proposal.exists()) {
             // Every replica reads the row again for the next command on the key, also for a plain write.

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// and has each replica enter that before it reads a page. So no earlier ballot can be chosen behind its back.
 final class Sweep {
 
-    /// With more differences in a page than this, copying costs less than deciding.
+    /// With more differences in a page than this, or in most of its registers, copying costs less than deciding.
     private static final int FEW = 8;
 
     private static final int ALL_RANGES = (1 << Ledger.RANGES) - 1;
@@ -220,7 +220,7 @@ final class Sweep {
                         .isAfter(copies.at(site.self).ballot()))
                 .count();
         boolean hadValues = withValues || purpose == Purpose.RECOVER;
-        withValues = behind > FEW;
+        withValues = behind > FEW || 2 * behind > registers.size();
         if (hadValues || !withValues) {
             next = behind(current.upTo());
             registers.forEach((key, copies) -> update(key, copies, current));

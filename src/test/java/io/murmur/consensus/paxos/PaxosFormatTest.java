@@ -84,11 +84,10 @@ final class PaxosFormatTest {
     @Test
     void formatsStayTheSame() throws IOException {
         Ledger ledger = new Ledger(true);
-        ledger.noteReplaced(KEY, Ballot.NONE, BALLOT);
         Map<String, byte[]> all = new LinkedHashMap<>();
         MESSAGES.forEach(message -> all.put(message.getClass().getSimpleName(), bytesOf(message)));
         all.put("row", PROPOSAL.toRow().item().content().value().bytes());
-        all.put("stored", bytesOf(ledger.store(KEY, PROPOSAL, 13)));
+        all.put("stored", bytesOf(ledger.store(KEY, Ballot.NONE, PROPOSAL, 13)));
         all.put("pledged", bytesOf(ledger.pledge(ledger.pledges().atLeast(BALLOT, 14, FORGOTTEN))));
         all.put("checkpoint", bytesOf(ledger.checkpoint()));
 
@@ -118,9 +117,9 @@ final class PaxosFormatTest {
     @Test
     void replayContinuesBehindCheckpointAndNoticesGap() {
         Ledger ledger = new Ledger(true);
-        byte[] first = bytesOf(ledger.store(Key.of("old"), PROPOSAL, 1));
+        byte[] first = bytesOf(ledger.store(Key.of("old"), Ballot.NONE, PROPOSAL, 1));
         byte[] checkpoint = bytesOf(ledger.checkpoint());
-        byte[] second = bytesOf(ledger.store(KEY, PROPOSAL, 2));
+        byte[] second = bytesOf(ledger.store(KEY, Ballot.NONE, PROPOSAL, 2));
         byte[] third = bytesOf(ledger.suspend());
 
         Ledger whole = new Ledger(new BytesReader(checkpoint));
@@ -131,6 +130,7 @@ final class PaxosFormatTest {
         torn.replay(new BytesReader(third));
 
         assertEquals(Map.of(KEY, PROPOSAL), replayed);
+        assertEquals(ledger.digests(), whole.digests());
         assertTrue(whole.isRestored());
         assertFalse(whole.hasGap());
         assertTrue(torn.hasGap());

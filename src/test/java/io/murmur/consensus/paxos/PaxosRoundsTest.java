@@ -5,16 +5,19 @@ import static io.murmur.consensus.paxos.PlayedGroup.B;
 import static io.murmur.consensus.paxos.PlayedGroup.C;
 import static io.murmur.consensus.paxos.PlayedGroup.UPKEEP_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.KeyPages;
 import io.murmur.consensus.paxos.PaxosMeter.Event;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -159,5 +162,103 @@ final class PaxosRoundsTest {
 
         assertEquals("TOOLARGE", assertInstanceOf(Reply.Failure.class, refused).code());
         assertEquals(Reply.number(2), group.ask(B, "LLEN", "k"));
+    }
+
+    @Test
+    void fullCollectionCanBeDeletedOrReplaced() {
+        String[] push = Stream.concat(Stream.of("RPUSH", "k"), Collections.nCopies(2_000, "v".repeat(100)).stream())
+                .toArray(String[]::new);
+        for (List<String> last : List.of(List.of("DEL", "k"), List.of("SET", "k", "v".repeat(1 << 20)))) {
+            for (int words = push.length; words > 2; words = 1 + words / 2) {
+                fill(Arrays.copyOf(push, words));
+            }
+
+            assertFalse(group.ask(A, last.toArray(String[]::new)) instanceof Reply.Failure);
+        }
+    }
+
+    private void fill(String... push) {
+        Reply reply;
+        do {
+            reply = group.ask(A, push);
+        } while (reply instanceof Reply.Whole);
+    }
+
+    @Test
+    void roundsOnLargeRegistersWaitForEachOtherAndSmallOnesPass() {
+        String value = "v".repeat(1 << 20);
+        IntStream.range(0, 12).forEach(key -> group.submit(A, "SET", "k" + key, value));
+        group.connect(A);
+        group.events.clear();
+        List<GroupMessage.Submit> all = IntStream.range(0, 12)
+                .mapToObj(key -> group.submit(A, "APPEND", "k" + key, "v"))
+                .toList();
+        group.submit(A, "GET", "small");
+
+        assertEquals(PaxosNode.ROUND_BYTES_MAX / value.length(), Collections.frequency(group.events, Event.ACCEPT));
+        assertEquals(Event.READ, group.events.getLast());
+        group.heal();
+        all.forEach(one -> assertEquals(Reply.number(value.length() + 1L), group.replyTo(one)));
+    }
+
+    @Test
+    void slowCommandsOnOneKeyAreSplitIntoBatchesInTheirOrder() {
+        group.connect(A);
+        List<GroupMessage.Submit> all =
+                Stream.generate(() -> group.submit(A, "INCR", "k")).limit(10).toList();
+        group.node(A).nanosPerLook = 50_000_000;
+        group.heal();
+
+        assertEquals(10, Collections.frequency(group.events, Event.ACCEPT));
+        assertEquals(
+                LongStream.rangeClosed(1, 10).mapToObj(Reply::number).toList(),
+                all.stream().map(group::replyTo).toList());
+    }
+
+    @Test
+    void repairCopiesValuesEvenIfPageHasFewRegisters() {
+        group.ask(A, "SET", "k", "v");
+        group.node(C).stop();
+        group.ask(A, "SET", "k", "w");
+        group.restart(C);
+        group.events.clear();
+        group.pass(UPKEEP_MILLIS);
+
+        assertEquals(group.node(A).rows, group.node(C).rows);
+        assertEquals(List.of(Event.REPAIR), group.events);
+    }
+
+    @Test
+    void pipelinedReadsOfOneKeyDoNotGoBack() {
+        PlayedCaller caller = new PlayedCaller(group);
+        group.ask(A, "SET", "k", "1");
+        group.hold(one -> one.from().equals(PlayedCaller.SELF));
+        long first = caller.submit(5_000, "GET", "k");
+        group.loseHeld();
+        group.heal();
+        long second = caller.submit(5_000, "GET", "k");
+        group.ask(A, "SET", "k", "2");
+
+        assertEquals("2 2", caller.await(first) + " " + caller.await(second));
+    }
+
+    /// The caller sends the request again after a second.
+    @Test
+    void slowListingIsNotBegunAgainAndItsAnswerCounts() {
+        PlayedCaller caller = new PlayedCaller(group);
+        group.node(B).stop();
+        group.hold(one -> one.message() instanceof PaxosMessage.Page);
+        long id = caller.submit(5_000, "KV.LIST", "0", "10", "0");
+        caller.pass(1_500);
+        group.heal();
+
+        assertEquals(KeyPages.answer(0, true, true, List.of(), new long[0]), caller.await(id));
+        assertEquals(
+                1,
+                group.sent.stream()
+                        .filter(one -> one.from().equals(A) && one.message() instanceof PaxosMessage.AskPage)
+                        .map(one -> ((PaxosMessage.AskPage) one.message()).question())
+                        .distinct()
+                        .count());
     }
 }

@@ -14,6 +14,7 @@ import io.murmur.machine.Now;
 import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -54,14 +55,30 @@ final class PlayedCaller implements CallerStep {
 
     /// Sends a command, and returns its reply or the error that its timeout causes.
     Reply ask(int timeoutMillis, String... words) {
+        return await(submit(timeoutMillis, words));
+    }
+
+    /// Sends a command on the only connection, and returns its id.
+    long submit(int timeoutMillis, String... words) {
         long id = ++requests;
-        caller.submit(new GroupRequest(id, id, 0, new GroupOperation.Command(Request.of(words))), timeoutMillis, this);
+        GroupOperation operation = GroupOperation.of(false, List.of(), List.of(Request.of(words)));
+        caller.submit(new GroupRequest(id, 1, 0, operation), timeoutMillis, this);
         group.settle();
+        return id;
+    }
+
+    Reply await(long id) {
         while (!replies.containsKey(id)) {
+            pass(PlayedGroup.TICK_MILLIS);
+        }
+        return replies.get(id);
+    }
+
+    void pass(int millis) {
+        for (int passed = 0; passed < millis; passed += PlayedGroup.TICK_MILLIS) {
             caller.tick(this);
             group.pass(PlayedGroup.TICK_MILLIS);
         }
-        return replies.get(id);
     }
 
     @Override

@@ -35,11 +35,15 @@ final class PlayedNode implements PaxosStep {
     /// While this is set, nothing that the replica writes reaches its disk.
     boolean isSyncStuck;
 
+    /// How much time passes with each look at the running clock.
+    long nanosPerLook;
+
     NavigableMap<Key, Row> rows = new TreeMap<>();
 
     private final PlayedGroup group;
     private final List<byte[]> log = new ArrayList<>();
     private int synced;
+    private long spentNanos;
     private boolean isFounder;
     private Ledger ledger = new Ledger(false);
     private @Nullable PaxosReplica replica;
@@ -106,7 +110,8 @@ final class PlayedNode implements PaxosStep {
 
     @Override
     public long runningNanos() {
-        return now().nanos();
+        spentNanos += nanosPerLook;
+        return now().nanos() + spentNanos;
     }
 
     @Override
