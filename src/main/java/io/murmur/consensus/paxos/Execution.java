@@ -94,7 +94,7 @@ final class Execution {
                 throw new Aborted(
                         "TOOLARGE",
                         "with protocol = paxos a key holds at most " + Register.BYTES_MAX
-                                + " bytes, including the replies that KV.ONCE keeps; nothing was done");
+                                + " bytes, including overhead and the replies that KV.ONCE keeps; nothing was done");
             }
             if (isScriptFlush(submit.operation()) && reply.equals(Replies.OK)) {
                 node.forgetScripts();

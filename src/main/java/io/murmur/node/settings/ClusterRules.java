@@ -229,9 +229,10 @@ public final class ClusterRules {
             after.put(NamespaceReader.COMMIT, CommitProtocol.OFF.word());
         }
         ReplicationProtocol known = ReplicationProtocol.named(protocol);
-        if (before != null && known != null) {
+        // Released versions take any setting for a new namespace of the protocols that they know.
+        if (known != null && (before != null || known == ReplicationProtocol.PAXOS)) {
             given.forEach((key, value) -> {
-                if (!key.equals(PROTOCOL) && !value.equals(before.get(key))) {
+                if (!key.equals(PROTOCOL) && (before == null || !value.equals(before.get(key)))) {
                     requireMeaning(key, known);
                 }
             });

@@ -247,6 +247,7 @@ final class ClusterRulesTest {
         assertEquals(List.of(0, 1, 2, 4), groupRanges(paxos, paxos));
         assertEquals(Namespace.paxos("orders", 2), inForce(paxos, paxos).of(Key.of("orders:1")));
         assertRefused("no meaning with protocol = paxos", () -> with("orders", "protocol=paxos", "together=off"));
+        assertRefused("no meaning with protocol = paxos", () -> with("new", "protocol=paxos", "together=on"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.group;
 
 import io.murmur.access.rules.User;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
@@ -24,14 +25,20 @@ import org.jspecify.annotations.Nullable;
 /// request.
 public final class FencedCommands {
 
-    private static final Reply NOT_FENCED = new Reply.Failure(
+    private static final Reply.Failure NOT_FENCED = new Reply.Failure(
             "NOTSUPPORTED",
             "KV.FENCE wraps one command on keys of a namespace with protocol = raft or paxos, outside of a transaction;"
                     + " not executed. Use a script for several commands, and put KV.ONCE before KV.FENCE.");
     private static final Reply APART = new Reply.Failure(
             "CROSSSLOT", "the keys of a fenced command must share a slot, unless their namespace has together = on");
 
+    private static final Reply ONE_KEY =
+            new Reply.Failure("CROSSSLOT", "with protocol = paxos a fenced command works on one key; not executed");
+    private static final Reply NO_TOKEN =
+            new Reply.Failure("ERR", "the first argument of KV.FENCE must be a fencing token; not executed");
+
     private final CommandRegistry registry;
+    private final CommandTable table;
     private final Supplier<@Nullable GroupPlan> plans;
     private final Arguments arguments;
 
@@ -42,6 +49,7 @@ public final class FencedCommands {
     public FencedCommands(
             CommandRegistry registry, CommandTable table, Supplier<@Nullable GroupPlan> plans, Arguments arguments) {
         this.registry = registry;
+        this.table = table;
         this.plans = plans;
         this.arguments = arguments;
         CommandFacts fence = Objects.requireNonNull(table.find(LockCommands.FENCE));
@@ -73,6 +81,10 @@ public final class FencedCommands {
         if (session.transaction() != null || plan == null) {
             call.answer(session.refuse(NOT_FENCED));
             return;
+        } else if (table.find(call.request().at(1)) != null) {
+            // Otherwise a forgotten token would be reported as an unknown command.
+            call.answer(NO_TOKEN);
+            return;
         }
         Request fenced = call.request().from(LockCommands.FENCED_COMMAND_AT);
         CommandRegistry.Entry entry = registry.entryOf(fenced, session);
@@ -96,8 +108,11 @@ public final class FencedCommands {
                 .map(at -> arguments.key(fenced, at, session.database()))
                 .toList();
         Key first = keys.getFirst();
-        if (!plan.namespaceOf(first).together() && keys.stream().anyMatch(key -> key.slot() != first.slot())) {
-            return plan.namespaceOf(first).isLeaderless() ? NOT_FENCED : APART;
+        Namespace namespace = plan.namespaceOf(first);
+        if (namespace.isLeaderless()) {
+            return new Reply.Failure(NOT_FENCED.code(), NOT_FENCED.sentence() + " " + namespace.sentenceForErrors());
+        } else if (!namespace.together() && keys.stream().anyMatch(key -> key.slot() != first.slot())) {
+            return namespace.isPaxos() ? ONE_KEY : APART;
         } else if (!(entry.handler() instanceof GroupRouter.Routed)) {
             return NOT_FENCED;
         }

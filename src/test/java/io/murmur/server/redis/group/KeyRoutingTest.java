@@ -119,6 +119,9 @@ final class KeyRoutingTest {
         for (String line : List.of("SET a 1", "WATCH raft:a", "ECHO a", "KV.ONCE id INCR raft:a", "EVAL return 0")) {
             assertSays("-NOTSUPPORTED KV.FENCE wraps one command", "KV.FENCE 1 " + line);
         }
+        assertSays("default (protocol = active)", "KV.FENCE 1 SET a 1");
+        assertSays("must be a fencing token", "KV.FENCE SET raft:a 1");
+        assertSays("a fenced command works on one key", "KV.FENCE 1 MGET p:a p:b");
         assertSays("default (protocol = active)", "KV.LOCK door ann 100");
         ask("MULTI");
         ask("KV.FENCE 1 SET raft:c 1");
