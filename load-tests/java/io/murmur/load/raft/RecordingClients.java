@@ -32,7 +32,7 @@ final class RecordingClients implements AutoCloseable {
     /// @param thinkMicros pause of a client between steps, on average
     RecordingClients(Fleet fleet, int stage, List<KeyFamily> families, int perNode, int thinkMicros) {
         for (int i = 0; i < Protocol.values().length * fleet.size() * perNode; i++) {
-            Protocol protocol = Protocol.values()[i / (fleet.size() * perNode)];
+            Protocol protocol = List.of(Protocol.values()).get(i / (fleet.size() * perNode));
             List<KeyFamily> own = families.stream()
                     .filter(family -> family.protocol() == protocol)
                     .toList();

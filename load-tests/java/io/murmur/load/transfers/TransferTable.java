@@ -14,9 +14,10 @@ record TransferTable(Results<Shape> results) {
     private static final double AIM = 3;
 
     String text() {
-        StringBuilder text = new StringBuilder(
-                "| load | store | op/s | p50 ms | p99 ms | CPU us/op | other cores | failed | times etcd |\n"
-                        + "|---|---|--:|--:|--:|--:|--:|--:|--:|\n");
+        StringBuilder text = new StringBuilder("""
+            | load | store | op/s | p50 ms | p99 ms | CPU us/op | other cores | failed | times etcd |
+            |---|---|--:|--:|--:|--:|--:|--:|--:|
+            """);
         for (Shape shape : results.steps()) {
             results.of(shape).keySet().forEach(bank -> text.append(line(shape, bank)));
         }

@@ -376,7 +376,7 @@ public final class PaxosCaller implements Requester {
         boolean isLost = !step.isDelayed(proposer)
                 && step.now()
                         .hasReached(one.sentNanos
-                                + (settings.patienceMillis() * NANOS_PER_MILLI
+                                + ((settings.patienceMillis() * NANOS_PER_MILLI)
                                         << Math.min(one.unanswered, DOUBLINGS_MAX)));
         if (isLost && one.unanswered > 0) {
             avoid(proposer, step);
