@@ -119,7 +119,7 @@ public record CommandFacts(
     public Reply refusal() {
         String when = switch (state) {
             case SERVED -> throw new IllegalStateException(name + " is served");
-            case RAFT -> " needs keys of a namespace with protocol = raft (or paxos, for one key): ";
+            case RAFT -> " needs keys of a namespace with protocol = raft: ";
             case PLANNED -> " is not served, not yet: ";
             case NEVER -> " is not served, never: ";
         };
