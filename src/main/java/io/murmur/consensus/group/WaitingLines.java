@@ -25,8 +25,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Who waits for which keys, in the order of arrival. Belongs to a leader for one term, or to a Paxos
-/// proposer. Not thread-safe.
+/// The blocked clients of each key, in the order of their arrival. A Raft leader has one instance for each term, and a
+/// Paxos proposer has one. Not thread-safe.
 ///
 /// When a key changes, the commands in its line run on trial, and those that would be served are woken. So one
 /// element wakes one of a thousand clients. Only how soon somebody is served depends on this: see [BlockedCalls].

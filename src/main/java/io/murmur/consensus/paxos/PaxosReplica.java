@@ -273,7 +273,7 @@ public final class PaxosReplica {
         return upkeep.isUpToDate() && isVoter();
     }
 
-    /// Asks for what it has missed, and returns whether it is getting on. Call it ten times a second.
+    /// Requests missed writes, and returns whether it is making progress. Call it ten times a second.
     ///
     /// @param stalled how many calls in a row have returned false
     public boolean catchUp(int stalled) {

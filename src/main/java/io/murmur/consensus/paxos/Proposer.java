@@ -27,7 +27,7 @@ final class Proposer {
     static final int GIVE_UP_MILLIS = 10_000;
     private static final int BACKOFF_MILLIS = 60;
 
-    /// After more failures in a row a batch pauses, so that two proposers do not outdo each other forever.
+    /// After more failures in a row a batch pauses, so that two proposers do not preempt each other forever.
     private static final int QUICK_RETRIES = 2;
 
     private static final int BATCH_COMMANDS_MAX = 1_000;

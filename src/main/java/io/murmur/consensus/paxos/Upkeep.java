@@ -65,7 +65,7 @@ final class Upkeep {
         return entries >= finishedEntries;
     }
 
-    /// Whether a move may go to its next stage, once that is durable. If not, it sees to it.
+    /// Whether a move may go to its next stage, once that is durable. If not, it starts the work.
     boolean hasCaughtUp() {
         boolean needsSweep = site.replicas().isJoint() && site.safeguards.has(Safeguard.COMMIT_WHILE_MOVING);
         isMoveWanted = needsSweep;
@@ -80,7 +80,7 @@ final class Upkeep {
     /// Asks for what it has missed while the node was down.
     ///
     /// @param mayAsk whether it is time to send the digests again
-    /// @return whether it is getting on
+    /// @return whether it is making progress
     boolean catchUp(boolean mayAsk) {
         if (sweep == null && acceptor.isVoter()) {
             if (!summaries.hasMajority()) {
