@@ -119,6 +119,11 @@ public record RaftContext(
             }
 
             @Override
+            public boolean mayCorrectCounts() {
+                return features.has(Feature.COUNT_CORRECTIONS);
+            }
+
+            @Override
             public boolean reportsQueueTime() {
                 return features.has(Feature.QUEUE_TIME);
             }

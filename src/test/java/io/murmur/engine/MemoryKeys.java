@@ -24,6 +24,7 @@ public final class MemoryKeys implements Surroundings {
     private final TreeMap<Key, Long> readBytes = new TreeMap<>();
     private Workspace last = open();
     private boolean splitsStrings = true;
+    private boolean correctsCounts = true;
 
     public MemoryKeys() {
         this(512 << 20);
@@ -41,6 +42,16 @@ public final class MemoryKeys implements Surroundings {
     /// False stands for a cluster with a node of an earlier release.
     void splitStrings(boolean splits) {
         splitsStrings = splits;
+    }
+
+    @Override
+    public boolean mayCorrectCounts() {
+        return correctsCounts;
+    }
+
+    /// False stands for a cluster with a node of an earlier release.
+    void correctCounts(boolean corrects) {
+        correctsCounts = corrects;
     }
 
     @Override

@@ -34,10 +34,13 @@ public enum Feature {
     PAXOS(6),
 
     /// Locks with fencing tokens, and fenced commands.
-    LOCKS(6);
+    LOCKS(6),
+
+    /// A page of a collection can hold corrections for the counts in the pages below it.
+    COUNT_CORRECTIONS(7);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 6;
+    static final int OWN_LEVEL = 7;
 
     private final int level;
 

@@ -24,10 +24,15 @@ final class Children {
     private int[] starts = NO_STARTS;
 
     private int count;
-    /// The counts of the children as they stand in the row.
+    /// The counts of the children in the row, with the corrections applied.
     private long[] storedCounts = {};
     /// Null for a child that is not decoded.
     private @Nullable Child[] decoded = {};
+
+    /// What the rows of the children lack. A decoded child has its own part of it.
+    private Corrections pending = Corrections.NONE;
+    /// What the row of this page lacks.
+    private Corrections received = Corrections.NONE;
 
     /// Reads them from the position of a reader of `row`.
     void readFrom(BytesReader in, byte[] row, int count) {
@@ -44,6 +49,49 @@ final class Children {
         starts[count] = in.position();
     }
 
+    /// Takes the corrections that the row holds for the pages below it.
+    void setPending(Corrections stored) {
+        pending = stored;
+    }
+
+    /// Applies the corrections of the parent page. Call it before any child is decoded.
+    void correct(Corrections corrections) {
+        for (int i = 0; i < corrections.size(); i++) {
+            storedCounts[corrections.childAt(i)] += corrections.changeAt(i);
+        }
+        received = corrections;
+    }
+
+    /// What the rows of the children lack now.
+    Corrections pending() {
+        decodeCorrected();
+        Corrections all = pending.towards(at -> decoded[at] == null);
+        for (int at = 0; at < count; at++) {
+            Child child = decoded[at];
+            all = child == null ? all : all.plus(child.corrections.inParent(at));
+        }
+        return all;
+    }
+
+    /// Their bytes in the row are out of date, and must not be copied.
+    private void decodeCorrected() {
+        for (int i = 0; i < received.size(); i++) {
+            get(received.childAt(i));
+        }
+    }
+
+    /// Whether the positions of the children are still those in the row, to which corrections refer.
+    boolean hasStoredOrder() {
+        return starts.length > 0;
+    }
+
+    /// How much the count of a child has changed since it was read, or since the last call. Needs [#hasStoredOrder].
+    long takeCountChange(int at) {
+        long before = storedCounts[at];
+        storedCounts[at] = countAt(at);
+        return storedCounts[at] - before;
+    }
+
     int size() {
         return count;
     }
@@ -52,7 +100,10 @@ final class Children {
         Child child = decoded[Objects.checkIndex(at, count)];
         if (child == null) {
             BytesReader in = readerAt(at);
-            child = new Child(in.bytes(), in.varint(), in.varint());
+            byte[] from = in.bytes();
+            in.varint();
+            child = new Child(from, storedCounts[at], in.varint());
+            child.corrections = pending.ofChild(at).plus(received.ofChild(at));
             decoded[at] = child;
         }
         return child;
@@ -96,6 +147,8 @@ final class Children {
     /// Replaces all of them.
     void set(List<Child> children) {
         starts = NO_STARTS;
+        pending = Corrections.NONE;
+        received = Corrections.NONE;
         count = children.size();
         decoded = children.toArray(new Child[0]);
     }
@@ -114,6 +167,7 @@ final class Children {
     }
 
     void writeTo(BytesWriter out) {
+        decodeCorrected();
         int at = 0;
         while (at < count) {
             Child child = decoded[at];

@@ -196,6 +196,7 @@ public final class Elements {
             return child.page;
         }
         Page page = pages.read(child.number);
+        page.children.correct(child.corrections);
         child.page = page;
         if (page.isLeaf()) {
             if (lastRead != null && !lastRead.isChanged) {

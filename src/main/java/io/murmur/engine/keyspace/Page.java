@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// A node of the B+ tree of a collection, while a command works on it. A leaf has elements, any other one children.
 /// Mutable.
 ///
-/// Pages are small, because each change writes one of every level to the log.
+/// Pages are small, because each change writes at least a leaf and the root to the log.
 final class Page {
     private static final int LEAF_BYTES_MAX = 512;
     private static final int LEAF_ELEMENTS_MAX = 32;
@@ -23,6 +23,9 @@ final class Page {
 
     /// A page with less than this part of the most is joined with a neighbour.
     private static final int SPARSE_PART = 4;
+
+    /// Added to the height in a row in which [Corrections] follow the children.
+    private static final int HAS_CORRECTIONS = 0x80;
 
     /// A page as its parent knows it.
     static final class Child {
@@ -40,6 +43,9 @@ final class Page {
         Page page;
 
         boolean isChanged;
+
+        /// What the counts in its row lack.
+        Corrections corrections = Corrections.NONE;
 
         Child(byte[] from, long count, long number) {
             this.from = from;
@@ -198,12 +204,16 @@ final class Page {
 
     /// Its bytes, and `rest` behind them.
     byte[] encoded(byte[] rest) {
+        Corrections pending = children.pending();
         BytesWriter out = new BytesWriter(
                         stored == null ? LEAF_BYTES_MAX : Math.min(stored.length, 2 * LEAF_BYTES_MAX) + GROWTH_BYTES)
-                .u8(height)
+                .u8(pending.isEmpty() ? height : height | HAS_CORRECTIONS)
                 .varint(elements.size() + children.size());
         elements.forEach(element -> out.bytes(element.name()).shared(element.value()));
         children.writeTo(out);
+        if (!pending.isEmpty()) {
+            pending.writeTo(out);
+        }
         return out.raw(rest).toByteArray();
     }
 
@@ -225,11 +235,15 @@ final class Page {
     ///
     /// @param in reads the row, and stands behind the page afterwards
     static Page readFrom(BytesReader in, byte[] row) {
-        Page page = new Page(in.u8());
+        int kind = in.u8();
+        Page page = new Page(kind & ~HAS_CORRECTIONS);
         page.stored = row;
         int count = in.count(in.remaining());
         if (!page.isLeaf()) {
             page.children.readFrom(in, row, count);
+            if ((kind & HAS_CORRECTIONS) != 0) {
+                page.children.setPending(Corrections.readFrom(in, page.height));
+            }
             return page;
         }
         page.elements.ensureCapacity(count + 1);

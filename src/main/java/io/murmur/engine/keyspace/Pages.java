@@ -20,6 +20,9 @@ public record Pages(Workspace keys, Key owner) {
 
     private static final Item GARBAGE = Item.text(Value.EMPTY.bytes()).until(0);
 
+    /// For one page. With more, inner pages are written less often, but the root becomes larger.
+    private static final int CORRECTIONS_MAX = 6;
+
     private Key rowOf(long number) {
         return keys.beside(owner, HiddenKeys.page(number));
     }
@@ -36,22 +39,50 @@ public record Pages(Workspace keys, Key owner) {
         return row;
     }
 
-    /// Writes the pages below `parent` that have changed.
-    void writeBelow(Page parent) {
+    /// Writes the pages below `parent` that have changed. An inner page in which only a few counts have changed gets
+    /// [Corrections] instead.
+    ///
+    /// @return the corrections that the row of `parent` needs now; null if it has to be written
+    @Nullable
+    Corrections writeBelow(Page parent) {
+        Corrections needed = parent.children.hasStoredOrder() ? Corrections.NONE : null;
         for (int at = 0; at < parent.children.size(); at++) {
             if (parent.children.isChanged(at)) {
-                Page.Child child = parent.children.get(at);
-                Page page = Objects.requireNonNull(child.page);
-                writeBelow(page);
-                byte[] bytes = page.encoded(Value.EMPTY.bytes());
-                // The pages above an element that was only replaced stay as they are.
-                if (child.number == 0 || !Arrays.equals(bytes, page.stored)) {
-                    child.number = child.number == 0 ? takeNumbers(1) + 1 : child.number;
-                    keys.write(rowOf(child.number), Item.text(bytes));
-                    page.stored = bytes;
-                }
-                child.isChanged = false;
+                Corrections added =
+                        parent.height == 1 ? writeLeaf(parent.children, at) : writeInner(parent.children, at);
+                needed = needed == null || added == null ? null : needed.plus(added);
+                parent.children.get(at).isChanged = false;
             }
+        }
+        return needed;
+    }
+
+    private @Nullable Corrections writeLeaf(Children siblings, int at) {
+        write(siblings.get(at));
+        return siblings.hasStoredOrder() ? Corrections.ofLeaf(at, siblings.takeCountChange(at)) : null;
+    }
+
+    private @Nullable Corrections writeInner(Children siblings, int at) {
+        Page.Child child = siblings.get(at);
+        Corrections added = writeBelow(Objects.requireNonNull(child.page));
+        int limit = keys.surroundings().mayCorrectCounts() ? CORRECTIONS_MAX : 0;
+        if (added != null && child.corrections.size() + added.size() <= limit) {
+            child.corrections = child.corrections.plus(added);
+            return added.inParent(at);
+        }
+        write(child);
+        // The row of the parent must forget the corrections, or readers would apply them a second time.
+        child.corrections = Corrections.NONE;
+        return null;
+    }
+
+    private void write(Page.Child child) {
+        Page page = Objects.requireNonNull(child.page);
+        byte[] bytes = page.encoded(Value.EMPTY.bytes());
+        if (child.number == 0 || !Arrays.equals(bytes, page.stored)) {
+            child.number = child.number == 0 ? takeNumbers(1) + 1 : child.number;
+            keys.write(rowOf(child.number), Item.text(bytes));
+            page.stored = bytes;
         }
     }
 

@@ -67,6 +67,11 @@ public interface Surroundings {
         return false;
     }
 
+    /// Whether all nodes can read the pages of a collection whose counts are corrected by the pages above them.
+    default boolean mayCorrectCounts() {
+        return false;
+    }
+
     /// Whether replies may tell other nodes how long their commands have waited at the leader.
     default boolean reportsQueueTime() {
         return false;

@@ -65,6 +65,11 @@ final class TestGroup implements GroupStep {
         }
 
         @Override
+        public boolean mayCorrectCounts() {
+            return true;
+        }
+
+        @Override
         public boolean mayShareTransactions() {
             return true;
         }

@@ -306,6 +306,11 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     public Surroundings surroundingsOf(GroupId group) {
         return new Surroundings() {
             @Override
+            public boolean mayCorrectCounts() {
+                return true;
+            }
+
+            @Override
             public boolean mayShareTransactions() {
                 return simulation.hasTransactions();
             }
