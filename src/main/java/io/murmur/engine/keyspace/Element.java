@@ -22,6 +22,10 @@ public final class Element {
 
     /// About its length in a page.
     int bytes() {
-        return name.length + value.length + 2;
+        return bytesOf(name.length, value.length);
+    }
+
+    static int bytesOf(int nameLength, int valueLength) {
+        return nameLength + valueLength + 2;
     }
 }

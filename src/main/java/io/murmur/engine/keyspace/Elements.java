@@ -245,7 +245,9 @@ public final class Elements {
         if (at < 0) {
             page.elements.add(-1 - at, element);
         } else {
-            unsavedBytes -= page.elements.set(at, element).bytes();
+            long before = page.bytes();
+            page.elements.replace(at, element);
+            unsavedBytes += page.bytes() - before - element.bytes();
         }
     }
 
@@ -308,10 +310,9 @@ public final class Elements {
 
     private void remove(Page page, long from, long to) {
         if (page.isLeaf()) {
-            List<Element> gone =
-                    page.elements.subList((int) Math.max(0, from), (int) Math.min(to, page.elements.size()));
-            gone.forEach(element -> unsavedBytes -= element.bytes());
-            gone.clear();
+            long before = page.bytes();
+            page.elements.removeRange((int) Math.max(0, from), (int) Math.min(to, page.elements.size()));
+            unsavedBytes -= before - page.bytes();
             return;
         }
         long end = page.count();

@@ -3,7 +3,6 @@ package io.murmur.engine.keyspace;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Value;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +63,7 @@ final class Page {
     /// 0 for a leaf.
     final int height;
 
-    final ArrayList<Element> elements = new ArrayList<>();
+    final LeafElements elements = new LeafElements();
     final Children children = new Children();
     /// The bytes of the row that it was read from or last written to; null if it has none.
     byte @Nullable [] stored;
@@ -86,11 +85,7 @@ final class Page {
     }
 
     long bytes() {
-        long bytes = 0;
-        for (Element element : elements) {
-            bytes += element.bytes();
-        }
-        return bytes;
+        return elements.bytes();
     }
 
     /// A long element has a leaf of its own.
@@ -126,7 +121,7 @@ final class Page {
         int to = elements.size();
         while (from < to) {
             int middle = (from + to) >>> 1;
-            int order = Arrays.compareUnsigned(elements.get(middle).name(), name);
+            int order = elements.compare(middle, name);
             if (order == 0) {
                 return middle;
             }
@@ -209,7 +204,7 @@ final class Page {
                         stored == null ? LEAF_BYTES_MAX : Math.min(stored.length, 2 * LEAF_BYTES_MAX) + GROWTH_BYTES)
                 .u8(pending.isEmpty() ? height : height | HAS_CORRECTIONS)
                 .varint(elements.size() + children.size());
-        elements.forEach(element -> out.bytes(element.name()).shared(element.value()));
+        elements.writeTo(out);
         children.writeTo(out);
         if (!pending.isEmpty()) {
             pending.writeTo(out);
@@ -220,15 +215,6 @@ final class Page {
     /// Whether these bytes are those of a leaf.
     static boolean encodesLeaf(Value encoded) {
         return encoded.bytes()[0] == 0;
-    }
-
-    /// The elements of a list share one empty name.
-    private static byte[] readName(BytesReader in) {
-        if (in.peek() != 0) {
-            return in.bytes();
-        }
-        in.skip(1);
-        return Value.EMPTY.bytes();
     }
 
     /// Decodes the page at the start of a row.
@@ -246,10 +232,7 @@ final class Page {
             }
             return page;
         }
-        page.elements.ensureCapacity(count + 1);
-        for (int left = count; left > 0; left--) {
-            page.elements.add(new Element(readName(in), in.bytes()));
-        }
+        page.elements.readFrom(in, row, count);
         return page;
     }
 

@@ -1,0 +1,157 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.Value;
+import java.util.AbstractList;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.RandomAccess;
+import org.jspecify.annotations.Nullable;
+
+/// The elements of a leaf. Mutable.
+///
+/// Most commands need one element of a leaf. So the elements stay in the row until they are asked for, and their bytes
+/// are copied from there when the leaf is written.
+final class LeafElements extends AbstractList<Element> implements RandomAccess {
+
+    private static final int[] NO_PLACES = {};
+    private static final Element[] NO_ELEMENTS = {};
+
+    /// The row that they were read from.
+    private byte[] row = Value.EMPTY.bytes();
+    /// Where each element begins in the row, unless it is in [#added].
+    private int[] starts = NO_PLACES;
+
+    private int[] ends = NO_PLACES;
+    /// Null for an element that is in the row.
+    private @Nullable Element[] added = NO_ELEMENTS;
+
+    private int size;
+    private long bytes;
+
+    /// Reads them from the position of a reader of `row`.
+    void readFrom(BytesReader in, byte[] row, int count) {
+        this.row = row;
+        resize(count + 1);
+        size = count;
+        for (int at = 0; at < count; at++) {
+            starts[at] = in.position();
+            bytes += skipElement(in);
+            ends[at] = in.position();
+        }
+    }
+
+    /// Returns [Element#bytes].
+    private static int skipElement(BytesReader in) {
+        int name = in.count(in.remaining());
+        int value = in.skip(name).count(in.remaining());
+        in.skip(value);
+        return Element.bytesOf(name, value);
+    }
+
+    private void resize(int capacity) {
+        starts = Arrays.copyOf(starts, capacity);
+        ends = Arrays.copyOf(ends, capacity);
+        added = Arrays.copyOf(added, capacity);
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+
+    /// The sum of [Element#bytes].
+    long bytes() {
+        return bytes;
+    }
+
+    @Override
+    public Element get(int at) {
+        Element element = added[Objects.checkIndex(at, size)];
+        if (element != null) {
+            return element;
+        }
+        BytesReader in = readerAt(at);
+        int nameLength = in.count(in.remaining());
+        // The elements of a list share one empty name.
+        return new Element(nameLength == 0 ? Value.EMPTY.bytes() : in.raw(nameLength), in.bytes());
+    }
+
+    private BytesReader readerAt(int at) {
+        return new BytesReader(row, starts[at], ends[at] - starts[at]);
+    }
+
+    private int bytesAt(int at) {
+        Element element = added[at];
+        return element == null ? skipElement(readerAt(at)) : element.bytes();
+    }
+
+    /// Compares the name of an element with another name.
+    int compare(int at, byte[] name) {
+        Element element = added[at];
+        if (element != null) {
+            return Arrays.compareUnsigned(element.name(), name);
+        }
+        BytesReader in = readerAt(at);
+        int length = in.count(in.remaining());
+        return Arrays.compareUnsigned(row, in.position(), in.position() + length, name, 0, name.length);
+    }
+
+    @Override
+    public void add(int at, Element element) {
+        Objects.checkIndex(at, size + 1);
+        if (size == added.length) {
+            resize(2 * size + 1);
+        }
+        shift(at, at + 1);
+        added[at] = element;
+        bytes += element.bytes();
+    }
+
+    void replace(int at, Element element) {
+        bytes += element.bytes() - bytesAt(Objects.checkIndex(at, size));
+        added[at] = element;
+    }
+
+    @Override
+    public Element remove(int at) {
+        Element removed = get(at);
+        removeRange(at, at + 1);
+        return removed;
+    }
+
+    @Override
+    protected void removeRange(int from, int to) {
+        Objects.checkFromToIndex(from, to, size);
+        for (int at = from; at < to; at++) {
+            bytes -= bytesAt(at);
+        }
+        shift(to, from);
+    }
+
+    /// Moves the elements from one position on to another position.
+    private void shift(int from, int to) {
+        System.arraycopy(starts, from, starts, to, size - from);
+        System.arraycopy(ends, from, ends, to, size - from);
+        System.arraycopy(added, from, added, to, size - from);
+        size += to - from;
+    }
+
+    void writeTo(BytesWriter out) {
+        int at = 0;
+        while (at < size) {
+            Element element = added[at];
+            if (element != null) {
+                out.bytes(element.name()).shared(element.value());
+                at++;
+            } else {
+                int from = starts[at];
+                do {
+                    at++;
+                } while (at < size && added[at] == null && starts[at] == ends[at - 1]);
+                out.raw(row, from, ends[at - 1] - from);
+            }
+        }
+    }
+}
