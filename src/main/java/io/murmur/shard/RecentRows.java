@@ -31,6 +31,8 @@ final class RecentRows implements Rows {
     /// Overlapping listings must not keep all pages in memory. One that loses its pages reads them again.
     private static final int LOADED_PAGES_MAX = 32;
 
+    private static final int DELETED_KEYS_MAX = 4_000;
+
     private final GroupId group;
     private final StoredRows stored;
     private final RowCache cache;
@@ -47,6 +49,9 @@ final class RecentRows implements Rows {
     private ExpiryMark quietUntil = ExpiryMark.at(0);
 
     private boolean hasManyEnded;
+    /// Keys that were deleted since [#endedBy] found expired ones. Its next call drops their expiry entries without
+    /// reading RocksDB. Null if it found none.
+    private @Nullable Set<Key> deletedSinceExpiry;
 
     RecentRows(GroupId group, StoredRows stored, RowCache cache) {
         this.cache = cache;
@@ -173,6 +178,9 @@ final class RecentRows implements Rows {
 
     private void noteChange(Key key, Row row) {
         changed.put(key, row);
+        if (deletedSinceExpiry != null) {
+            deletedSinceExpiry.remove(key);
+        }
         quietUntil = quietUntil.including(row.item().expiresAt());
     }
 
@@ -180,12 +188,17 @@ final class RecentRows implements Rows {
     public void remove(Key key) {
         cache.replace(group, key, null);
         changed.put(key, null);
+        if (deletedSinceExpiry != null && deletedSinceExpiry.size() < DELETED_KEYS_MAX) {
+            deletedSinceExpiry.add(key);
+        }
     }
 
     @Override
     public List<Key> endedBy(long wallMillis, int limit) {
         List<Key> ended = new ArrayList<>();
         hasManyEnded = false;
+        Set<Key> deleted = deletedSinceExpiry == null ? Set.of() : deletedSinceExpiry;
+        deletedSinceExpiry = null;
         if (wallMillis < quietUntil.millis()) {
             return ended;
         }
@@ -201,8 +214,13 @@ final class RecentRows implements Rows {
                 }
             }
         }
-        StoredRows.Ended found =
-                stored.endedBy(group, quietUntil, wallMillis, Math.max(1, limit - ended.size()), this::judge);
+        StoredRows.Ended found = stored.endedBy(
+                group,
+                quietUntil,
+                wallMillis,
+                Math.max(1, limit - ended.size()),
+                (key, end) -> deleted.contains(key) ? StoredRows.End.GONE : judge(key, end, limit > 1));
+        deletedSinceExpiry = ended.isEmpty() && found.keys().isEmpty() ? null : new HashSet<>();
         ended.addAll(found.keys());
         hasManyEnded = ended.size() >= MANY_ENDED || found.hasMore();
         quietUntil = found.next().including(next);
@@ -219,7 +237,8 @@ final class RecentRows implements Rows {
         return hasManyEnded;
     }
 
-    private StoredRows.End judge(Key key, long end) {
+    /// @param willBeDeleted false at a follower, which only asks whether any key has expired
+    private StoredRows.End judge(Key key, long end, boolean willBeDeleted) {
         Row row = find(key);
         if (row == null || row.item().expiresAt() != end) {
             return StoredRows.End.GONE;
@@ -227,8 +246,10 @@ final class RecentRows implements Rows {
         if (isRecent(key)) {
             return StoredRows.End.CHANGING;
         }
-        // The leader reads the row again when it deletes the key.
-        cache.add(group, key, row);
+        if (willBeDeleted) {
+            // The leader reads the row again when it deletes the key.
+            cache.add(group, key, row);
+        }
         return StoredRows.End.DUE;
     }
 

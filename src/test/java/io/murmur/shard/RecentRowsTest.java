@@ -107,6 +107,20 @@ final class RecentRowsTest {
     }
 
     @Test
+    void keepsExpiryOfKeyThatReturnsDuringAMassExpiry() throws IOException {
+        assertEquals(List.of(KEY), rows.endedBy(100, 10));
+        rows.remove(KEY);
+        rows.put(KEY, ending(100, 2));
+        settle();
+
+        assertEquals(List.of(KEY), rows.endedBy(100, 10));
+        rows.remove(KEY);
+        settle();
+        assertEquals(List.of(), rows.endedBy(100, 10));
+        assertEquals(Item.NEVER, rows.nextExpiryMillis());
+    }
+
+    @Test
     void keepsEndThatIsWrittenAgain() throws IOException {
         rows.put(KEY, ending(100, 2));
         assertEquals(List.of(KEY), rows.endedBy(100, 10));

@@ -28,6 +28,10 @@ public final class GroupReplica {
     /// How many keys expire in one entry, without anybody asking for them.
     private static final int EXPIRED_MAX = 1_000;
 
+    /// A search for expired keys also clears the index of expiry times. A follower does that this much later, so that
+    /// it does not slow down its acknowledgements while the leader deletes many keys.
+    private static final int FOLLOWER_LAG_MILLIS = 10_000;
+
     private final RaftReplica raft;
     private final Engine engine;
     private final Rows rows;
@@ -285,7 +289,9 @@ public final class GroupReplica {
             return;
         }
         long nowMillis = LogTime.now(wallMillis, step.now().wallMillis(), settings.surroundings());
-        List<Key> ended = rows.endedBy(nowMillis, leaderTerm == null ? 1 : EXPIRED_MAX);
+        List<Key> ended = leaderTerm != null
+                ? rows.endedBy(nowMillis, EXPIRED_MAX)
+                : rows.endedBy(nowMillis - (followsReachableLeader(step) ? FOLLOWER_LAG_MILLIS : 0), 1);
         boolean wantsLeader = leaderTerm == null && (!ended.isEmpty() || hasOrphanedLocks(step));
         if (wantsLeader) {
             if (hasWantedLeader && raft.leader() == null) {
@@ -301,10 +307,14 @@ public final class GroupReplica {
         hasWantedLeader = wantsLeader && raft.leader() == null;
     }
 
+    private boolean followsReachableLeader(GroupStep step) {
+        NodeId leader = raft.leader();
+        return leader != null && step.isReachable(leader);
+    }
+
     /// Only a leader sees to it that a transaction ends whose coordinator has failed.
     private boolean hasOrphanedLocks(GroupStep step) {
-        NodeId leader = raft.leader();
-        return (leader == null || !step.isReachable(leader))
+        return !followsReachableLeader(step)
                 && !raft.isLeader()
                 && settings.surroundings().mayShareTransactions()
                 && LockTable.hasOpen(rows);
