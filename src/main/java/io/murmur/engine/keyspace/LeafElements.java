@@ -18,14 +18,17 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
     private static final int[] NO_PLACES = {};
     private static final Element[] NO_ELEMENTS = {};
 
+    /// A longer element is decoded at once. It is then copied once, however often it is read or written.
+    private static final int UNDECODED_BYTES_MAX = 1_024;
+
     /// The row that they were read from.
     private byte[] row = Value.EMPTY.bytes();
-    /// Where each element begins in the row, unless it is in [#added].
+    /// Where each element begins in the row, unless it is in [#decoded].
     private int[] starts = NO_PLACES;
 
     private int[] ends = NO_PLACES;
-    /// Null for an element that is in the row.
-    private @Nullable Element[] added = NO_ELEMENTS;
+    /// Null for an element that is only in the row.
+    private @Nullable Element[] decoded = NO_ELEMENTS;
 
     private int size;
     private long bytes;
@@ -37,8 +40,12 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
         size = count;
         for (int at = 0; at < count; at++) {
             starts[at] = in.position();
-            bytes += skipElement(in);
+            int length = skipElement(in);
             ends[at] = in.position();
+            bytes += length;
+            if (length > UNDECODED_BYTES_MAX) {
+                decoded[at] = get(at);
+            }
         }
     }
 
@@ -53,7 +60,7 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
     private void resize(int capacity) {
         starts = Arrays.copyOf(starts, capacity);
         ends = Arrays.copyOf(ends, capacity);
-        added = Arrays.copyOf(added, capacity);
+        decoded = Arrays.copyOf(decoded, capacity);
     }
 
     @Override
@@ -68,7 +75,7 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
 
     @Override
     public Element get(int at) {
-        Element element = added[Objects.checkIndex(at, size)];
+        Element element = decoded[Objects.checkIndex(at, size)];
         if (element != null) {
             return element;
         }
@@ -83,13 +90,13 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
     }
 
     private int bytesAt(int at) {
-        Element element = added[at];
+        Element element = decoded[at];
         return element == null ? skipElement(readerAt(at)) : element.bytes();
     }
 
     /// Compares the name of an element with another name.
     int compare(int at, byte[] name) {
-        Element element = added[at];
+        Element element = decoded[at];
         if (element != null) {
             return Arrays.compareUnsigned(element.name(), name);
         }
@@ -101,17 +108,17 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
     @Override
     public void add(int at, Element element) {
         Objects.checkIndex(at, size + 1);
-        if (size == added.length) {
+        if (size == decoded.length) {
             resize(2 * size + 1);
         }
         shift(at, at + 1);
-        added[at] = element;
+        decoded[at] = element;
         bytes += element.bytes();
     }
 
     void replace(int at, Element element) {
         bytes += element.bytes() - bytesAt(Objects.checkIndex(at, size));
-        added[at] = element;
+        decoded[at] = element;
     }
 
     @Override
@@ -134,14 +141,14 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
     private void shift(int from, int to) {
         System.arraycopy(starts, from, starts, to, size - from);
         System.arraycopy(ends, from, ends, to, size - from);
-        System.arraycopy(added, from, added, to, size - from);
+        System.arraycopy(decoded, from, decoded, to, size - from);
         size += to - from;
     }
 
     void writeTo(BytesWriter out) {
         int at = 0;
         while (at < size) {
-            Element element = added[at];
+            Element element = decoded[at];
             if (element != null) {
                 out.bytes(element.name()).shared(element.value());
                 at++;
@@ -149,7 +156,7 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
                 int from = starts[at];
                 do {
                     at++;
-                } while (at < size && added[at] == null && starts[at] == ends[at - 1]);
+                } while (at < size && decoded[at] == null && starts[at] == ends[at - 1]);
                 out.raw(row, from, ends[at - 1] - from);
             }
         }
