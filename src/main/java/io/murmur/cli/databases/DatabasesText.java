@@ -1,8 +1,8 @@
 package io.murmur.cli.databases;
 
 import io.murmur.cli.command.TextTable;
-import io.murmur.cli.command.Texts;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.Texts;
 import java.util.List;
 
 /// Says which databases there are, and what switching on the numbered ones changes.

@@ -1,8 +1,8 @@
 package io.murmur.cli.outages;
 
 import io.murmur.cli.command.TextTable;
-import io.murmur.cli.command.Texts;
 import io.murmur.server.http.status.OutageDocument;
+import io.murmur.server.http.status.Texts;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

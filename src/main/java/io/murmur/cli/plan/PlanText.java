@@ -1,8 +1,8 @@
 package io.murmur.cli.plan;
 
 import io.murmur.cli.command.TextTable;
-import io.murmur.cli.command.Texts;
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.Texts;
 import java.util.List;
 
 /// A plan for people.

@@ -1,7 +1,7 @@
 package io.murmur.cli.status;
 
-import io.murmur.cli.command.Texts;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.Texts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.murmur.cli.status;
 
 import io.murmur.cli.command.TextTable;
-import io.murmur.cli.command.Texts;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

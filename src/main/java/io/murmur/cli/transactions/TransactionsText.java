@@ -1,7 +1,7 @@
 package io.murmur.cli.transactions;
 
 import io.murmur.cli.command.TextTable;
-import io.murmur.cli.command.Texts;
+import io.murmur.server.http.status.Texts;
 import io.murmur.server.http.status.TransactionsDocument;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,8 +2,8 @@ package io.murmur.cli.verify;
 
 import io.murmur.cli.command.Address;
 import io.murmur.cli.command.TextTable;
-import io.murmur.cli.command.Texts;
 import io.murmur.server.http.status.OutageDocument;
+import io.murmur.server.http.status.Texts;
 import io.murmur.server.http.status.Verification;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
-package io.murmur.cli.command;
+package io.murmur.server.http.status;
 
 import java.util.List;
 import java.util.Locale;
 
-/// Formats numbers for people, independent of the locale.
+/// Formats numbers and lists for people, independent of the locale.
 public final class Texts {
 
     private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
@@ -51,5 +51,12 @@ public final class Texts {
 
     private static String tenths(double value) {
         return String.format(Locale.ROOT, "%.1f", value);
+    }
+
+    /// Joins at least one name, as in "a, b and c".
+    public static String and(List<String> names) {
+        return names.size() == 1
+                ? names.getFirst()
+                : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
     }
 }
