@@ -215,11 +215,10 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The charts of load-tests/all, put into its page. -->
+      <!-- The charts of the dashboard, and of the report of load-tests/all. -->
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
       <version>${uplot.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.palantir.javaformat</groupId>
@@ -429,6 +428,14 @@
                     <exclude>META-INF/services/**</exclude>
                     <exclude>org/luaj/vm2/script/**</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.webjars.npm:uplot</artifact>
+                  <includes>
+                    <include>**/*.min.*</include>
+                    <include>**/LICENSE</include>
+                    <include>**/pom.properties</include>
+                  </includes>
                 </filter>
                 <filter>
                   <!-- Linux and macOS on 64-bit x86 and ARM stay. -->

@@ -17,6 +17,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.Activity;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.metrics.NodeSource;
 import io.murmur.node.settings.AgreedSettings;
@@ -105,6 +106,7 @@ final class NodeReport implements NodeView {
     private final NodeMetrics metrics;
     private final long startedNanos = System.nanoTime();
     private volatile @Nullable Membership inCluster;
+    private volatile Supplier<Activity> activity = () -> Activity.NONE;
     private volatile int httpPort;
     private volatile int singlePort;
 
@@ -299,6 +301,16 @@ final class NodeReport implements NodeView {
                 formed.partitionMap(),
                 now.agreed().namespaces(),
                 now.agreed().overruled());
+    }
+
+    /// The Redis server is bound.
+    void sample(Supplier<Activity> source) {
+        activity = source;
+    }
+
+    @Override
+    public Activity activity() {
+        return activity.get();
     }
 
     @Override

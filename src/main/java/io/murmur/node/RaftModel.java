@@ -224,7 +224,13 @@ final class RaftModel implements ReplicationModel {
         }
         Map<String, Integer> leads = new TreeMap<>();
         statistics.led().forEach(group -> leads.merge(plan.namespaceOf(group).name(), 1, Integer::sum));
-        return new NodeStatus.Led(statistics.keys().size(), statistics.fetching(), leads);
+        Map<String, Map<String, Integer>> leaders = new TreeMap<>();
+        statistics
+                .leaders()
+                .forEach((group, leader) -> leaders.computeIfAbsent(
+                                plan.namespaceOf(group).name(), _ -> new TreeMap<>())
+                        .merge(leader.toString(), 1, Integer::sum));
+        return new NodeStatus.Led(statistics.keys().size(), statistics.fetching(), leads, leaders);
     }
 
     @Override

@@ -346,6 +346,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         raftServices()),
                 new SecureRandom());
         server = bound;
+        report.sample(bound::activity);
         metrics.bindAccess(users.users().audit().counts());
         bound.whenBroken(() -> {
             if (!departure.hasBegun()) {

@@ -2,10 +2,12 @@ package io.murmur.shard;
 
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.Condition;
+import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -36,6 +38,7 @@ public final class ShardStatistics {
     private volatile SortedMap<GroupId, Long> keys = Collections.emptySortedMap();
     private volatile int fetching;
     private volatile List<GroupId> led = List.of();
+    private volatile Map<GroupId, NodeId> leaders = Map.of();
     private volatile long newestMillis;
 
     // For the thread of the shard, unless the rows are being counted.
@@ -71,6 +74,11 @@ public final class ShardStatistics {
         return led;
     }
 
+    /// The leader of each group, as far as the replica here knows one.
+    public Map<GroupId, NodeId> leaders() {
+        return leaders;
+    }
+
     /// The time of the newest write that is here, committed or not; 0 if there is none.
     public long newestMillis() {
         return newestMillis;
@@ -79,12 +87,18 @@ public final class ShardStatistics {
     void refresh(Collection<GroupHost> groups) {
         int lacking = 0;
         long newest = 0;
+        Map<GroupId, NodeId> known = new TreeMap<>();
         for (GroupHost host : groups) {
             HostedGroup one = host.group();
             lacking += one.standing().condition() == Condition.FETCHING ? 1 : 0;
             newest = Math.max(newest, one.newestMillis());
+            NodeId leader = one.standing().leader();
+            if (leader != null) {
+                known.put(host.id(), leader);
+            }
         }
         fetching = lacking;
+        leaders = known;
         led = groups.stream()
                 .filter(host -> host.group().isLeader())
                 .map(GroupHost::id)

@@ -30,6 +30,7 @@ final class DevProcessTest {
             dev.awaitLine("All 3 nodes are ready.");
             assertTrue(dev.awaitLine("connect").contains("redis-cli -p "));
             assertTrue(dev.awaitLine("cluster").contains("redis-cli -c -p "));
+            assertTrue(dev.awaitLine("dashboard").contains("http://127.0.0.1:"));
             long killed = pid(2);
             kill(killed);
             assertTrue(dev.awaitLine("murmur-2 ended").contains("exit code 137 (killed)"));

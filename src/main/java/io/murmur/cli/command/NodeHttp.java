@@ -51,9 +51,12 @@ public final class NodeHttp {
         return (certificates == null ? client : client.sslContext(certificates.context())).build();
     }
 
+    public URI uriOf(Address address, String path) {
+        return URI.create((certificates == null ? "http://" : "https://") + address + path);
+    }
+
     public HttpRequest.Builder request(Address address, String path) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create((certificates == null ? "http://" : "https://") + address + path));
+        HttpRequest.Builder request = HttpRequest.newBuilder(uriOf(address, path));
         return authorization == null ? request : request.header("Authorization", authorization);
     }
 

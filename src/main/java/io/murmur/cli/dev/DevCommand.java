@@ -1,5 +1,6 @@
 package io.murmur.cli.dev;
 
+import io.murmur.cli.command.Address;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.command.NodeHttp;
@@ -201,7 +202,7 @@ public final class DevCommand implements Callable<Integer> {
         return NodeSettings.load(node.config(), environment);
     }
 
-    private String connectTo(List<DevNode> nodes, DevDirectory folder) throws IOException {
+    private String connectTo(List<DevNode> nodes, DevDirectory folder) throws IOException, BadSettings {
         DevNode.Ports first = nodes.getFirst().ports();
         String asOne = first.single() == 0
                 ? ""
@@ -210,15 +211,21 @@ public final class DevCommand implements Callable<Integer> {
         return asOne
                 + """
                   cluster   redis-cli -c -p %d, or any Redis Cluster client: %s
-                %s  data      %s
+                %s  dashboard %s
+                  data      %s
                   logs      %s
                   stop      Ctrl-C\
                 """.formatted(
                         first.redis(),
                         addresses(nodes, DevNode.Ports::redis),
                         first.single() == 0 ? "" : folder.namespaces().examples(first.single()),
+                        httpOf(nodes.getFirst()).uriOf(new Address(DevNode.HOST, first.http()), "/"),
                         folder.root(),
                         nodes.stream().map(node -> node.log().toString()).collect(Collectors.joining(", ")));
+    }
+
+    private NodeHttp httpOf(DevNode node) throws IOException, BadSettings {
+        return NodeHttp.anonymous(Certificates.forClientOf(check(node).tls()));
     }
 
     private static String addresses(List<DevNode> nodes, ToIntFunction<DevNode.Ports> port) {
@@ -230,8 +237,7 @@ public final class DevCommand implements Callable<Integer> {
     private int supervise(DevDirectory folder, List<DevNode> nodes, String ready) throws Exception {
         PrintWriter out = spec.commandLine().getOut();
         StatusDisplay board = new StatusDisplay(out, surroundings.isTerminal());
-        NodeHttp http = NodeHttp.anonymous(
-                Certificates.forClientOf(check(nodes.getFirst()).tls()));
+        NodeHttp http = httpOf(nodes.getFirst());
         Supervisor supervisor = new Supervisor(board, new Supervisor.Words(ready, again(folder)), nodes, http);
         GracefulExit exit = new GracefulExit(surroundings.process());
         return exit.run(

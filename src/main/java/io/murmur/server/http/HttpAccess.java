@@ -102,7 +102,9 @@ final class HttpAccess {
     private @Nullable HttpResponse refusal(HttpRequest request, User user) {
         Refusal refusal = switch (request.getUri().path()) {
             case HttpRoutes.METRICS -> users.refusal(user, "INFO");
-            case HttpRoutes.STATUS, HttpRoutes.CUTS -> users.refusal(user, "CLUSTER", "INFO");
+            case HttpRoutes.STATUS, HttpRoutes.CUTS, HttpRoutes.OVERVIEW, DashboardFiles.PAGE ->
+                users.refusal(user, "CLUSTER", "INFO");
+            case HttpRoutes.COMMANDS -> users.refusal(user, "SLOWLOG", "GET");
             case PlanPage.PATH, TransactionsPage.PATH ->
                 request.method().equals(HttpMethods.GET)
                         ? users.refusal(user, "CLUSTER", "INFO")

@@ -6,6 +6,7 @@ import io.murmur.server.http.status.Liveness;
 import io.murmur.server.http.status.StatusJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -37,6 +38,8 @@ final class HttpRoutes {
     static final String VERIFY = "/verify";
     static final String EXPLAIN = "/explain";
     static final String CUTS = "/cuts";
+    static final String OVERVIEW = "/overview";
+    static final String COMMANDS = "/commands";
     private static final String ALL = String.join(
             ", ",
             List.of(
@@ -50,7 +53,9 @@ final class HttpRoutes {
                     RecoverPage.PATH,
                     PlanPage.PATH,
                     TransactionsPage.PATH,
-                    METRICS));
+                    METRICS,
+                    OVERVIEW,
+                    COMMANDS));
 
     private static final String PARTITIONS = "partitions";
     private static final ContentType PROMETHEUS = ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
@@ -123,7 +128,13 @@ final class HttpRoutes {
             case READY -> readiness();
             case STATUS -> status(request);
             case METRICS -> HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS, bytes(metrics.get())));
-            default -> sentence(404, "There is nothing at this path; there is " + ALL + ".");
+            case OVERVIEW -> json(200, StatusJson.write(DashboardReport.overview(view)));
+            case COMMANDS -> json(200, StatusJson.write(DashboardReport.commands(view)));
+            default ->
+                Objects.requireNonNullElseGet(
+                        DashboardFiles.find(request.getUri().path()),
+                        () -> sentence(
+                                404, "There is nothing at this path; there is " + ALL + ", and the dashboard at /."));
         };
     }
 

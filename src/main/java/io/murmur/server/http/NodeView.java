@@ -13,6 +13,7 @@ import io.murmur.leaderless.outage.Outage;
 import io.murmur.leaderless.outage.OutageHistory;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.Activity;
 import io.murmur.server.http.status.NodeStatus;
 import java.util.List;
 import java.util.Map;
@@ -178,6 +179,9 @@ public interface NodeView {
     NodeStatus.Keys keys();
 
     NodeStatus.Traffic traffic();
+
+    /// What clients have done recently. A call starts sampling, or keeps it running.
+    Activity activity();
 
     /// Frames dropped since the start, by reason, including reasons that never occurred.
     Map<String, Long> droppedFrames();

@@ -4,6 +4,7 @@ import io.murmur.access.Users;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.link.LinkThread;
+import io.murmur.machine.trace.Activity;
 import io.murmur.pubsub.Broker;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
@@ -22,6 +23,7 @@ import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.server.redis.statistics.LookupCommands;
 import io.murmur.server.redis.statistics.LookupCounter;
 import io.murmur.server.redis.statistics.NodeStatistics;
+import io.murmur.server.redis.trace.CommandSampler;
 import io.murmur.server.redis.trace.SlowLog;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
@@ -98,6 +100,10 @@ public final class RedisServer {
         this.settings = settings;
         InstantSource wallClock = InstantSource.system();
         ClusterView cluster = services.cluster();
+        SlowLog slowLog = new SlowLog(
+                TimeUnit.MILLISECONDS.toNanos(settings.slowMillis()),
+                wallClock,
+                new ShownClusterCache(cluster, ServerMode.CLUSTER));
         this.supplies = new ConnectionSupplies(
                 cluster.current().self().id(),
                 settings.connectionLimits(),
@@ -113,10 +119,8 @@ public final class RedisServer {
                 LargeArguments.inHeapOf(
                         Runtime.getRuntime().maxMemory(),
                         () -> settings.value().isChosen() || cluster.takesLargeValues()),
-                new SlowLog(
-                        TimeUnit.MILLISECONDS.toNanos(settings.slowMillis()),
-                        wallClock,
-                        new ShownClusterCache(cluster, ServerMode.CLUSTER)),
+                slowLog,
+                new CommandSampler(services.namespaces(), slowLog, System.nanoTime()),
                 new WrittenEvents(cluster.current().partitions()),
                 new KeyEvents(services.broker()),
                 loopsOf("redis-subscribers"),
@@ -234,6 +238,11 @@ public final class RedisServer {
     /// Counters for metrics.
     public ServerStatistics statistics() {
         return supplies.statistics();
+    }
+
+    /// What clients have done recently. A call starts sampling, or keeps it running.
+    public Activity activity() {
+        return supplies.sampler().read(System.nanoTime());
     }
 
     /// Number of open connections.

@@ -21,6 +21,7 @@ import io.murmur.load.target.Readiness;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
+import io.murmur.machine.trace.Activity;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.storage.Identity;
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ public final class FakeNodeView implements NodeView {
     private volatile NodeStatus.Databases databases = new NodeStatus.Databases(true, true, List.of());
     private volatile boolean broken;
     private volatile int fetching;
+    private volatile Activity activity = Activity.NONE;
 
     @Override
     public int singlePort() {
@@ -200,7 +202,7 @@ public final class FakeNodeView implements NodeView {
 
     @Override
     public NodeStatus.@Nullable Led led() {
-        return fetching == 0 ? null : new NodeStatus.Led(16, fetching, Map.of("orders", 1, "carts", 5));
+        return fetching == 0 ? null : new NodeStatus.Led(16, fetching, Map.of("orders", 1, "carts", 5), null);
     }
 
     /// Makes this node lack rows of some partitions.
@@ -375,6 +377,15 @@ public final class FakeNodeView implements NodeView {
             throw new IllegalStateException("broken for a test");
         }
         return new NodeStatus.Keys(3_000, 1_000 + self, 0);
+    }
+
+    @Override
+    public Activity activity() {
+        return activity;
+    }
+
+    public void have(Activity changed) {
+        activity = changed;
     }
 
     @Override

@@ -103,13 +103,23 @@ final class HttpServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/nothing", "/status/", "/health", "/Metrics", "/%73tatus/x"})
+    @ValueSource(
+            strings = {
+                "/dashboard/nothing.js",
+                "/dashboard/..%2fresp%2fcommands.txt",
+                "/nothing",
+                "/status/",
+                "/health",
+                "/Metrics",
+                "/%73tatus/x"
+            })
     void listsKnownPathsWhenPathIsUnknown(String path) throws Exception {
         HttpResponse<String> response = get(path);
         assertEquals(404, response.statusCode());
         assertEquals(
                 "There is nothing at this path; there is /health/live, /health/ready, /status, /verify, /explain,"
-                        + " /cuts, /databases, /recover, /plan, /transactions, /metrics.\n",
+                        + " /cuts, /databases, /recover, /plan, /transactions, /metrics, /overview, /commands, and the"
+                        + " dashboard at /.\n",
                 response.body());
     }
 

@@ -263,7 +263,13 @@ public record NodeStatus(
     /// @param partitions with a replica on this node
     /// @param fetching those of them whose rows are not complete here, and are fetched from other replicas
     /// @param leads how many partitions of each namespace this node leads, as far as it knows
-    public record Led(int partitions, int fetching, Map<String, Integer> leads) {}
+    /// @param leaders for each namespace, how many of the partitions here follow which leader, by the id of its node;
+    ///     null from older versions
+    public record Led(
+            int partitions,
+            int fetching,
+            Map<String, Integer> leads,
+            @Nullable Map<String, Map<String, Integer>> leaders) {}
 
     /// The two-phase transactions of one namespace that wait for the same coordinator.
     ///

@@ -26,6 +26,14 @@ public final class StatusJson {
         return bytes(health);
     }
 
+    public static byte[] write(Overview overview) {
+        return bytes(overview);
+    }
+
+    public static byte[] write(CommandsDocument commands) {
+        return bytes(commands);
+    }
+
     public static byte[] write(Liveness liveness) {
         return bytes(liveness);
     }

@@ -172,7 +172,7 @@ final class Connection implements Subscriber.Outlet {
         boolean wasAnswered = operation.command().reply() != null;
         operation.command().run(() -> operation.deliver(told));
         if (!wasAnswered) {
-            noteIfSlow(operation.command());
+            noteLatency(operation.command());
         }
         reportMemory();
     }
@@ -188,13 +188,18 @@ final class Connection implements Subscriber.Outlet {
         return (barrier == null || barrier.reply() != null) && input.hasNext(commands.isEmpty());
     }
 
-    void noteIfSlow(PendingCommand command) {
+    /// Passes an answered command to the slow log and the sampler.
+    void noteLatency(PendingCommand command) {
         LatencyChain chain = command.chain();
-        if (chain != null
-                && command.reply() != null
-                && supplies.slowLog().isSlow(command.takenSoFarNanos())
-                && !command.isBlocking()) {
+        if (chain == null || command.reply() == null) {
+            return;
+        }
+        if (supplies.slowLog().isSlow(command.takenSoFarNanos()) && !command.isBlocking()) {
             supplies.slowLog().keep(command.request(), session, chain.whole());
+        }
+        int weight = supplies.sampler().draw(chain.untilNanos());
+        if (weight > 0) {
+            command.addTo(supplies.sampler(), chain.whole(), weight);
         }
     }
 

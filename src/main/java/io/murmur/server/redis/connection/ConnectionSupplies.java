@@ -7,6 +7,7 @@ import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.server.redis.statistics.LookupCounter;
+import io.murmur.server.redis.trace.CommandSampler;
 import io.murmur.server.redis.trace.SlowLog;
 import io.netty.channel.EventLoopGroup;
 import java.time.InstantSource;
@@ -25,6 +26,7 @@ public record ConnectionSupplies(
         MemoryBudget budget,
         LargeArguments large,
         SlowLog slowLog,
+        CommandSampler sampler,
         WrittenEvents written,
         KeyEvents keyEvents,
         EventLoopGroup subscriberLoops,

@@ -5,6 +5,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.LatencyBreakdown;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
 import io.murmur.resp.CommandFacts;
@@ -17,6 +18,7 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.UserUsage;
+import io.murmur.server.redis.trace.CommandSampler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +61,7 @@ final class PendingCommand implements Call {
     private boolean isSilent;
     private boolean isMute;
     private boolean closes;
+    private final int database;
     private long heldBytes;
     /// What the user takes up, this command included; null if it has no limits.
     private @Nullable UserUsage usage;
@@ -73,6 +76,7 @@ final class PendingCommand implements Call {
     PendingCommand(Connection connection, Request request, long takenNanos, long deadlineNanos) {
         this.connection = connection;
         this.request = request;
+        this.database = connection.session().database();
         this.arrivedNanos = takenNanos;
         this.takenNanos = takenNanos;
         this.deadlineNanos = deadlineNanos;
@@ -103,6 +107,13 @@ final class PendingCommand implements Call {
     /// Whether the command may wait as long as its client likes. Such a command is not slow, however long it takes.
     boolean isBlocking() {
         return facts != null && facts.flags().contains("blocking");
+    }
+
+    /// Adds this command as a sample, unless its client has chosen how long it takes.
+    void addTo(CommandSampler sampler, LatencyBreakdown latency, int weight) {
+        if (facts != null && !isBlocking()) {
+            sampler.add(facts, request, database, reply instanceof Reply.Failure, latency, weight);
+        }
     }
 
     boolean publishes() {
@@ -254,7 +265,7 @@ final class PendingCommand implements Call {
                 throw cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
             }
             then.accept(result);
-            connection.noteIfSlow(this);
+            connection.noteLatency(this);
             protocol = session().protocol();
         })));
     }

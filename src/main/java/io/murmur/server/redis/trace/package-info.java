@@ -1,4 +1,4 @@
-/// Commands that show latencies: `KV.DELAYS`, `SLOWLOG` and `LATENCY`.
+/// Commands that show latencies: `KV.DELAYS`, `SLOWLOG` and `LATENCY`. Also samples commands for the dashboard.
 ///
 /// Coordinators and connections measure them (`machine.trace`, `server.redis.connection`); this package stores and
 /// formats them.

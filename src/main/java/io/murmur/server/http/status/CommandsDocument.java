@@ -1,0 +1,43 @@
+package io.murmur.server.http.status;
+
+import io.murmur.machine.trace.Activity;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The document of `GET /commands`: the hot keys and slow commands of the clients of one node. Immutable.
+///
+/// In keys, bytes other than printable ASCII are shown as `\xNN`.
+///
+/// @param sampledSeconds the length of the period that `hotKeys` describe; 0 if sampling has only just begun
+/// @param hotKeys the most frequent first
+/// @param slowCommands the newest first
+public record CommandsDocument(
+        int format, double sampledSeconds, List<HotKey> hotKeys, List<SlowCommand> slowCommands) {
+
+    /// The version of the document that this program writes.
+    public static final int FORMAT = 1;
+
+    public CommandsDocument {
+        hotKeys = List.copyOf(hotKeys);
+        slowCommands = List.copyOf(slowCommands);
+    }
+
+    /// A key that was the first key of many commands.
+    public record HotKey(String key, int database, String namespace, double readsPerSecond, double writesPerSecond) {}
+
+    /// An entry of the slow log.
+    ///
+    /// @param at when it was answered, in ISO 8601
+    /// @param longestStep such as "majority at murmur-2"; null if it had no step
+    public record SlowCommand(
+            String at,
+            List<String> words,
+            String client,
+            Activity.Delay delay,
+            @Nullable String longestStep) {
+
+        public SlowCommand {
+            words = List.copyOf(words);
+        }
+    }
+}

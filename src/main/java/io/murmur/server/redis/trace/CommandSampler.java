@@ -1,0 +1,136 @@
+package io.murmur.server.redis.trace;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.machine.Key;
+import io.murmur.machine.trace.Activity;
+import io.murmur.machine.trace.LatencyBreakdown;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.Request;
+import java.util.Arrays;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/// Samples finished commands for the dashboard. Thread-safe.
+///
+/// Sampling runs only while somebody reads the results. The share of commands that it takes falls as their rate rises,
+/// so its time and memory do not grow with the load.
+public final class CommandSampler {
+
+    private static final long PERIOD_NANOS_MIN = 1_500_000_000L;
+    /// Sampling stops this long after the last reading.
+    private static final long WATCH_NANOS = 10_000_000_000L;
+
+    /// A period should have about this many samples. The share is halved each time that it gets twice as many.
+    private static final int SAMPLES = 1_000;
+
+    private static final int INTERVAL_MAX = 1 << 20;
+    private static final int KEY_BYTES_MAX = 256;
+    private static final int SLOW_COMMANDS_MAX = 50;
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final NamespaceSource namespaces;
+    private final SlowLog slowLog;
+
+    private volatile long watchedUntilNanos;
+    /// One in so many commands is sampled.
+    private volatile int interval = 1;
+
+    private SamplePeriod current = new SamplePeriod();
+    private long currentSinceNanos;
+    /// Nobody changes it any more.
+    private Finished finished = new Finished(new SamplePeriod(), 0);
+
+    private record Finished(SamplePeriod period, double seconds) {}
+
+    public CommandSampler(NamespaceSource namespaces, SlowLog slowLog, long nowNanos) {
+        this.namespaces = namespaces;
+        this.slowLog = slowLog;
+        this.watchedUntilNanos = nowNanos;
+    }
+
+    /// Decides whether to sample a command that has just finished.
+    ///
+    /// @return how many commands it stands for; 0 if it is not sampled
+    public int draw(long nowNanos) {
+        if (nowNanos - watchedUntilNanos >= 0) {
+            return 0;
+        }
+        int weight = interval;
+        return ThreadLocalRandom.current().nextInt(weight) == 0 ? weight : 0;
+    }
+
+    /// Records a command.
+    ///
+    /// @param weight what [#draw] has returned
+    public void add(
+            CommandFacts facts,
+            Request request,
+            int database,
+            boolean hasFailed,
+            LatencyBreakdown latency,
+            int weight) {
+        boolean writes = !facts.flags().contains("readonly");
+        add(new SamplePeriod.Sample(
+                firstKeyOf(facts, request, database), writes, hasFailed, Activity.Delay.of(latency), weight));
+    }
+
+    private synchronized void add(SamplePeriod.Sample sample) {
+        current.add(sample);
+        if (current.size() % (2 * SAMPLES) == 0) {
+            interval = Math.min(2 * interval, INTERVAL_MAX);
+        }
+    }
+
+    private static @Nullable Key firstKeyOf(CommandFacts facts, Request request, int database) {
+        int at = facts.keys().first();
+        try {
+            at = at > 0 ? at : facts.keys().in(request).stream().findFirst().orElse(0);
+        } catch (MalformedBytes _) {
+            // The client has got an error for it.
+            return null;
+        }
+        if (at == 0 || at >= request.size()) {
+            return null;
+        }
+        byte[] name = request.at(at);
+        return Key.in(database, Arrays.copyOf(name, Math.min(name.length, KEY_BYTES_MAX)));
+    }
+
+    /// The last complete period. Also starts sampling, or keeps it running.
+    public Activity read(long nowNanos) {
+        Finished last = advance(nowNanos);
+        Namespaces known = namespaces.current();
+        return new Activity(
+                last.seconds(),
+                last.period().loads(known, last.seconds()),
+                last.period().hotKeys(known, last.seconds()),
+                slowLog.newest(SLOW_COMMANDS_MAX).stream()
+                        .map(CommandSampler::shown)
+                        .toList());
+    }
+
+    private synchronized Finished advance(long nowNanos) {
+        boolean hasStopped = nowNanos - watchedUntilNanos >= 0;
+        watchedUntilNanos = nowNanos + WATCH_NANOS;
+        if (hasStopped || nowNanos - currentSinceNanos >= PERIOD_NANOS_MIN) {
+            finished = hasStopped
+                    ? new Finished(new SamplePeriod(), 0)
+                    : new Finished(current, (nowNanos - currentSinceNanos) / NANOS_PER_SECOND);
+            interval = Math.clamp(finished.period().commands() / SAMPLES, 1, INTERVAL_MAX);
+            current = new SamplePeriod();
+            currentSinceNanos = nowNanos;
+        }
+        return finished;
+    }
+
+    private static Activity.SlowCommand shown(SlowLog.Entry entry) {
+        return new Activity.SlowCommand(
+                entry.wallMillis(),
+                entry.words(),
+                entry.clientName().isEmpty() ? entry.client() : entry.clientName() + " at " + entry.client(),
+                Activity.Delay.of(entry.latency()),
+                entry.latency().longest().orElse(null));
+    }
+}

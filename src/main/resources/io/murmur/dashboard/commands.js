@@ -1,0 +1,70 @@
+// The hot keys and slow commands of the clients of this node.
+
+import { delayBar, PARTS, totalOf } from "./delay.js";
+import { bar, card, code, empty, html, keyLink, legend, muted, problem, show, table } from "./dom.js";
+import { duration, rate, time } from "./format.js";
+import { get } from "./node.js";
+
+const COMMAND_CHARACTERS_MAX = 80;
+
+function hot({ hotKeys, sampledSeconds }) {
+  if (sampledSeconds === 0) return empty("Measuring …");
+  if (hotKeys.length === 0) return empty("No key stands out.");
+  const most = hotKeys[0].readsPerSecond + hotKeys[0].writesPerSecond;
+  const rows = hotKeys.map((key) => [
+    [keyLink(key.key, key.database), key.database > 0 && muted(` database ${key.database}`)],
+    key.namespace,
+    rate(key.readsPerSecond),
+    rate(key.writesPerSecond),
+    bar("compared with the hottest key", [
+      ["reads", key.readsPerSecond / most],
+      ["writes", key.writesPerSecond / most],
+    ]),
+  ]);
+  return [
+    table(["key", "namespace", "reads/s#", "writes/s#", "load"], rows),
+    legend([
+      ["reads", "reads"],
+      ["writes", "writes"],
+    ]),
+  ];
+}
+
+function slow({ slowCommands }) {
+  if (slowCommands.length === 0) return empty("No command has exceeded murmur.redis.slow-threshold.");
+  const longest = Math.max(...slowCommands.map((command) => totalOf(command.delay)));
+  const rows = slowCommands.map((command) => {
+    const text = command.words.join(" ");
+    return [
+      time(command.at),
+      html(
+        "span",
+        { title: text },
+        code(text.length > COMMAND_CHARACTERS_MAX ? `${text.slice(0, COMMAND_CHARACTERS_MAX)}…` : text),
+      ),
+      duration(totalOf(command.delay)),
+      delayBar(command.delay, longest),
+      command.longestStep ?? "",
+      muted(command.client),
+    ];
+  });
+  return [legend(PARTS), table(["time", "command", "took#", "parts", "longest step", "client"], rows)];
+}
+
+export function commandsView() {
+  const element = html("div", { class: "stack" });
+  return {
+    element,
+    async update({ status }) {
+      const content = (found) => [
+        card(
+          "Hot keys",
+          `Estimated from a sample of the commands that ${status.node.name} got in the last seconds.`,
+          hot(found),
+        ),
+        card("Slow commands", "The newest entries of SLOWLOG GET.", slow(found)),
+      ];
+      show(element, await get("commands").then(content, (error) => card("Commands", null, problem(error))));
+    },
+  };
+}

@@ -1,0 +1,33 @@
+// The three parts of a delay.
+
+import { bar } from "./dom.js";
+import { duration } from "./format.js";
+
+export const PARTS = [
+  ["network", "network"],
+  ["processing", "processing"],
+  ["waiting", "waiting"],
+];
+
+export const partsOf = (delay) => PARTS.map(([part]) => delay[`${part}Seconds`]);
+
+export const totalOf = (delay) => partsOf(delay).reduce((a, b) => a + b);
+
+/** A bar whose full width stands for `longest` seconds. */
+export function delayBar(delay, longest) {
+  const seconds = partsOf(delay);
+  const title = PARTS.map(([part], at) => `${part} ${duration(seconds[at])}`).join(", ");
+  return bar(
+    title,
+    PARTS.map(([part], at) => [part, longest > 0 ? seconds[at] / longest : 0]),
+  );
+}
+
+export const rateOf = (loads) => loads.reduce((sum, load) => sum + load.perSecond, 0);
+
+/** The mean of each part over several loads; null if they have no commands. */
+export function meanPartsOf(loads) {
+  const total = rateOf(loads);
+  const mean = (at) => loads.reduce((sum, load) => sum + partsOf(load.mean)[at] * load.perSecond, 0) / total;
+  return total > 0 ? PARTS.map((_, at) => mean(at)) : null;
+}

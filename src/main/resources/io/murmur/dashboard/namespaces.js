@@ -1,0 +1,69 @@
+// Each namespace with its protocol, its leaders, and where the time of its commands goes.
+
+import { delayBar, PARTS, totalOf } from "./delay.js";
+import { badge, card, empty, html, legend, muted, show, table } from "./dom.js";
+import { duration, rate } from "./format.js";
+
+function rulesOf(namespace) {
+  if (namespace.protocol === "raft") return namespace.commit ? `with ${namespace.commit} commit` : "";
+  if (namespace.protocol === "paxos") return "";
+  return `W=${namespace.writeOwners} R=${namespace.readOwners}${namespace.sloppy ? ", sloppy" : ""}`;
+}
+
+function leadersOf(namespace, { led, members }) {
+  if (namespace.protocol !== "raft") return muted("needs none");
+  const leaders = Object.entries(led?.leaders?.[namespace.name] ?? {}).map(([id, groups]) => {
+    const member = members.find((one) => one.id === id);
+    return `${member?.name ?? id}${groups > 1 ? ` (${groups} groups)` : ""}${member?.reachable ? "" : ", unreachable"}`;
+  });
+  return leaders.length > 0 ? leaders.sort().join("; ") : muted("none known; a command starts an election");
+}
+
+function delays({ loads, sampledSeconds, status }) {
+  if (sampledSeconds === 0) return empty("Measuring …");
+  if (loads.length === 0) return empty(`The clients of ${status.node.name} have sent no commands in the last seconds.`);
+  const nameOf = (load) => load.namespace ?? "~";
+  const sorted = loads.toSorted((a, b) => nameOf(a).localeCompare(nameOf(b)) || a.writes - b.writes);
+  const longest = Math.max(...loads.map((load) => totalOf(load.mean)));
+  const rows = sorted.map((load) => [
+    load.namespace === undefined ? muted("EXEC and others without a key") : html("strong", {}, load.namespace),
+    load.writes ? "writes" : "reads",
+    rate(load.perSecond),
+    load.errorsPerSecond > 0 ? badge("failing", rate(load.errorsPerSecond)) : muted("0"),
+    duration(totalOf(load.mean)),
+    duration(load.p99Seconds),
+    delayBar(load.mean, longest),
+  ]);
+  return [
+    table(["namespace", "kind", "per second#", "errors/s#", "mean#", "p99#", "parts of the mean"], rows),
+    legend(PARTS),
+  ];
+}
+
+export function namespacesView() {
+  const element = html("div", { class: "stack" });
+  return {
+    element,
+    update(overview) {
+      const { status } = overview;
+      const rows = (status.cluster?.namespaces ?? []).map((namespace) => [
+        html("strong", {}, namespace.name),
+        [badge("plain", namespace.protocol), " ", muted(rulesOf(namespace))],
+        leadersOf(namespace, status),
+      ]);
+      show(
+        element,
+        card(
+          "Delay by namespace",
+          `Commands of the clients of ${status.node.name} in the last seconds. Blocking commands are left out.`,
+          delays(overview),
+        ),
+        card(
+          "Protocols",
+          "Leaders are those that the replicas on this node follow.",
+          table(["namespace", "protocol", "leader"], rows),
+        ),
+      );
+    },
+  };
+}

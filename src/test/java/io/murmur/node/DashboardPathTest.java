@@ -1,0 +1,77 @@
+package io.murmur.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The documents of the dashboard on real nodes, with commands in every kind of namespace.
+final class DashboardPathTest {
+
+    private static final List<String> NAMESPACES = List.of("active", "default", "passive", "paxos", "spread");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @AutoClose
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    private JsonNode get(OperatedNodes nodes, String path) throws IOException, InterruptedException {
+        URI page = URI.create("http://127.0.0.1:" + nodes.node(1).httpPort() + path);
+        return new JsonMapper()
+                .readTree(client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString())
+                        .body());
+    }
+
+    private static void useEachNamespace(OperatedNodes nodes) throws IOException {
+        for (String namespace : NAMESPACES) {
+            nodes.ask(1, "SET", namespace + ":hot", "value");
+            nodes.ask(1, "GET", namespace + ":hot");
+        }
+    }
+
+    @Test
+    void showsLoadsHotKeysAndLeaders() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(folder)) {
+            nodes.grow();
+
+            Clients.await("reads and writes of each namespace have a delay, and raft has leaders", () -> {
+                useEachNamespace(nodes);
+                JsonNode overview = get(nodes, "/overview");
+                long loads = overview.path("loads")
+                        .valueStream()
+                        .filter(load ->
+                                NAMESPACES.contains(load.path("namespace").asText()))
+                        .filter(load -> load.at("/mean/processingSeconds").asDouble() > 0)
+                        .count();
+                return loads == 2L * NAMESPACES.size()
+                        && overview.at("/status/led/leaders/default").size() == 1
+                        && !overview.at("/status/led/leaders/spread").isEmpty();
+            });
+            Clients.await("each key is hot", () -> {
+                useEachNamespace(nodes);
+                return get(nodes, "/commands").path("hotKeys").findValuesAsText("key").stream()
+                        .sorted()
+                        .toList()
+                        .equals(NAMESPACES.stream().map(name -> name + ":hot").toList());
+            });
+            Clients.await(
+                    "all replicas are available",
+                    () -> get(nodes, "/overview")
+                            .at("/health/sentence")
+                            .asText()
+                            .endsWith("the cluster can lose one node."));
+            assertEquals(List.of(), nodes.stops);
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package io.murmur.server.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
+import io.murmur.leaderless.audit.KeyReport;
+import io.murmur.leaderless.outage.ConflictOutcome;
+import io.murmur.leaderless.outage.ConflictingKey;
+import io.murmur.leaderless.outage.Outage;
+import io.murmur.leaderless.outage.OutageHistory;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.machine.trace.Activity;
+import io.murmur.machine.trace.Span;
+import io.murmur.machine.trace.Stage;
+import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.PlanDocument;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/// The dashboard in a real browser, on a node whose state the test sets.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class DashboardTest {
+
+    private static final String MARKUP = "<script>alert(1)</script><img src=x onerror=alert(1)>";
+    private static final Activity.Delay DELAY = new Activity.Delay(0.120, 0.020, 0.060);
+
+    @AutoClose
+    private final ServerFixture servers = new ServerFixture();
+
+    @AutoClose
+    private @Nullable Browser started;
+
+    private FakeNodeView view = new FakeNodeView(0);
+
+    @BeforeAll
+    void startBrowser() throws Exception {
+        started = new Browser();
+    }
+
+    private Browser browser() {
+        return Objects.requireNonNull(started);
+    }
+
+    @BeforeEach
+    void startHealthy() {
+        view = new FakeNodeView(0);
+        view.know(FakeNodeView.ledKey(Key.of("orders:" + MARKUP), ComparedReplicas.State.COMPARED));
+        for (int node = 0; node < FakeNodeView.NAMES.size(); node++) {
+            view.hear(
+                    node,
+                    new NodeStatus.Heard(1, 1_234, 0, 5L << 30, 7, 1, "", Map.of("a", 0.011, "b", 0.049, "c", 0.073)));
+            view.see(node, true, 90_000, "up", "127.0.0.1:1");
+        }
+    }
+
+    @AfterEach
+    void hasNoErrorsAndNoForeignElements() throws Exception {
+        assertEquals(List.of(), browser().errors());
+        assertEquals(
+                0,
+                browser()
+                        .evaluate("document.querySelectorAll('main script, main img').length")
+                        .asInt());
+        browser().open("about:blank");
+    }
+
+    private HttpServer open(String hash) throws Exception {
+        HttpServer server = servers.open(view, HttpServerSettings.loopback());
+        browser().open("http://127.0.0.1:" + server.port() + "/" + hash);
+        return server;
+    }
+
+    @Test
+    void saysWhatItCannotSeeDuringAPartitionAndAfterItsNodeHasStopped() throws Exception {
+        HttpServer server = open("");
+        browser().awaitText("Healthy: the cluster can lose one node.", "3 of 3", "49.0 ms", "1,234");
+        assertEquals(
+                2,
+                browser().evaluate("document.querySelectorAll('canvas').length").asInt());
+
+        view.see(1, false, 4_000, "up", "127.0.0.1:1");
+        view.see(2, false, 4_000, "up", "127.0.0.1:1");
+        browser().awaitText("Unavailable: a reaches too few replicas", "1 of 3", "no contact", "1 s ago, stale");
+
+        servers.stop(server);
+        browser().awaitText("No data from a.", "Try another node: b c", "1 of 3");
+    }
+
+    @Test
+    void splitsTheDelayOfEachNamespace() throws Exception {
+        view.have(new Activity(
+                2, List.of(new Activity.Load("orders", true, 1_500, 0, DELAY, 0.750)), List.of(), List.of()));
+        open("#namespaces");
+
+        browser().awaitText("orders\twrites\t1,500\t0\t200 ms\t750 ms", "paxos", "W=2 R=2");
+        assertEquals(
+                "network 60%,processing 10%,waiting 30%",
+                browser()
+                        .evaluate("[...document.querySelectorAll('.bar i')].map(i => i.className + ' ' +"
+                                + " i.style.width).join()")
+                        .asText());
+    }
+
+    @Test
+    void showsTheRingAndARunningPlan() throws Exception {
+        FakePlans plans = new FakePlans();
+        plans.shows(FakePlans.plan(
+                null,
+                new PlanDocument.Progress(List.of("add " + MARKUP), 8, 6, 1, false, 10, 2_048, 90.0, 2, List.of())));
+        servers.plans(plans);
+        view.see(2, false, 4_000, "up", "");
+        open("#ring");
+
+        browser().awaitText("2 of 8 moves done, 2.0 KiB/s, about 1 min 30 s left", "add " + MARKUP, "16 → 8");
+        assertEquals(
+                "c",
+                browser()
+                        .evaluate("[...new Set([...document.querySelectorAll('path.away')].map(p =>"
+                                + " p.textContent[0]))].join()")
+                        .asText());
+    }
+
+    @Test
+    void showsAHotKeyAsTextAndExplainsIt() throws Exception {
+        view.have(new Activity(
+                2,
+                List.of(),
+                List.of(new Activity.HotKey(Key.of("orders:" + MARKUP), "orders", 300, 40)),
+                List.of(new Activity.SlowCommand(
+                        0, List.of("GET", MARKUP), MARKUP, DELAY, new Span(Stage.MAJORITY, FakeNodeView.id(1), 1)))));
+        open("#commands");
+        browser().awaitText("orders:" + MARKUP + "\torders\t300\t40", "GET " + MARKUP, "majority at b");
+        assertEquals(
+                0,
+                browser()
+                        .evaluate("document.querySelectorAll('main script, main img').length")
+                        .asInt());
+
+        browser().evaluate("document.querySelector('td a').click()");
+        browser().awaitText("Explain a key", "orders:" + MARKUP, "a leader", "entry 12");
+    }
+
+    @Test
+    void showsBothVersionsOfAKeyAndTheErrorOfANode() throws Exception {
+        open("#key?name=cart");
+        browser().awaitText("Not done: it has too much to do.");
+
+        StoredObject both = ExplainPageTest.object(writtenBy(0, "tea"), writtenBy(1, MARKUP));
+        ReplicaClock clock = new ReplicaClock(3, 7, 0, 0, new PartitionClock());
+        view.know(new KeyReport(
+                Key.of("cart"),
+                3,
+                List.of(new KeyReport.Shown(FakeNodeView.id(0), both, clock, null)),
+                List.of(FakeNodeView.id(2)),
+                new TreeMap<>()));
+        browser().evaluate("document.querySelector('button').click()");
+        browser().awaitText("a/1", "b/1", "tea", MARKUP, "c\tno answer");
+    }
+
+    private static Sibling writtenBy(int node, String value) {
+        return ExplainPageTest.sibling(
+                new Dot(new ActorId(FakeNodeView.id(node), 1), 1), 1_000 + node, Value.of(value));
+    }
+
+    @Test
+    void showsAnOutageWithItsConflicts() throws Exception {
+        List<ConflictingKey> keys = List.of(new ConflictingKey(3, Key.of(MARKUP)));
+        view.sawCuts(
+                new OutageHistory(List.of(
+                        new Outage(FakeNodeView.id(2), false, 1_000, 61_000, 1_234, 56, 7_800, 62_500, 1, keys))),
+                ConflictOutcome.SEVERAL_VALUES_STAND);
+        open("#outages");
+
+        browser().awaitText("1 min 0 s\t1,234\t56 keys, 7.6 KiB\tafter 1.5 s", MARKUP, "several values stand");
+    }
+}
