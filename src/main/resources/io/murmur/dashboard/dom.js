@@ -27,7 +27,8 @@ export function show(container, ...children) {
   const next = fill(container.cloneNode(false), {}, children);
   const selection = getSelection();
   const isSelected = !selection.isCollapsed && container.contains(selection.anchorNode);
-  if (isSelected || next.isEqualNode(container)) return;
+  // A status must never be out of date.
+  if ((isSelected && container.role !== "status") || next.isEqualNode(container)) return;
   const scrolled = [...container.querySelectorAll(".scroll")].map((box) => box.scrollLeft);
   container.replaceChildren(...next.childNodes);
   container.querySelectorAll(".scroll").forEach((box, at) => (box.scrollLeft = scrolled[at] ?? 0));

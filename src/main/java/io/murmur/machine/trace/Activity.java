@@ -59,8 +59,6 @@ public record Activity(double seconds, List<Load> loads, List<HotKey> hotKeys, L
             double p99Seconds) {}
 
     /// A key that was the first key of many commands.
-    ///
-    /// @param key its beginning, if it is long
     public record HotKey(Key key, String namespace, double readsPerSecond, double writesPerSecond) {}
 
     /// An entry of the slow log.

@@ -2,7 +2,6 @@ package io.murmur.server.http;
 
 import io.murmur.machine.trace.Activity;
 import io.murmur.machine.trace.Span;
-import io.murmur.server.http.status.ClusterHealth;
 import io.murmur.server.http.status.CommandsDocument;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.Overview;
@@ -16,7 +15,8 @@ final class DashboardReport {
     static Overview overview(NodeView view) {
         NodeStatus status = StatusReport.of(view, false);
         Activity activity = view.activity();
-        return new Overview(Overview.FORMAT, ClusterHealth.of(status), status, activity.seconds(), activity.loads());
+        return new Overview(
+                Overview.FORMAT, HealthReport.of(view, status), status, activity.seconds(), activity.loads());
     }
 
     static CommandsDocument commands(NodeView view) {

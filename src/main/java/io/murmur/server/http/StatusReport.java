@@ -159,6 +159,11 @@ final class StatusReport {
                 owned, ownedFirst, byAvailable, lacking == 0 ? null : lacking, withEach ? each : null);
     }
 
+    /// The nodes whose replicas are available to this one.
+    static Set<NodeId> availableNodes(NodeView view) {
+        return new StatusReport(view).availableNodes();
+    }
+
     private Set<NodeId> availableNodes() {
         Set<NodeId> available = new TreeSet<>();
         for (NodeView.Member member : members) {

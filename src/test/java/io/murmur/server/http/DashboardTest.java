@@ -94,9 +94,10 @@ final class DashboardTest {
                 2,
                 browser().evaluate("document.querySelectorAll('canvas').length").asInt());
 
+        browser().evaluate("getSelection().selectAllChildren(document.querySelector('h1'))");
         view.see(1, false, 4_000, "up", "127.0.0.1:1");
         view.see(2, false, 4_000, "up", "127.0.0.1:1");
-        browser().awaitText("Unavailable: a reaches too few replicas", "1 of 3", "no contact", "1 s ago, stale");
+        browser().awaitText("Unavailable: a has too few replicas", "1 of 3", "no contact", "1 s ago, stale");
 
         servers.stop(server);
         browser().awaitText("No data from a.", "Try another node: b c", "1 of 3");

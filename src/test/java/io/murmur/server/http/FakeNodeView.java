@@ -179,6 +179,10 @@ public final class FakeNodeView implements NodeView {
                 List.of());
     }
 
+    public void agreeOn(PartitionMap map, Namespaces namespaces) {
+        agreement = new Agreement(CLUSTER, 1, map, namespaces, List.of());
+    }
+
     public void agreeOnNothing() {
         agreement = null;
     }

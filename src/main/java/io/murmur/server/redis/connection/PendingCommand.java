@@ -259,15 +259,24 @@ final class PendingCommand implements Call {
 
     @Override
     public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> then) {
-        var _ = work.whenComplete((result, failure) -> connection.proceed(() -> run(() -> {
-            if (failure != null) {
-                Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-                throw cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
+        var _ = work.whenComplete((result, failure) -> connection.proceed(() -> {
+            boolean wasAnswered = reply != null;
+            run(() -> {
+                throwIfFailed(failure);
+                then.accept(result);
+                protocol = session().protocol();
+            });
+            if (!wasAnswered) {
+                connection.noteLatency(this);
             }
-            then.accept(result);
-            connection.noteLatency(this);
-            protocol = session().protocol();
-        })));
+        }));
+    }
+
+    private static void throwIfFailed(@Nullable Throwable failure) {
+        if (failure != null) {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            throw cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
+        }
     }
 
     @Override

@@ -26,7 +26,6 @@ public final class CommandSampler {
     private static final int SAMPLES = 1_000;
 
     private static final int INTERVAL_MAX = 1 << 20;
-    private static final int KEY_BYTES_MAX = 256;
     private static final int SLOW_COMMANDS_MAX = 50;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -71,7 +70,7 @@ public final class CommandSampler {
             boolean hasFailed,
             LatencyBreakdown latency,
             int weight) {
-        boolean writes = !facts.flags().contains("readonly");
+        boolean writes = !facts.flags().contains("readonly") && !facts.name().equals("WATCH");
         add(new SamplePeriod.Sample(
                 firstKeyOf(facts, request, database), writes, hasFailed, Activity.Delay.of(latency), weight));
     }
@@ -95,7 +94,7 @@ public final class CommandSampler {
             return null;
         }
         byte[] name = request.at(at);
-        return Key.in(database, Arrays.copyOf(name, Math.min(name.length, KEY_BYTES_MAX)));
+        return Key.in(database, Arrays.copyOf(name, Math.min(name.length, SamplePeriod.HOT_KEY_BYTES_MAX + 1)));
     }
 
     /// The last complete period. Also starts sampling, or keeps it running.

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// The commands that were sampled in one period. Not thread-safe.
 final class SamplePeriod {
 
+    /// Of a longer key only the beginning is kept, which names its namespace.
+    static final int HOT_KEY_BYTES_MAX = 512;
+
     private static final int HOT_KEYS_MAX = 10;
     /// With fewer samples a key may have been drawn by chance.
     private static final int HOT_SAMPLES_MIN = 4;
@@ -77,7 +80,7 @@ final class SamplePeriod {
     List<Activity.HotKey> hotKeys(Namespaces namespaces, double seconds) {
         Map<Key, List<Sample>> byKey = new LinkedHashMap<>();
         for (Sample sample : samples) {
-            if (sample.key() != null) {
+            if (sample.key() != null && sample.key().name().length <= HOT_KEY_BYTES_MAX) {
                 byKey.computeIfAbsent(sample.key(), _ -> new ArrayList<>()).add(sample);
             }
         }

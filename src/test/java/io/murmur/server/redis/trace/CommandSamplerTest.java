@@ -96,6 +96,19 @@ final class CommandSamplerTest {
         assertEquals(activity, sampler.read(3 * SECOND), "a second viewer does not shorten the period");
     }
 
+    @Test
+    void doesNotTakeLongKeysWithTheSameBeginningForOne() {
+        sampler.read(0);
+        finish(SECOND, 1, "WATCH", "carts:" + "x".repeat(1_000) + 1);
+        finish(SECOND, 1, "GET", "carts:" + "x".repeat(1_000) + 2);
+
+        Activity activity = sampler.read(2 * SECOND);
+
+        assertEquals(
+                List.of(new Activity.Load("carts", false, 1, 0, new Activity.Delay(1, 0, 1), 2)), activity.loads());
+        assertEquals(List.of(), activity.hotKeys());
+    }
+
     /// The bounds are more than six standard deviations wide.
     @Test
     void estimatesAHighLoadFromFewSamples() {

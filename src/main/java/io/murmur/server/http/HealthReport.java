@@ -1,0 +1,171 @@
+package io.murmur.server.http;
+
+import io.murmur.cluster.ring.Move;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.machine.NodeId;
+import io.murmur.server.http.status.ClusterHealth;
+import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.NodeWarnings;
+import io.murmur.server.http.status.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Judges the health of the cluster from the view of one node.
+final class HealthReport {
+
+    private static final String HEALTHY = "healthy";
+    private static final String WARNING = "warning";
+    private static final String FAILING = "failing";
+
+    private final NodeStatus status;
+    private final NodeStatus.Cluster cluster;
+    private final int availableNodes;
+    /// Of the partition that has the fewest.
+    private final int availableReplicas;
+
+    private HealthReport(NodeStatus status, NodeStatus.Cluster cluster, PartitionMap map, Set<NodeId> available) {
+        this.status = status;
+        this.cluster = cluster;
+        this.availableNodes = available.size();
+        this.availableReplicas = map.replicaSets().stream()
+                .mapToInt(set -> availableIn(set, available))
+                .min()
+                .orElseThrow();
+    }
+
+    /// In the joint stage of a move, requests need a quorum of the old and of the new replicas.
+    private static int availableIn(PartitionMap.ReplicaSet set, Set<NodeId> available) {
+        int missing = missingIn(set.nodes(), available);
+        return set.nodes().size()
+                - (set.isIn(Move.Stage.JOINT) ? Math.max(missing, missingIn(set.after(), available)) : missing);
+    }
+
+    private static int missingIn(List<NodeId> nodes, Set<NodeId> available) {
+        return (int) nodes.stream().filter(node -> !available.contains(node)).count();
+    }
+
+    static ClusterHealth of(NodeView view, NodeStatus status) {
+        NodeStatus.Self node = status.node();
+        NodeStatus.Cluster cluster = status.cluster();
+        NodeView.Agreement agreement = view.agreement();
+        String stuck = view.stuck();
+        if (stuck != null) {
+            return new ClusterHealth(FAILING, "Stuck: restart " + node.name() + ".", stuck, warningsOf(status));
+        }
+        if (!node.isReady() || cluster == null || agreement == null) {
+            String sentence = "Not ready: " + node.name() + " is " + node.state() + ".";
+            return new ClusterHealth(FAILING, sentence, node.detail(), warningsOf(status));
+        }
+        return new HealthReport(status, cluster, agreement.partitionMap(), StatusReport.availableNodes(view)).judge();
+    }
+
+    private ClusterHealth judge() {
+        List<String> warnings = warningsOf(status);
+        if (!failingAfter(0).isEmpty()) {
+            return new ClusterHealth(
+                    FAILING,
+                    "Unavailable: " + self() + " has too few replicas, so its requests can fail in "
+                            + listed(failingAfter(0)) + ".",
+                    advice() + " The other nodes may still serve clients.",
+                    warnings);
+        }
+        if (availableNodes < status.members().size() || availableReplicas < cluster.owners() || isFetching()) {
+            return new ClusterHealth(WARNING, "Degraded: " + cause() + "; " + margin() + ".", advice(), warnings);
+        }
+        return warnings.isEmpty()
+                ? new ClusterHealth(HEALTHY, "Healthy: " + margin() + ".", "", warnings)
+                : new ClusterHealth(WARNING, "Needs attention: see the warnings; " + margin() + ".", "", warnings);
+    }
+
+    private String self() {
+        return status.node().name();
+    }
+
+    private boolean isFetching() {
+        NodeStatus.Led led = status.led();
+        return led != null && led.fetching() > 0;
+    }
+
+    private List<String> members(Predicate<NodeStatus.Member> which) {
+        return status.members().stream()
+                .filter(which)
+                .map(NodeStatus.Member::name)
+                .toList();
+    }
+
+    private List<String> unreachable() {
+        return members(member -> !member.reachable());
+    }
+
+    /// The reachable nodes whose replicas do not answer yet, for example after a lost disk.
+    private List<String> rebuilding() {
+        return members(member -> member.reachable() && (!member.answers() || (member.self() && isFetching())));
+    }
+
+    private String cause() {
+        if (!unreachable().isEmpty()) {
+            return self() + " cannot reach " + Texts.and(unreachable());
+        }
+        return rebuilding().isEmpty()
+                ? "some partitions lack a replica"
+                : "the replicas on " + Texts.and(rebuilding()) + " are catching up";
+    }
+
+    private String advice() {
+        if (!unreachable().isEmpty()) {
+            return "Check whether " + Texts.and(unreachable()) + (unreachable().size() == 1 ? " is" : " are")
+                    + " running, and the network from " + self() + ". bin/murmur status asks all nodes.";
+        }
+        return rebuilding().isEmpty()
+                ? "Run bin/murmur plan to see what the missing replicas wait for."
+                : "Restart no node until they have caught up. bin/murmur status shows what they wait for.";
+    }
+
+    /// How many nodes may fail before requests do.
+    private String margin() {
+        int spare = 0;
+        while (failingAfter(spare + 1).isEmpty()) {
+            spare++;
+        }
+        return switch (spare) {
+            case 0 -> "if one more node fails, requests fail in " + listed(failingAfter(1));
+            case 1 -> "the cluster can lose one node";
+            default -> "the cluster can lose " + spare + " nodes";
+        };
+    }
+
+    /// The namespaces in which reads or writes can fail after so many further nodes have failed.
+    private List<String> failingAfter(int failures) {
+        return cluster.namespaces().stream()
+                .filter(one -> availableTo(one) - failures < Math.max(one.writeOwners(), one.readOwners()))
+                .map(NodeStatus.Namespace::name)
+                .toList();
+    }
+
+    /// With a sloppy quorum, any node can stand in for a replica. Only `raft` and `paxos` replicas fetch rows.
+    private int availableTo(NodeStatus.Namespace namespace) {
+        return switch (namespace.protocol()) {
+            case "raft", "paxos" -> isFetching() ? availableReplicas - 1 : availableReplicas;
+            default -> namespace.sloppy() ? availableNodes : availableReplicas;
+        };
+    }
+
+    private static String listed(List<String> namespaces) {
+        return (namespaces.size() == 1 ? "namespace " : "namespaces ") + Texts.and(namespaces);
+    }
+
+    private static List<String> warningsOf(NodeStatus status) {
+        List<String> warnings = new ArrayList<>();
+        if (status.blockedTransactions() != null) {
+            status.blockedTransactions().forEach(blocked -> warnings.add(NodeWarnings.of(blocked)));
+        }
+        warnings.addAll(NodeWarnings.of(List.of(status)));
+        NodeStatus.Cluster cluster = status.cluster();
+        if (cluster != null && cluster.overruled() != null) {
+            warnings.addAll(cluster.overruled());
+        }
+        return warnings;
+    }
+}
