@@ -77,4 +77,6 @@ export const legend = (entries) =>
 
 /** A link to the explanation of a key. The name has `\xNN` for bytes that are not printable. */
 export const keyLink = (name, database = 0) =>
-  html("a", { href: `#key?${new URLSearchParams({ name, database })}` }, code(name));
+  name === ""
+    ? muted("(empty key)")
+    : html("a", { href: `#key?${new URLSearchParams({ name, database })}`, title: name }, code(name));

@@ -37,8 +37,8 @@ function replicas({ replicas: answered, silent, declined, led }) {
   ];
   return card(
     "Replicas",
-    "Looking at a key does not repair it.",
-    table(["node", "state", "digest", "size#", "written"], rows),
+    "Looking at a key does not repair it. The row of a large collection holds only the root of its tree.",
+    table(["node", "state", "digest", "row size#", "written"], rows),
   );
 }
 
@@ -80,6 +80,7 @@ export function keyView(parameters) {
   const name = html("input", {
     name: "name",
     placeholder: "user:42",
+    required: "",
     autocomplete: "off",
     autocapitalize: "off",
     spellcheck: "false",

@@ -20,10 +20,10 @@ function tiles({ members, cluster, partitions, keys, traffic, node }) {
     tile("Reachable nodes", `${reachable} of ${members.length}`, `Murmur ${node.version}`),
     tile(
       "Fully replicated",
-      cluster ? `${count(complete)} of ${count(cluster.partitions)}` : "none yet",
-      cluster ? `partitions with ${plural(cluster.owners, "replica")}` : "the cluster is not formed",
+      cluster ? `${count(complete)} of ${count(cluster.partitions)}` : "?",
+      cluster ? `partitions with ${plural(cluster.owners, "replica")}` : "not known yet",
     ),
-    tile("Keys", count(keys.owned), `on ${node.name}`),
+    tile("Keys", node.state === "ready" ? count(keys.owned) : "?", `on ${node.name}`),
     tile("Connections", count(traffic.connections), `to ${node.name}`),
   ];
 }

@@ -130,7 +130,9 @@ final class HealthReport {
             spare++;
         }
         return switch (spare) {
-            case 0 -> "if one more node fails, requests fail in " + listed(failingAfter(1));
+            case 0 ->
+                "if one " + (availableNodes < status.members().size() ? "more " : "") + "node fails, requests fail in "
+                        + listed(failingAfter(1));
             case 1 -> "the cluster can lose one node";
             default -> "the cluster can lose " + spare + " nodes";
         };

@@ -46,7 +46,7 @@ final class HealthReportTest {
 
     @Test
     void namesTheNamespaceThatNeedsAllNodes() {
-        expect("healthy", "Healthy: if one more node fails, requests fail in namespace all.");
+        expect("healthy", "Healthy: if one node fails, requests fail in namespace all.");
     }
 
     @Test
@@ -88,7 +88,7 @@ final class HealthReportTest {
         view.fetch(2);
         expect(
                 "warning",
-                "Degraded: the replicas on a are catching up; if one more node fails, requests fail in"
+                "Degraded: the replicas on a are catching up; if one node fails, requests fail in"
                         + " namespaces orders and locks.");
 
         lose(2);
@@ -104,7 +104,7 @@ final class HealthReportTest {
 
         expect(
                 "warning",
-                "Degraded: some partitions lack a replica; if one more node fails, requests fail in"
+                "Degraded: some partitions lack a replica; if one node fails, requests fail in"
                         + " namespaces default, orders and locks.");
     }
 
