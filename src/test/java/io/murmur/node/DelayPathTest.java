@@ -27,9 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// stages must sum up to the whole. Only lower bounds are checked, so that no test fails on a slow machine.
 class DelayPathTest {
 
-    private static final long SLOW_MILLIS = 300;
+    private static final long SLOW_MILLIS = 1_200;
     /// The part of a delay that must be found. The delay may have begun before the operation did.
-    private static final long FOUND_NANOS_MIN = 200_000_000;
+    private static final long FOUND_NANOS_MIN = 800_000_000;
 
     @AutoClose
     private ThreeNodes trio;
