@@ -28,8 +28,8 @@ public final class GroupReplica {
     /// How many keys expire in one entry, without anybody asking for them.
     private static final int EXPIRED_MAX = 1_000;
 
-    /// A search for expired keys also clears the index of expiry times. A follower does that this much later, so that
-    /// it does not slow down its acknowledgements while the leader deletes many keys.
+    /// A search for expired keys also clears the index of expiry times. A follower does that this much later, so
+    /// that it does not slow down its acknowledgements while the leader deletes many keys.
     private static final int FOLLOWER_LAG_MILLIS = 10_000;
 
     private final RaftReplica raft;

@@ -85,7 +85,8 @@ final class Children {
         return starts.length > 0;
     }
 
-    /// How much the count of a child has changed since it was read, or since the last call. Needs [#hasStoredOrder].
+    /// How much the count of a child has changed since it was read, or since the last call. Needs
+    /// [#hasStoredOrder].
     long takeCountChange(int at) {
         long before = storedCounts[at];
         storedCounts[at] = countAt(at);

@@ -39,8 +39,8 @@ public record Pages(Workspace keys, Key owner) {
         return row;
     }
 
-    /// Writes the pages below `parent` that have changed. An inner page in which only a few counts have changed gets
-    /// [Corrections] instead.
+    /// Writes the pages below `parent` that have changed. An inner page in which only a few counts have changed
+    /// gets [Corrections] instead.
     ///
     /// @return the corrections that the row of `parent` needs now; null if it has to be written
     @Nullable

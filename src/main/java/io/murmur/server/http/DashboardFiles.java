@@ -33,7 +33,8 @@ final class DashboardFiles {
             "css", ContentTypes.parse("text/css; charset=utf-8"),
             "svg", ContentTypes.parse("image/svg+xml"));
 
-    /// The page shows keys and values of clients. Even if one became markup, it could run no script and load nothing.
+    /// The page shows keys and values of clients. Even if one became markup, it could run no script and load
+    /// nothing.
     private static final RawHeader POLICY = RawHeader.create(
             "Content-Security-Policy",
             "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");

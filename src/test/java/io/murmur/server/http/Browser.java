@@ -24,8 +24,8 @@ final class Browser implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final JsonMapper JSON = new JsonMapper();
 
-    /// The sandbox does not work for root or in a container. The browser resolves no host name, so it reaches nothing
-    /// but the servers of the test.
+    /// The sandbox does not work for root or in a container. The browser resolves no host name, so it reaches
+    /// nothing but the servers of the test.
     private static final List<String> FLAGS = List.of(
             "--headless",
             "--no-sandbox",

@@ -263,8 +263,8 @@ public record NodeStatus(
     /// @param partitions with a replica on this node
     /// @param fetching those of them whose rows are not complete here, and are fetched from other replicas
     /// @param leads how many partitions of each namespace this node leads, as far as it knows
-    /// @param leaders for each namespace, how many of the partitions here follow which leader, by the id of its node;
-    ///     null from older versions
+    /// @param leaders for each namespace, how many of the partitions here follow which leader, by the id of its
+    ///     node; null from older versions
     public record Led(
             int partitions,
             int fetching,
