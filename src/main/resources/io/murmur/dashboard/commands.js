@@ -1,9 +1,10 @@
 // The hot keys and slow commands of the clients of this node.
 
 import { delayBar, PARTS, totalOf } from "./delay.js";
-import { bar, card, code, empty, html, keyLink, legend, muted, problem, show, table } from "./dom.js";
+import { bar, card, code, empty, html, keyLink, legend, muted, table } from "./dom.js";
 import { duration, rate, time } from "./format.js";
 import { get } from "./node.js";
+import { polledView } from "./polled.js";
 
 const COMMAND_CHARACTERS_MAX = 80;
 
@@ -51,20 +52,10 @@ function slow({ slowCommands }) {
   return [legend(PARTS), table(["time", "command", "took#", "parts", "longest step", "client"], rows)];
 }
 
-export function commandsView() {
-  const element = html("div", { class: "stack" });
-  return {
-    element,
-    async update({ status }) {
-      const content = (found) => [
-        card(
-          "Hot keys",
-          `Estimated from a sample of the commands that ${status.node.name} got in the last seconds.`,
-          hot(found),
-        ),
-        card("Slow commands", "The newest entries of SLOWLOG GET.", slow(found)),
-      ];
-      show(element, await get("commands").then(content, (error) => card("Commands", null, problem(error))));
-    },
-  };
-}
+const content = (found, node) => [
+  card("Hot keys", `Estimated from a sample of the commands that ${node.name} got in the last seconds.`, hot(found)),
+  card("Slow commands", "The newest entries of SLOWLOG GET.", slow(found)),
+];
+
+export const commandsView = () =>
+  polledView("Commands", 0, async ({ status }) => content(await get("commands"), status.node));

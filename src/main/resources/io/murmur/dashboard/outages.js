@@ -1,8 +1,9 @@
 // When this node could not reach others, and how the replicas converged afterwards.
 
-import { badge, card, code, empty, html, legend, muted, problem, show, table } from "./dom.js";
+import { badge, card, code, empty, html, legend, muted, table } from "./dom.js";
 import { bytes, count, duration, plural, time } from "./format.js";
 import { get } from "./node.js";
+import { polledView } from "./polled.js";
 
 /** The node reads the rows of all conflicting keys for each request. */
 const REFRESH_MILLIS = 5000;
@@ -77,15 +78,4 @@ function content({ node, at, cuts: all }) {
   ];
 }
 
-export function outagesView() {
-  const element = html("div", { class: "stack" });
-  let dueAt = 0;
-  return {
-    element,
-    async update() {
-      if (Date.now() < dueAt) return;
-      dueAt = Date.now() + REFRESH_MILLIS;
-      show(element, await get("cuts").then(content, (error) => card("Outages", null, problem(error))));
-    },
-  };
-}
+export const outagesView = () => polledView("Outages", REFRESH_MILLIS, () => get("cuts").then(content));

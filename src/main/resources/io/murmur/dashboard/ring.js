@@ -1,8 +1,9 @@
 // The partitions with their replicas, and the plan that moves them.
 
-import { badge, bar, card, empty, html, problem, show, svg, table, tile } from "./dom.js";
+import { badge, bar, card, empty, html, svg, table, tile } from "./dom.js";
 import { age, bytes, count, plural } from "./format.js";
 import { get } from "./node.js";
+import { polledView } from "./polled.js";
 
 const COLORS = 8;
 const OUTER_RADIUS = 96;
@@ -137,19 +138,7 @@ function content(status, plan) {
   ];
 }
 
-export function ringView() {
-  const element = html("div", { class: "stack" });
-  let dueAt = 0;
-  return {
-    element,
-    async update() {
-      if (Date.now() < dueAt) return;
-      dueAt = Date.now() + REFRESH_MILLIS;
-      try {
-        show(element, content(...(await Promise.all([get("status?partitions=true"), get("plan")]))));
-      } catch (error) {
-        show(element, card("Ring", null, problem(error)));
-      }
-    },
-  };
-}
+export const ringView = () =>
+  polledView("Ring", REFRESH_MILLIS, async () =>
+    content(...(await Promise.all([get("status?partitions=true"), get("plan")]))),
+  );
