@@ -65,6 +65,11 @@ public final class OperationTrace {
         if (call != null) {
             call.answer(serviceTime, from.equals(self), beyond);
             cause = call;
+        } else {
+            // A replica answers twice when it creates an event: with the event, and to say that it is stored.
+            for (RemoteCall answered : hops) {
+                cause = answered.isOf(from, correlation) ? answered : cause;
+            }
         }
     }
 

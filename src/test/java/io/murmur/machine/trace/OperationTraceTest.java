@@ -63,6 +63,19 @@ final class OperationTraceTest {
     }
 
     @Test
+    void showsTheWorkOfAReplicaWhoseSecondAnswerEndsTheWrite() {
+        OperationTrace write = new OperationTrace(A, 0, false);
+        write.step(turn(0, 0));
+        write.ask(A, 1, false);
+        write.step(turn(100, 100), A, 1, new ServiceTime(100, 10, 90));
+        write.step(turn(105, 105), A, 1, new ServiceTime(102, 10, 90));
+        write.conclude();
+        assertEquals(
+                List.of(at(Stage.REPLICA_QUEUE, A, 10), at(Stage.REPLICA, A, 90), at(Stage.COORDINATOR_QUEUE, A, 5)),
+                write.path());
+    }
+
+    @Test
     void followsTheLastAnswerThatWasNeeded() {
         OperationTrace read = new OperationTrace(A, 0, false);
         read.step(turn(0, 0));
