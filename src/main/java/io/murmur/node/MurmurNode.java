@@ -260,7 +260,7 @@ public final class MurmurNode implements AutoCloseable {
 
     private void watchPorts() {
         NodePlace place = settings.place();
-        if (PortWatch.isFree(place.bindHost(), place.internalPort())) {
+        if (PortWatch.isFree(place.bindHost(), place.internalListenPort())) {
             lost("nobody listens on its port for other nodes any more (murmur.ports.internal)");
         } else if (PortWatch.isFree(place.bindHost(), httpPort())) {
             lost("its HTTP server does not listen any more");
@@ -372,8 +372,8 @@ public final class MurmurNode implements AutoCloseable {
                         + " they have seen deleted");
     }
 
-    /// Stops the node for a restart: its data directory has taken over the identity of another node, or it stays in a
-    /// cluster that it was about to leave.
+    /// Stops the node for a restart: its data directory has taken over the identity of another node, or it stays in
+    /// a cluster that it was about to leave.
     private void beginAnew() {
         anew = true;
         // Use a thread that close() does not interrupt.

@@ -40,6 +40,7 @@ import io.murmur.node.epochs.EpochMail;
 import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.settings.MembershipSettings;
 import io.murmur.node.settings.NodeAddress;
+import io.murmur.node.settings.NodePlace;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.AddressBook;
 import io.murmur.node.transport.DuplicateNodes;
@@ -230,18 +231,22 @@ final class NodeActors {
 
     private void listen(Supplier<FrameIntake> intakes) throws IOException {
         NodeGuardian.start(system, FrameActor.create(intakes.get()), FrameActor.NAME, Props.empty());
+        NodePlace place = settings.place();
         FrameLinks opened = FrameLinks.listen(
-                settings.place().bindHost(),
-                settings.place().linkPort(),
+                place.bindHost(),
+                place.linkListenPort(),
                 new FrameLinks.Rules(
                         () -> LINKS_PER_NODE * (addresses.current().addresses().size() + 1),
                         settings.frames().frameBytesMax(),
                         tls),
                 () -> intakes.get()::take);
+        boolean isProxied = place.behindProxy().links() != 0;
+        // Nodes behind proxies may share a host, so the port of one says nothing about the others.
         greeter.use(
                 opened,
-                Network.seenByOthers(settings.place().bindHost()),
-                settings.place().linkPort());
+                Network.seenByOthers(place.bindHost()),
+                isProxied ? place.linkPort() : opened.port(),
+                isProxied ? 0 : place.linkPort());
         links = opened;
     }
 

@@ -91,8 +91,8 @@ public final class NodeCommand implements Callable<Integer> {
                         settings.shutdown().limitMillis());
     }
 
-    /// A node that has data fails without usable certificates, but is no wrong configuration: so a service starts it
-    /// again, and it comes back when somebody, or a program, has renewed them.
+    /// A node that has data fails without usable certificates, but is no wrong configuration: so a service starts
+    /// it again, and it comes back when somebody, or a program, has renewed them.
     private static void requireCertificates(NodeSettings settings) throws BadSettings, CommandFailed {
         boolean isNew = !OpenNodeCheck.hasData(settings.place().folder());
         try {
@@ -114,8 +114,8 @@ public final class NodeCommand implements Callable<Integer> {
                     "murmur.ports.single", place.bindHost(), place.singlePort().number());
         }
         requireFree("murmur.ports.http", place.bindHost(), place.httpPort());
-        requireFree("murmur.ports.internal", place.bindHost(), place.internalPort());
-        requireFree("murmur.ports.links", place.bindHost(), place.linkPort());
+        requireFree("murmur.ports.internal", place.bindHost(), place.internalListenPort());
+        requireFree("murmur.ports.links", place.bindHost(), place.linkListenPort());
     }
 
     private static void requireFree(String key, String host, int port) throws CommandFailed {

@@ -129,12 +129,13 @@ final class ClusterReader {
         SinglePort single =
                 ports.valueOf(SINGLE) == null ? SINGLE_USUALLY : new SinglePort(ports.whole(SINGLE, 0, PORT_MAX), true);
         checkDistinct(redis, single, http, internal, links);
+        NodePlace.BehindProxy proxied = behindProxy(links);
         DataLocation data = DataLocation.read(node, base);
         boolean isBindChosen = node.isSet("bind");
         NodeAddress own = ownAddress(internal);
         if (own == null) {
             return new NodePlace(
-                    new NodeAddress("", "", internal), bind, isBindChosen, redis, single, http, links, data);
+                    new NodeAddress("", "", internal), bind, isBindChosen, redis, single, http, links, proxied, data);
         }
         if (own.port() != internal) {
             ports.refuse("internal", own.port() + ", the port that murmur.cluster.nodes has for " + own.name());
@@ -144,7 +145,17 @@ final class ClusterReader {
                 && !HostName.canonical(host).equals(HostName.canonical(node.text("host", host)))) {
             node.refuse("host", host + ", the host that murmur.cluster.nodes has for " + own.name() + ", or left out");
         }
-        return new NodePlace(own, bind, isBindChosen, redis, single, http, links, data);
+        return new NodePlace(own, bind, isBindChosen, redis, single, http, links, proxied, data);
+    }
+
+    private NodePlace.BehindProxy behindProxy(int links) {
+        Readings inner = ports.at("behind-proxy");
+        var proxied =
+                new NodePlace.BehindProxy(inner.whole("internal", 0, PORT_MAX), inner.whole("links", 0, PORT_MAX));
+        if (proxied.links() != 0 && links == 0) {
+            ports.refuse("links", "the port of the proxy, since murmur.ports.behind-proxy.links is set");
+        }
+        return proxied;
     }
 
     /// Checks that no port is used twice. A port of 0 does not count: it selects any free port.

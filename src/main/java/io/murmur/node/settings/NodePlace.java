@@ -12,6 +12,7 @@ import java.nio.file.Path;
 /// @param singlePort for clients that do not support Redis Cluster
 /// @param httpPort 0 for any free port
 /// @param linkPort 0 for any free port
+/// @param behindProxy the ports on which it listens in place of those that other nodes connect to
 /// @param folder the location of its data directory
 public record NodePlace(
         NodeAddress address,
@@ -21,7 +22,11 @@ public record NodePlace(
         RedisServerSettings.SinglePort singlePort,
         int httpPort,
         int linkPort,
+        BehindProxy behindProxy,
         DataLocation folder) {
+
+    /// The ports to which a proxy forwards the connections of other nodes. Each is 0 if there is no proxy.
+    public record BehindProxy(int internal, int links) {}
 
     public String name() {
         return address.name();
@@ -34,5 +39,15 @@ public record NodePlace(
 
     public int internalPort() {
         return address.port();
+    }
+
+    /// The port on which Pekko's remoting listens.
+    public int internalListenPort() {
+        return behindProxy.internal() == 0 ? internalPort() : behindProxy.internal();
+    }
+
+    /// The port on which links are accepted; 0 for any free port.
+    public int linkListenPort() {
+        return behindProxy.links() == 0 ? linkPort : behindProxy.links();
     }
 }

@@ -39,7 +39,7 @@ public final class PekkoSettings {
         derived.put(artery + "canonical.hostname", place.address().host());
         derived.put(artery + "canonical.port", place.address().port());
         derived.put(artery + "bind.hostname", place.bindHost());
-        derived.put(artery + "bind.port", place.internalPort());
+        derived.put(artery + "bind.port", place.internalListenPort());
         derived.put(artery + "advanced.maximum-frame-size", frames.frameBytesMax() + ARTERY_HEADER_BYTES);
         if (tls != TlsMode.OFF) {
             derived.put(artery + "transport", "tls-tcp");

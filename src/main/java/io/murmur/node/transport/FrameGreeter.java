@@ -40,6 +40,7 @@ public final class FrameGreeter implements AddressSender {
     private final PeerAddresses peers;
     private volatile @Nullable FrameLinks links;
     private volatile @Nullable String address;
+    private volatile int linkPort;
     private volatile int commonPort;
     private volatile boolean isConfirmed;
     private volatile @Nullable FeatureTracker features;
@@ -64,8 +65,10 @@ public final class FrameGreeter implements AddressSender {
     /// node accepts links.
     ///
     /// @param ownAddress of this machine, as other nodes reach it; null if unknown
+    /// @param ownPort to which other nodes open their links
     /// @param configuredPort on which probably all nodes accept links; 0 if none is configured
-    public void use(FrameLinks opened, @Nullable String ownAddress, int configuredPort) {
+    public void use(FrameLinks opened, @Nullable String ownAddress, int ownPort, int configuredPort) {
+        linkPort = ownPort;
         address = ownAddress;
         commonPort = configuredPort;
         links = opened;
@@ -109,9 +112,9 @@ public final class FrameGreeter implements AddressSender {
         FrameLinks opened = links;
         if (message instanceof Heartbeat && opened != null && mayAnnouncePort()) {
             if (address != null) {
-                messages.add(new FramedMessage(new LinkAt(address, opened.port()), Timing.NONE));
+                messages.add(new FramedMessage(new LinkAt(address, linkPort), Timing.NONE));
             }
-            messages.add(new FramedMessage(new LinkOffered(opened.port()), Timing.NONE));
+            messages.add(new FramedMessage(new LinkOffered(linkPort), Timing.NONE));
         }
         if (level != null) {
             messages.add(new FramedMessage(level, Timing.NONE));

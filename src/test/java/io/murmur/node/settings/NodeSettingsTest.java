@@ -40,6 +40,7 @@ final class NodeSettingsTest {
                         new RedisServerSettings.SinglePort(7378, false),
                         7380,
                         0,
+                        new NodePlace.BehindProxy(0, 0),
                         new DataLocation(
                                 Path.of("data/b").toAbsolutePath(),
                                 Path.of("data/b").toAbsolutePath())),
@@ -71,6 +72,19 @@ final class NodeSettingsTest {
         assertEquals(new HttpServerSettings("127.0.0.1", 7380), settings.http());
         assertEquals(TransferLimits.DEFAULT, settings.transfer());
         assertEquals(1, settings.coordinators());
+    }
+
+    @Test
+    void listensBehindAProxyAndIsReachedAtItsPorts() throws Exception {
+        NodeSettings settings =
+                Configurations.read("murmur.ports { links = 7356, behind-proxy { internal = 1, links = 2 } }");
+        assertEquals(7355, settings.pekko().getInt("pekko.remote.artery.canonical.port"));
+        assertEquals(1, settings.pekko().getInt("pekko.remote.artery.bind.port"));
+        assertEquals(7356, settings.place().linkPort());
+        assertEquals(2, settings.place().linkListenPort());
+        String problem =
+                Configurations.problemsOf("murmur.ports.behind-proxy.links = 2").getFirst();
+        assertTrue(problem.contains("murmur.ports.links") && problem.contains("the port of the proxy"), problem);
     }
 
     @Test

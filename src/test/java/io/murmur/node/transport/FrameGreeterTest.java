@@ -75,7 +75,7 @@ final class FrameGreeterTest {
         FrameLinks.Rules rules = new FrameLinks.Rules(() -> 8, LARGE.length(), null);
         try (FrameLinks here = FrameLinks.listen(HOST, 0, rules, () -> _ -> {});
                 FrameLinks there = FrameLinks.listen(HOST, 0, rules, () -> taken::add)) {
-            greeter.use(here, HOST, there.port());
+            greeter.use(here, HOST, here.port(), there.port());
             remoting.awaitAssert(PATIENCE, () -> {
                 greeter.greet(HOST + ":7355", heartbeat());
                 return assertInstanceOf(Frame.class, taken.poll());
@@ -99,7 +99,7 @@ final class FrameGreeterTest {
         greeter.setConfirmed(isConfirmed);
         try (FrameLinks links =
                 FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, LARGE.length(), null), () -> _ -> {})) {
-            greeter.use(links, null, 0);
+            greeter.use(links, null, links.port(), 0);
 
             greeter.greet(HOST + ":7355", heartbeat());
 
@@ -142,7 +142,7 @@ final class FrameGreeterTest {
         try (FrameLinks links =
                         FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, LARGE.length(), null), () -> _ -> {});
                 ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            greeter.use(links, null, 0);
+            greeter.use(links, null, links.port(), 0);
             String node = HOST + ":" + deaf.getLocalPort();
             Consumer<Frame> mailbox = greeter.mailboxAt(node);
             mailbox.accept(LARGE);
