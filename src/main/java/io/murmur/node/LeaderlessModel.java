@@ -201,7 +201,7 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     @Override
-    public CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away) {
+    public CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away, boolean isLocal) {
         return background().explain(key, away).thenApply(NodeView.MergedKey::new);
     }
 

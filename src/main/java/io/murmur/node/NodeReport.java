@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -202,12 +203,17 @@ final class NodeReport implements NodeView {
     }
 
     @Override
-    public CompletionStage<Explained> explain(Key key) {
+    public CompletionStage<Explained> explain(Key key, boolean isLocal) {
         Membership now = inCluster;
         if (now == null) {
             return CompletableFuture.failedFuture(new AuditRefused("this node belongs to no cluster yet"));
         }
-        return now.models().explain(now.agreed().namespaces().of(key), key, away());
+        Set<NodeId> away = away();
+        if (isLocal) {
+            members().stream().map(Member::id).filter(Objects::nonNull).forEach(away::add);
+            away.remove(identity().id());
+        }
+        return now.models().explain(now.agreed().namespaces().of(key), key, away, isLocal);
     }
 
     @Override

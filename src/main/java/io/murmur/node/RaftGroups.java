@@ -422,8 +422,8 @@ final class RaftGroups implements AutoCloseable {
     }
 
     /// See [Audits#explain].
-    CompletionStage<ShownKey> explain(GroupId group, Key key) {
-        return this.<ShownKey>look((audits, done) -> audits.explain(group, key, done))
+    CompletionStage<ShownKey> explain(GroupId group, Key key, boolean isLocal) {
+        return this.<ShownKey>look((audits, done) -> audits.explain(group, key, isLocal, done))
                 .thenApply(List::getFirst);
     }
 

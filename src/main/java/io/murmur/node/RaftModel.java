@@ -189,10 +189,10 @@ final class RaftModel implements ReplicationModel {
     }
 
     @Override
-    public CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away) {
+    public CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away, boolean isLocal) {
         GroupPlan plan = groups.plan();
         GroupId group = Objects.requireNonNull(plan.groupOf(key));
-        return groups.explain(group, key).thenApply(shown -> new NodeView.LedKey(plan.homeOf(group), shown));
+        return groups.explain(group, key, isLocal).thenApply(shown -> new NodeView.LedKey(plan.homeOf(group), shown));
     }
 
     @Override

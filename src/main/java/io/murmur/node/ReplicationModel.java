@@ -49,8 +49,8 @@ interface ReplicationModel extends AutoCloseable {
     @Nullable
     String catchingUp();
 
-    /// Lets replicas that have lost data, and are the only ones of their partitions, go on with what they have. Called
-    /// when the node is sure that its map is not an old one from a backup.
+    /// Lets replicas that have lost data, and are the only ones of their partitions, go on with what they have.
+    /// Called when the node is sure that its map is not an old one from a backup.
     void acceptLossOfSoleReplicas();
 
     /// How many complete replicas of a partition can rebuild another one without `murmur recover`.
@@ -92,7 +92,8 @@ interface ReplicationModel extends AutoCloseable {
     /// Asks all replicas of a key that this model [stores][#stores].
     ///
     /// @param away unreachable nodes, which are not asked
-    CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away);
+    /// @param isLocal whether all other nodes count as away, and no leader is waited for
+    CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away, boolean isLocal);
 
     /// This model's part of the node's status.
     Status status();

@@ -113,12 +113,12 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
                 .orElseThrow();
     }
 
-    CompletionStage<NodeView.Explained> explain(Namespace namespace, Key key, Set<NodeId> away) {
+    CompletionStage<NodeView.Explained> explain(Namespace namespace, Key key, Set<NodeId> away, boolean isLocal) {
         return all.stream()
                 .filter(model -> model.stores(namespace))
                 .findFirst()
                 .orElseThrow()
-                .explain(key, away);
+                .explain(key, away, isLocal);
     }
 
     ReplicationModel.Status status() {

@@ -184,15 +184,16 @@ public final class Audits implements Ticking {
     }
 
     /// Asks what a key holds at each replica of its group.
-    public void explain(GroupId group, Key key, CompletableFuture<List<ShownKey>> done) {
+    ///
+    /// @param isLocal whether to ask only the replica of this node, which then answers without a leader
+    public void explain(GroupId group, Key key, boolean isLocal, CompletableFuture<List<ShownKey>> done) {
         List<NodeId> replicas = replicasOf(group);
-        begin(
-                new Order<>(
-                        List.of(group),
-                        (_, _) -> new KeyInquiry(
-                                group, hasLog.test(group), key, replicas, awayOf(replicas), dialogues.open())),
-                MILLIS_MAX,
-                done);
+        Set<NodeId> away = isLocal ? new TreeSet<>(replicas) : awayOf(replicas);
+        away.remove(peers.self());
+        boolean needsLeader = hasLog.test(group) && !isLocal;
+        Inquiries<ShownKey> inquiry =
+                (_, _) -> new KeyInquiry(group, needsLeader, key, replicas, away, dialogues.open());
+        begin(new Order<>(List.of(group), inquiry), MILLIS_MAX, done);
     }
 
     /// A group may be dropped while it waits for its turn. Then no node answers for it.

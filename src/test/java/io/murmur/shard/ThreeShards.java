@@ -380,7 +380,7 @@ final class ThreeShards implements AutoCloseable {
         on(
                 node,
                 () -> Objects.requireNonNull(node.shard)
-                        .audit(audits -> audits.explain(new GroupId(partition), key, found)));
+                        .audit(audits -> audits.explain(new GroupId(partition), key, false, found)));
         return found.join().getFirst();
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 /// Formats what is known of a key of a `raft` or `paxos` namespace.
 final class LedExplanationText {
 
-    private static final Explanation.Row NOTHING = new Explanation.Row("", 0, null);
+    private static final Explanation.Row NOTHING = new Explanation.Row("", 0, null, null);
 
     private LedExplanationText() {}
 

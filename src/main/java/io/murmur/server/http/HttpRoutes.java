@@ -195,7 +195,8 @@ final class HttpRoutes {
             return CompletableFuture.completedFuture(sentence(503, "This node is not ready yet; ask another one."));
         }
         Key key = KeyQuery.of(request.getUri().query());
-        return view.explain(key).thenApply(found -> switch (found) {
+        boolean isLocal = VerifyQuery.flag("local", request.getUri().query().getOrElse("local", "false"));
+        return view.explain(key, isLocal).thenApply(found -> switch (found) {
             case NodeView.MergedKey(var report) ->
                 json(200, StatusJson.write(ExplanationReport.of(view, agreement, report)));
             case NodeView.LedKey led -> json(200, StatusJson.write(LedExplanationReport.of(view, agreement, led)));

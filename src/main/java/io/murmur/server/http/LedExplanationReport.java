@@ -182,6 +182,9 @@ final class LedExplanationReport {
                 row.index(),
                 row.exists() && row.expiresAt() != Long.MAX_VALUE
                         ? Instant.ofEpochMilli(row.expiresAt()).toString()
+                        : null,
+                row.exists() && row.type().equals("string")
+                        ? Preview.of(row.start().bytes())
                         : null);
     }
 }

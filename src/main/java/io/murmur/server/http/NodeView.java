@@ -131,8 +131,9 @@ public interface NodeView {
 
     /// Asks all replicas of a key what they know of it. Does not block; takes one round trip.
     ///
+    /// @param isLocal whether to ask only the replica of this node, and to wait for no leader
     /// @return fails with [io.murmur.leaderless.audit.AuditRefused], whose message is for users
-    CompletionStage<Explained> explain(Key key);
+    CompletionStage<Explained> explain(Key key, boolean isLocal);
 
     /// What the replicas know of a key.
     sealed interface Explained {}

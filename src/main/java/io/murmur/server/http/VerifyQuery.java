@@ -45,7 +45,7 @@ record VerifyQuery(List<Integer> partitions, boolean reads, boolean all, long ti
                         + ".");
     }
 
-    private static boolean flag(String name, String text) {
+    static boolean flag(String name, String text) {
         return switch (text) {
             case "true" -> true;
             case "false" -> false;

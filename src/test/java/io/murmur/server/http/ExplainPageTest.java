@@ -114,7 +114,9 @@ final class ExplainPageTest {
         assertEquals(List.of("c"), explained.silent());
         assertEquals(
                 new Explanation.Led(
-                        "a", true, List.of(new Explanation.Row("a", 12, null), new Explanation.Row("b", 12, null))),
+                        "a",
+                        true,
+                        List.of(new Explanation.Row("a", 12, null, "v"), new Explanation.Row("b", 12, null, "v"))),
                 explained.led());
         assertEquals(
                 List.of("current", "current"),

@@ -323,7 +323,7 @@ public final class FakeNodeView implements NodeView {
     }
 
     @Override
-    public CompletionStage<Explained> explain(Key key) {
+    public CompletionStage<Explained> explain(Key key, boolean isLocal) {
         if (!Objects.requireNonNull(agreement()).namespaces().of(key).isLeaderless()) {
             return CompletableFuture.completedFuture(new LedKey(3, Objects.requireNonNull(shown)));
         }

@@ -83,7 +83,12 @@ public record Explanation(
     /// @param entry the log entry that has written it, or the version of its register; 0 if the key does not exist
     ///     there
     /// @param expires when, in ISO 8601; null if it does not
-    public record Row(String owner, long entry, @Nullable String expires) {}
+    /// @param value the first bytes of a string; null for other types, and from older versions
+    public record Row(
+            String owner,
+            long entry,
+            @Nullable String expires,
+            @Nullable String value) {}
 
     /// The settings of the key's namespace.
     ///
