@@ -130,6 +130,7 @@ final class Modules {
                 "shard.paxos",
                 "server.redis");
         module("client", "resp", "bytes", "machine", "cluster.ring");
+        module("linear", "machine", "resp", "engine", "access");
         module("sim", ANY_CORE);
         module("node", ANYTHING);
         module("cli", ANYTHING, "node");

@@ -21,8 +21,8 @@ public final class LinearizabilityChecker {
 
     private final long runsMax;
 
-    /// @param runsMax how many operations may be run for one group of keys. One that fits at once is run two to four
-    ///     times
+    /// @param runsMax how many operations may be run for one group of keys. One that fits at once is run two to
+    ///     four times
     public LinearizabilityChecker(long runsMax) {
         this.runsMax = runsMax;
     }

@@ -1,14 +1,16 @@
 package io.murmur.linear;
 
+import io.murmur.access.Users;
 import io.murmur.engine.Engine;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
-import io.murmur.resp.CommandTables;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +19,7 @@ import java.util.Set;
 /// What the command table says about the commands of a history.
 final class Facts {
 
-    private static final CommandTable TABLE = CommandTables.ALL;
+    private static final CommandTable TABLE = readTable();
 
     /// Commands that are answered with 0 only if they have changed nothing.
     private static final NameTable<Boolean> ZERO_IF_UNCHANGED = new NameTable<>(8);
@@ -29,6 +31,14 @@ final class Facts {
     }
 
     private Facts() {}
+
+    private static CommandTable readTable() {
+        try {
+            return Users.readCommands();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
 
     /// Refuses what the engine cannot run, or what reaches keys that a history does not have.
     ///

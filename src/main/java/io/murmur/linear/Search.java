@@ -249,8 +249,8 @@ final class Search {
         return false;
     }
 
-    /// Whether the operation placed just before `operation` need not have been placed: it was not answered and leaves
-    /// no trace, or it may as well follow the one that is due.
+    /// Whether the operation placed just before `operation` need not have been placed: it was not answered and
+    /// leaves no trace, or it may as well follow the one that is due.
     private boolean isPointless(Frame frame, int operation, State next) {
         Frame before = frame.burst == 0 ? null : frames.get(frames.size() - 2);
         if (before == null || frame.trail != before.trail + 1) {
@@ -274,8 +274,8 @@ final class Search {
         }
     }
 
-    /// The operations that may have to come before the one that is due: those that share a key with it, or with another
-    /// one of them. Of equal ones without an answer the oldest stands for all.
+    /// The operations that may have to come before the one that is due: those that share a key with it, or with
+    /// another one of them. Of equal ones without an answer the oldest stands for all.
     private int[] othersOf(Frame frame) {
         BitSet keys = new BitSet();
         mark(keys, frame.due);
