@@ -1,5 +1,6 @@
 package io.murmur.load.target;
 
+import io.murmur.cli.local.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,6 +24,10 @@ public final class Ports {
     private static final Path CLIENT_RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
     private static final int CLIENT_PORT_MIN = 32_768;
     private static final int PORT_MIN = 10_000;
+
+    /// Leaves the ports that `murmur dev` and `murmur lab` choose to them, and room for those above a base port.
+    private static final int PORT_MAX = FreePorts.FIRST - 1_000;
+
     private static final int TRIES_MAX = 1_000;
 
     private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
@@ -38,7 +43,7 @@ public final class Ports {
 
     /// Different free ports. If another process takes one before it is used, the server for it does not start.
     public static List<Integer> free(int count) throws IOException {
-        int limit = clientPortMin();
+        int limit = Math.min(clientPortMin(), PORT_MAX);
         List<ServerSocket> held = new ArrayList<>();
         try {
             for (int tries = 0; held.size() < count; tries++) {

@@ -9,6 +9,8 @@ import io.murmur.cli.config.ConfigCommand;
 import io.murmur.cli.databases.DatabasesCommand;
 import io.murmur.cli.dev.DevCommand;
 import io.murmur.cli.explain.ExplainCommand;
+import io.murmur.cli.lab.LabCommand;
+import io.murmur.cli.local.Surroundings;
 import io.murmur.cli.node.LogSetup;
 import io.murmur.cli.node.NodeCommand;
 import io.murmur.cli.node.NodeLauncher;
@@ -56,11 +58,11 @@ public final class Main {
     ///
     /// @param program the class whose `main` runs this command line; `murmur dev` starts its nodes with it
     public CommandLine commandLine(Class<?> program) {
-        DevCommand.Surroundings surroundings =
-                new DevCommand.Surroundings(program.getName(), environment, ProcessControl.OWN, isTerminal());
+        Surroundings surroundings = new Surroundings(program.getName(), environment, ProcessControl.OWN, isTerminal());
         return new CommandLine(new MurmurCommand())
                 .addSubcommand(new NodeCommand(launcher, environment, ProcessControl.OWN, LogSetup::apply))
                 .addSubcommand(new DevCommand(surroundings))
+                .addSubcommand(new LabCommand(surroundings))
                 .addSubcommand(new StatusCommand(environment))
                 .addSubcommand(new PlanCommand(environment, isTerminal()))
                 .addSubcommand(new VerifyCommand(environment))

@@ -112,6 +112,10 @@ function navigate() {
   updateView();
 }
 
+// Only the page that `murmur dev` serves has this link.
+if (document.querySelector('nav a[href="#playground"]')) {
+  VIEWS.set("playground", (await import("../playground/view.js")).playgroundView);
+}
 addEventListener("hashchange", navigate);
 navigate();
 poll();

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /// Output and exit codes of commands that start nothing.
@@ -72,6 +74,29 @@ final class MainTest {
         String target = folder.resolve("copy").toString();
         assertEquals(ExitCode.REFUSED, run("backup", "--data", folder.toString(), "--to", target));
         assertTrue(err.toString().contains("is no data directory"), err::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --profile mars                  | it must be one of room, zones, europe, usa, atlantic
+        --profile usa --latency 5ms     | give only one of
+        --latency 20                    | "20" is not a time from 0ms to 500ms
+        --jitter 1s                     | "1s" is not a time
+        --reads 0.9                     | "0.9" is not a percentage
+        --contention 101%               | "101%" is not a percentage
+        --loss 11%                      | --loss must be from 0% to 10%
+        --value-size 1MB                | "1MB" is not a size from 16 bytes to 256KiB
+        --connections 0                 | --connections must be from 1 to 256
+        --protocols raft,2pc            | --protocols has "2pc"; it takes active, passive
+        --needs speed                   | it takes cache, durability, conditions, transactions
+        --round-trips missing.csv       | missing.csv
+        --report missing/report.html    | --report needs
+        --report src                    | not a file that can be written
+        --data missing                  | --data needs missing to be a directory
+        """)
+    void labRefusesBadOptionsBeforeItStartsNodes(String options, String sentence) {
+        assertEquals(ExitCode.USAGE, run(("lab " + options).split(" ", -1)));
+        assertTrue(err.toString().contains(sentence), err::toString);
     }
 
     private int run(String... arguments) {

@@ -50,18 +50,18 @@ final class DevIT {
         started.forEach(process -> process.onExit().join());
     }
 
-    private static int freeBase() {
+    static int freeBase() {
         Random random = new Random();
         int base = 20_000;
         while (!isFree(base)) {
-            base = 20_000 + 400 * random.nextInt(75);
+            base = 20_000 + 400 * random.nextInt(16);
         }
         return base;
     }
 
     private static boolean isFree(int base) {
         return IntStream.of(0, 100, 200, 300)
-                .flatMap(offset -> IntStream.rangeClosed(1, 3).map(node -> base + offset + node))
+                .flatMap(offset -> IntStream.rangeClosed(0, 3).map(node -> base + offset + node))
                 .allMatch(port -> PortProbe.obstacle(HOST, port) == null && Ports.claim(port));
     }
 

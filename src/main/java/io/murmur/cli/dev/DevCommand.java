@@ -4,8 +4,14 @@ import io.murmur.cli.command.Address;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.command.NodeHttp;
+import io.murmur.cli.local.ChildNode;
+import io.murmur.cli.local.DevNode;
+import io.murmur.cli.local.LocalCluster;
+import io.murmur.cli.local.OwnProgram;
+import io.murmur.cli.local.Surroundings;
+import io.murmur.cli.playground.PlaygroundServer;
 import io.murmur.cli.process.GracefulExit;
-import io.murmur.cli.process.ProcessControl;
+import io.murmur.cli.process.PortProbe;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.settings.NodeSettings;
@@ -77,7 +83,8 @@ public final class DevCommand implements Callable<Integer> {
             paramLabel = "PORT",
             description =
                     "Node N listens at PORT + 300 + N for Redis clients, PORT + N for Redis Cluster clients, PORT +"
-                            + " 100 + N for HTTP and PORT + 200 + N for the other nodes; " + BASE_PORT + " by default.")
+                        + " 100 + N for HTTP and PORT + 200 + N for the other nodes. The dashboard is at PORT + 100; "
+                            + BASE_PORT + " by default.")
     private int basePort = BASE_PORT;
 
     @Option(
@@ -88,21 +95,15 @@ public final class DevCommand implements Callable<Integer> {
                             + " they say otherwise, as on a real node; else it is raft in a new cluster.")
     private @Nullable Path shared;
 
+    @Option(
+            names = "--no-playground",
+            description = "Connect the nodes directly, which is faster. The playground needs a proxy between them.")
+    private boolean isWithoutPlayground;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     private final Surroundings surroundings;
-
-    /// The environment of the command.
-    ///
-    /// @param mainClass the main class of this program, with which the nodes are started, too
-    public record Surroundings(
-            String mainClass, Map<String, String> environment, ProcessControl process, boolean isTerminal) {
-
-        public Surroundings {
-            environment = Map.copyOf(environment);
-        }
-    }
 
     public DevCommand(Surroundings surroundings) {
         this.surroundings = surroundings;
@@ -150,12 +151,41 @@ public final class DevCommand implements Callable<Integer> {
                 nodes,
                 "Stop what listens there (another 'bin/murmur dev'?), or choose other ports, for example --base-port"
                         + " 8000.");
-        folder.write(nodes, shared, surroundings.environment());
+        boolean isNew = folder.size() == 0;
+        folder.write(nodes, shared, surroundings.environment(), folder.hasPlayground());
         for (DevNode node : nodes) {
             check(node);
         }
-        String ready = "All " + nodes.size() + " nodes are ready.\n" + connectTo(nodes, folder);
-        return supervise(folder, nodes, ready);
+        String ready = "All " + nodes.size() + " nodes are ready.\n";
+        String obstacle = obstacleToPlayground(nodes);
+        LocalCluster cluster = clusterOf(nodes, obstacle == null);
+        if (obstacle != null) {
+            String dashboard = dashboardOf(nodes.getFirst()) + " (no playground: " + obstacle + ")";
+            return supervise(folder, cluster, ready + connectTo(nodes, folder, dashboard));
+        }
+        if (isNew) {
+            // Only the complete settings tell whether there is an obstacle.
+            folder.write(nodes, shared, surroundings.environment(), true);
+        }
+        int port = DevNode.Ports.above(basePort, 0).http();
+        try (PlaygroundServer server =
+                new PlaygroundServer(cluster, PortProbe.obstacle(DevNode.HOST, port) == null ? port : 0)) {
+            return supervise(
+                    folder, cluster, ready + connectTo(nodes, folder, server.address() + " (with the playground)"));
+        }
+    }
+
+    /// Null if there is none.
+    private @Nullable String obstacleToPlayground(List<DevNode> nodes) throws BadSettings {
+        NodeSettings settings = check(nodes.getFirst());
+        if (isWithoutPlayground) {
+            return "--no-playground";
+        } else if (nodes.size() != NODES) {
+            return "it needs " + NODES + " nodes";
+        } else if (settings.tls().isOn() || !settings.access().isOpen()) {
+            return "it works only without TLS and without a password";
+        }
+        return null;
     }
 
     private int size(DevDirectory folder) throws CommandFailed {
@@ -191,18 +221,22 @@ public final class DevCommand implements Callable<Integer> {
                 settings.place().internalPort());
         DevNode node = folder.node(again, ports);
         PortCheck.requireFree(List.of(node), "Is " + node.name() + " running already?");
-        String ready = node.name() + " is ready.\n" + connectTo(List.of(node), folder);
-        return supervise(folder, List.of(node), ready);
+        String ready = node.name() + " is ready.\n" + connectTo(List.of(node), folder, dashboardOf(node));
+        return supervise(folder, clusterOf(List.of(node), false), ready);
     }
 
     /// Reads the configuration like the node itself, so that problems are reported here and only once.
     private NodeSettings check(DevNode node) throws BadSettings {
-        Map<String, String> environment = new TreeMap<>(surroundings.environment());
-        ChildNode.forgetPlaces(environment);
-        return NodeSettings.load(node.config(), environment);
+        return NodeSettings.load(node.config(), nodeEnvironment());
     }
 
-    private String connectTo(List<DevNode> nodes, DevDirectory folder) throws IOException, BadSettings {
+    private Map<String, String> nodeEnvironment() {
+        Map<String, String> environment = new TreeMap<>(surroundings.environment());
+        ChildNode.forgetPlaces(environment);
+        return environment;
+    }
+
+    private String connectTo(List<DevNode> nodes, DevDirectory folder, String dashboard) throws IOException {
         DevNode.Ports first = nodes.getFirst().ports();
         String asOne = first.single() == 0
                 ? ""
@@ -219,9 +253,15 @@ public final class DevCommand implements Callable<Integer> {
                         first.redis(),
                         addresses(nodes, DevNode.Ports::redis),
                         first.single() == 0 ? "" : folder.namespaces().examples(first.single()),
-                        httpOf(nodes.getFirst()).uriOf(new Address(DevNode.HOST, first.http()), "/"),
+                        dashboard,
                         folder.root(),
                         nodes.stream().map(node -> node.log().toString()).collect(Collectors.joining(", ")));
+    }
+
+    private String dashboardOf(DevNode node) throws IOException, BadSettings {
+        return httpOf(node)
+                .uriOf(new Address(DevNode.HOST, node.ports().http()), "/")
+                .toString();
     }
 
     private NodeHttp httpOf(DevNode node) throws IOException, BadSettings {
@@ -234,16 +274,17 @@ public final class DevCommand implements Callable<Integer> {
                 .collect(Collectors.joining(", "));
     }
 
-    private int supervise(DevDirectory folder, List<DevNode> nodes, String ready) throws Exception {
+    private int supervise(DevDirectory folder, LocalCluster cluster, String ready) throws Exception {
         PrintWriter out = spec.commandLine().getOut();
         StatusDisplay board = new StatusDisplay(out, surroundings.isTerminal());
-        NodeHttp http = httpOf(nodes.getFirst());
-        Supervisor supervisor = new Supervisor(board, new Supervisor.Words(ready, again(folder)), nodes, http);
+        NodeHttp http = httpOf(cluster.nodes().getFirst());
+        Supervisor supervisor = new Supervisor(board, new Supervisor.Words(ready, again(folder)), cluster, http);
         GracefulExit exit = new GracefulExit(surroundings.process());
         return exit.run(
                 () -> {
-                    try {
-                        return startAndWatch(supervisor, nodes);
+                    try (cluster) {
+                        cluster.startAll();
+                        return supervisor.run();
                     } finally {
                         // Delete it here, because the process may exit as soon as this returns.
                         deleteIfTemporary(folder);
@@ -259,12 +300,8 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private int startAndWatch(Supervisor supervisor, List<DevNode> nodes) throws IOException, InterruptedException {
-        List<String> program = OwnProgram.of(surroundings.mainClass());
-        for (DevNode node : nodes) {
-            supervisor.start(node, program);
-        }
-        return supervisor.run();
+    private LocalCluster clusterOf(List<DevNode> nodes, boolean isProxied) throws IOException {
+        return new LocalCluster(nodes, OwnProgram.of(surroundings.mainClass()), nodeEnvironment(), isProxied);
     }
 
     private IntFunction<String> again(DevDirectory folder) {

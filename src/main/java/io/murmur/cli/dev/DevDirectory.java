@@ -1,13 +1,14 @@
 package io.murmur.cli.dev;
 
 import com.typesafe.config.ConfigUtil;
+import io.murmur.cli.local.DevNode;
+import io.murmur.cli.playground.PlaygroundServer;
 import io.murmur.node.configuration.BadSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +28,7 @@ record DevDirectory(Path root) {
     }
 
     DevNode node(int number, DevNode.Ports ports) {
-        String name = DevNode.nameOf(number);
-        return new DevNode(number, ports, configOf(number), root.resolve(name), root.resolve(name + ".log"));
+        return DevNode.in(root, number, ports);
     }
 
     private Path configOf(int number) {
@@ -45,41 +45,26 @@ record DevDirectory(Path root) {
     /// Writes the configuration of each node.
     ///
     /// @param shared a file with settings for all nodes, or null
-    void write(List<DevNode> nodes, @Nullable Path shared, Map<String, String> environment)
+    /// @param hasPlayground whether to write the settings of the playground
+    void write(List<DevNode> nodes, @Nullable Path shared, Map<String, String> environment, boolean hasPlayground)
             throws IOException, BadSettings {
         DevNamespaces namespaces = size() == 0 ? DevNamespaces.forNewCluster(shared, environment) : namespaces();
         Files.createDirectories(root);
-        String members = nodes.stream()
-                .map(node -> quoted(
-                        node.name() + "=" + DevNode.HOST + ":" + node.ports().internal()))
-                .collect(Collectors.joining(", "));
         String include = shared == null
                 ? ""
                 : "include required(file(" + quoted(shared.toAbsolutePath().toString()) + "))\n";
         for (DevNode node : nodes) {
             Files.writeString(
                     node.config(),
-                    namespaces.settings()
-                            + include
-                            + """
-                            # Written by murmur dev at each start. For settings of your own: --config FILE.
-                            murmur {
-                              node { name = %s, host = %s, bind = %s, data = %s }
-                              ports { redis = %d, single = %d, http = %d, internal = %d }
-                              cluster { nodes = [%s], replicas = %d }
-                            }
-                            """.formatted(
-                                            quoted(node.name()),
-                                            quoted(DevNode.HOST),
-                                            quoted(DevNode.HOST),
-                                            quoted(node.data().toString()),
-                                            node.ports().redis(),
-                                            node.ports().single(),
-                                            node.ports().http(),
-                                            node.ports().internal(),
-                                            members,
-                                            Math.min(REPLICAS, nodes.size())));
+                    namespaces.settings() + (hasPlayground ? PlaygroundServer.clusterSettings() : "") + include
+                            + "# Written by murmur dev at each start. For settings of your own: --config FILE.\n"
+                            + node.settings(nodes, Math.min(REPLICAS, nodes.size())));
         }
+    }
+
+    /// Whether the cluster in this folder was formed with the settings of the playground.
+    boolean hasPlayground() throws IOException {
+        return size() > 0 && Files.readString(configOf(1)).contains(PlaygroundServer.clusterSettings());
     }
 
     /// The namespaces of the cluster that is in this folder.

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import io.murmur.cli.command.Address;
 import io.murmur.cli.command.NodeHttp;
+import io.murmur.cli.local.DevNode;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

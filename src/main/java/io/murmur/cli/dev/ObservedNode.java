@@ -1,5 +1,6 @@
 package io.murmur.cli.dev;
 
+import io.murmur.cli.local.DevNode;
 import java.util.Locale;
 
 /// The state of a node as seen from outside.

@@ -2,6 +2,7 @@ package io.murmur.cli.dev;
 
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.local.DevNode;
 import io.murmur.cli.process.PortProbe;
 import java.util.ArrayList;
 import java.util.List;

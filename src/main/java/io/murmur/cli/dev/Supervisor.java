@@ -2,16 +2,17 @@ package io.murmur.cli.dev;
 
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.command.NodeHttp;
-import java.io.IOException;
+import io.murmur.cli.local.ChildNode;
+import io.murmur.cli.local.DevNode;
+import io.murmur.cli.local.LocalCluster;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
-/// Starts nodes, shows their state, and stops them.
+/// Shows the state of nodes, and stops them.
 ///
 /// - Watching -> Stopping: after [#stop], each node receives SIGTERM and is killed if it takes too long.
 /// - Watching -> Ended: all nodes that were started here have ended by themselves.
@@ -36,25 +37,19 @@ final class Supervisor {
     private final NodeHttp http;
     private final StatusDisplay board;
     private final Words words;
-    private final List<DevNode> shown;
-    private final Map<Integer, ChildNode> children = new TreeMap<>();
-    private final List<Integer> mourned = new ArrayList<>();
+    private final LocalCluster cluster;
+    private final List<ChildNode> mourned = new ArrayList<>();
     private final CountDownLatch stop = new CountDownLatch(1);
     private boolean toldReady;
 
     /// Creates a supervisor.
     ///
-    /// @param shown all nodes to show; those started with [#start] are also stopped
-    /// @param http asks them how they are
-    Supervisor(StatusDisplay board, Words words, List<DevNode> shown, NodeHttp http) {
+    /// @param http asks the nodes how they are
+    Supervisor(StatusDisplay board, Words words, LocalCluster cluster, NodeHttp http) {
         this.http = http;
         this.board = board;
         this.words = words;
-        this.shown = shown;
-    }
-
-    void start(DevNode node, List<String> program) throws IOException {
-        children.put(node.number(), ChildNode.start(node, program));
+        this.cluster = cluster;
     }
 
     /// Makes [#run] stop all nodes and return. Thread-safe.
@@ -66,7 +61,7 @@ final class Supervisor {
     int run() throws InterruptedException {
         try (HealthProbe probe = new HealthProbe(http)) {
             boolean isStopped = false;
-            while (!isStopped && children.values().stream().anyMatch(ChildNode::isAlive)) {
+            while (!isStopped && cluster.children().stream().anyMatch(ChildNode::isAlive)) {
                 boolean isCalm = show(probe);
                 isStopped = stop.await(isCalm ? CALM_POLL_MILLIS : POLL_MILLIS, TimeUnit.MILLISECONDS);
             }
@@ -82,16 +77,16 @@ final class Supervisor {
     /// Updates the display; returns whether all nodes are ready.
     private boolean show(HealthProbe probe) throws InterruptedException {
         List<ObservedNode> sights = new ArrayList<>();
-        for (DevNode node : shown) {
-            sights.add(look(node, probe));
-        }
         List<String> lines = new ArrayList<>();
-        for (int at = 0; at < shown.size(); at++) {
-            lines.add(sights.get(at).lineOf(shown.get(at), processOf(shown.get(at))));
+        for (int at = 0; at < cluster.nodes().size(); at++) {
+            DevNode node = cluster.nodes().get(at);
+            ChildNode child = cluster.child(at);
+            sights.add(look(node, child, probe));
+            lines.add(
+                    sights.getLast().lineOf(node, child != null && child.isAlive() ? Long.toString(child.pid()) : ""));
         }
-        children.values().stream()
-                .filter(child ->
-                        !child.isAlive() && !mourned.contains(child.node().number()))
+        cluster.children().stream()
+                .filter(child -> !child.isAlive() && !mourned.contains(child))
                 .forEach(this::mourn);
         board.show(lines);
         boolean areReady = sights.stream().allMatch(ObservedNode::isReady);
@@ -102,13 +97,7 @@ final class Supervisor {
         return areReady;
     }
 
-    private String processOf(DevNode node) {
-        ChildNode child = children.get(node.number());
-        return child != null && child.isAlive() ? Long.toString(child.pid()) : "";
-    }
-
-    private ObservedNode look(DevNode node, HealthProbe probe) throws InterruptedException {
-        ChildNode child = children.get(node.number());
+    private ObservedNode look(DevNode node, @Nullable ChildNode child, HealthProbe probe) throws InterruptedException {
         ObservedNode seen = probe.look(node);
         if (child == null || child.isAlive()) {
             ObservedNode silent = child == null ? ObservedNode.away() : ObservedNode.starting();
@@ -120,7 +109,7 @@ final class Supervisor {
     }
 
     private void mourn(ChildNode child) {
-        mourned.add(child.node().number());
+        mourned.add(child);
         StringBuilder text = new StringBuilder()
                 .append(child.node().name())
                 .append(" ended with exit code ")
@@ -148,7 +137,7 @@ final class Supervisor {
 
     private int stopAll() throws InterruptedException {
         List<ChildNode> living =
-                children.values().stream().filter(ChildNode::isAlive).toList();
+                cluster.children().stream().filter(ChildNode::isAlive).toList();
         board.say("Stopping " + living.size() + (living.size() == 1 ? " node" : " nodes") + " ...");
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
         living.forEach(ChildNode::stop);

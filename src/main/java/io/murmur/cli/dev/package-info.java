@@ -1,9 +1,8 @@
 /// `murmur dev`: runs a cluster on this machine for development, with one process per node.
 ///
 /// Entry: [io.murmur.cli.dev.DevCommand]. A [io.murmur.cli.dev.DevDirectory] holds the configuration, data directory
-/// and log of each node. A [io.murmur.cli.dev.Supervisor] starts the nodes, polls their HTTP servers, shows their
-/// state on a [io.murmur.cli.dev.StatusDisplay] and stops them. The nodes stop when this process ends, because it
-/// holds the only other end of a pipe from which they read.
+/// and log of each node. A [io.murmur.cli.dev.Supervisor] polls their HTTP servers, shows their state on a
+/// [io.murmur.cli.dev.StatusDisplay] and stops them.
 @NullMarked
 package io.murmur.cli.dev;
 

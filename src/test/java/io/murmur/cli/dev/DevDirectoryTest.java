@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.murmur.cli.local.ChildNode;
+import io.murmur.cli.local.DevNode;
 import io.murmur.machine.Key;
 import io.murmur.node.settings.NodeSettings;
 import java.nio.file.Files;
@@ -34,7 +36,7 @@ final class DevDirectoryTest {
 
     @Test
     void writesConfigurationsOfOneCluster() throws Exception {
-        folder.write(nodes(3), null, Map.of());
+        folder.write(nodes(3), null, Map.of(), false);
         assertEquals(3, folder.size());
         NodeSettings second = NodeSettings.load(nodes(3).get(1).config(), Map.of());
         assertEquals("murmur-2=127.0.0.1:7202", second.place().address().toString());
@@ -49,9 +51,9 @@ final class DevDirectoryTest {
 
     @Test
     void usesAtMostThreeReplicas() throws Exception {
-        folder.write(nodes(1), null, Map.of());
+        folder.write(nodes(1), null, Map.of(), false);
         assertEquals(1, replicas());
-        folder.write(nodes(5), null, Map.of());
+        folder.write(nodes(5), null, Map.of(), false);
         assertEquals(3, replicas());
         assertEquals(5, folder.size());
     }
@@ -66,7 +68,7 @@ final class DevDirectoryTest {
     @Test
     void appliesSharedSettingsToAllNodes() throws Exception {
         Path shared = Files.writeString(temporary.resolve("shared.conf"), "murmur.storage.lanes = 2");
-        folder.write(nodes(2), shared, Map.of());
+        folder.write(nodes(2), shared, Map.of(), false);
         assertEquals(2, NodeSettings.load(nodes(2).getLast().config(), Map.of()).lanes());
     }
 
@@ -105,7 +107,7 @@ final class DevDirectoryTest {
 
     /// The protocols of keys that begin with `carts:`, `raft:` and `active:` after a start with these settings.
     private String protocols(String shared, Map<String, String> environment) throws Exception {
-        folder.write(nodes(3), Files.writeString(temporary.resolve("shared.conf"), shared), environment);
+        folder.write(nodes(3), Files.writeString(temporary.resolve("shared.conf"), shared), environment, false);
         NodeSettings settings = NodeSettings.load(nodes(1).getFirst().config(), environment);
         return Stream.of("carts:1", "raft:1", "active:1")
                 .map(key -> settings.namespaces().of(Key.of(key)).protocol())
@@ -151,5 +153,18 @@ final class DevDirectoryTest {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(number -> folder.node(number, DevNode.Ports.above(7000, number)))
                 .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void keepsTheNamespacesOfThePlaygroundAsTheClusterWasFormed(boolean wasWanted) throws Exception {
+        folder.write(nodes(3), null, Map.of(), wasWanted);
+        NodeSettings formed = NodeSettings.load(nodes(3).getFirst().config(), Map.of());
+        assertEquals(wasWanted, formed.cluster().terms().settings().contains("play-three-phase"));
+        assertEquals(wasWanted ? 16 : 256, formed.cluster().terms().partitions());
+        folder.write(nodes(3), null, Map.of(), folder.hasPlayground());
+        assertEquals(
+                formed.cluster(),
+                NodeSettings.load(nodes(3).getFirst().config(), Map.of()).cluster());
     }
 }

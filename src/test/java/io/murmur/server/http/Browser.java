@@ -1,6 +1,7 @@
 package io.murmur.server.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -18,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A headless Chromium, driven through the WebDriver protocol. The tests need only a few of its requests.
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
 
     private static final Pattern PORT = Pattern.compile("successfully on port (\\d+)");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -37,9 +38,20 @@ final class Browser implements AutoCloseable {
 
     private static final String AWAIT = """
         const [texts, done] = arguments;
-        const deadline = Date.now() + 60000;
+        const deadline = Date.now() + 100000;
         const isShown = () => texts.every(text => document.body.innerText.includes(text));
         const look = () => isShown() || Date.now() > deadline ? done(isShown()) : setTimeout(look, 20);
+        look();
+        """;
+
+    private static final String CLICK = """
+        const [selector, done] = arguments;
+        const deadline = Date.now() + 100000;
+        const look = () => {
+          const element = document.querySelector(selector);
+          element?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
+          element || Date.now() > deadline ? done(element !== null) : setTimeout(look, 20);
+        };
         look();
         """;
 
@@ -48,7 +60,7 @@ final class Browser implements AutoCloseable {
     private String session = "";
 
     /// Skips the test if Chromium's driver is not installed.
-    Browser() throws Exception {
+    public Browser() throws Exception {
         driver = new ProcessBuilder(InstalledTool.find("chromedriver").path().toString(), "--port=0")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -88,17 +100,17 @@ final class Browser implements AutoCloseable {
         return JSON.readTree(response.body()).path("value");
     }
 
-    void open(String url) throws IOException, InterruptedException {
+    public void open(String url) throws IOException, InterruptedException {
         post("/url", Map.of("url", url));
     }
 
     /// The value of a JavaScript expression in the page. It fails if the page has opened a dialog.
-    JsonNode evaluate(String expression) throws IOException, InterruptedException {
+    public JsonNode evaluate(String expression) throws IOException, InterruptedException {
         return post("/execute/sync", Map.of("script", "return " + expression, "args", List.of()));
     }
 
     /// Waits until the page shows all these texts.
-    void awaitText(String... texts) throws IOException, InterruptedException {
+    public void awaitText(String... texts) throws IOException, InterruptedException {
         if (!post("/execute/async", Map.of("script", AWAIT, "args", List.of(List.of(texts))))
                 .asBoolean()) {
             throw new AssertionError(List.of(texts) + " are not all in:\n"
@@ -106,8 +118,17 @@ final class Browser implements AutoCloseable {
         }
     }
 
+    /// Clicks the element that a CSS selector finds, as soon as it exists. It sends an event, so it also works in
+    /// SVG.
+    public void click(String selector) throws IOException, InterruptedException {
+        assertTrue(
+                post("/execute/async", Map.of("script", CLICK, "args", List.of(selector)))
+                        .asBoolean(),
+                () -> "no element for " + selector);
+    }
+
     /// The exceptions and policy violations since the last call. Failed requests do not count.
-    List<String> errors() throws IOException, InterruptedException {
+    public List<String> errors() throws IOException, InterruptedException {
         List<String> errors = new ArrayList<>();
         for (JsonNode entry : post("/se/log", Map.of("type", "browser"))) {
             if (!entry.path("source").asText().equals("network")) {

@@ -1,10 +1,11 @@
-package io.murmur.cli.dev;
+package io.murmur.cli.local;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 
 /// The process of one node. Its standard input is a pipe from this process, and it stops when the pipe is closed. The
 /// kernel closes the pipe even if this process is killed.
-final class ChildNode {
+public final class ChildNode {
 
     private static final int TAIL_BYTES = 8 * 1024;
     private static final int LINES_MAX = 8;
@@ -35,46 +36,62 @@ final class ChildNode {
     /// Starts the process. Its output is appended to its log.
     ///
     /// @param program a command that runs the program `murmur` with the arguments appended to it
-    static ChildNode start(DevNode node, List<String> program) throws IOException {
+    /// @param environment all its variables
+    static ChildNode start(DevNode node, List<String> program, Map<String, String> environment) throws IOException {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of("node", "--config", node.config().toString(), "--stop-with-parent"));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()));
-        forgetPlaces(builder.environment());
+        builder.environment().clear();
+        builder.environment().putAll(environment);
         long logStart = Files.exists(node.log()) ? Files.size(node.log()) : 0;
         return new ChildNode(node, builder.start(), logStart);
     }
 
     /// Removes the variables for settings that `murmur dev` determines itself.
-    static void forgetPlaces(Map<String, String> environment) {
+    public static void forgetPlaces(Map<String, String> environment) {
         environment.keySet().removeIf(name -> PLACES.stream().anyMatch(name::startsWith));
     }
 
-    DevNode node() {
+    public DevNode node() {
         return node;
     }
 
-    long pid() {
+    public long pid() {
         return process.pid();
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process.isAlive();
     }
 
+    /// The processor time that it has used; zero if that is unknown.
+    public Duration cpuTime() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
     /// The exit code. The process must have ended.
-    int exitCode() {
+    public int exitCode() {
         return process.exitValue();
     }
 
+    /// Sends SIGKILL, and waits for the end.
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    void whenEnded(Runnable action) {
+        var _ = process.onExit().thenRun(action);
+    }
+
     /// Sends SIGTERM.
-    void stop() {
+    public void stop() {
         process.destroy();
     }
 
     /// Waits until the process has ended, and kills it at the deadline.
-    void awaitEnd(long deadlineNanos) throws InterruptedException {
+    public void awaitEnd(long deadlineNanos) throws InterruptedException {
         long left = Math.max(0, deadlineNanos - System.nanoTime());
         try {
             process.onExit().get(left, TimeUnit.NANOSECONDS);
@@ -84,11 +101,11 @@ final class ChildNode {
     }
 
     /// The last lines of its output since the start.
-    List<String> lastWords() {
+    public List<String> lastWords() {
         return lastLines(node.log(), logStart);
     }
 
-    static List<String> lastLines(Path log, long start) {
+    public static List<String> lastLines(Path log, long start) {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             long from = Math.max(start, file.length() - TAIL_BYTES);
             byte[] tail = new byte[(int) Math.max(0, file.length() - from)];

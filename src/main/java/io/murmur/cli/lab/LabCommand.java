@@ -1,0 +1,117 @@
+package io.murmur.cli.lab;
+
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.command.Json;
+import io.murmur.cli.local.OwnProgram;
+import io.murmur.cli.local.Surroundings;
+import io.murmur.cli.process.GracefulExit;
+import io.murmur.storage.Directories;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `murmur lab`. The exit code is 1 if a protocol has broken one of its guarantees, or if the run did not finish.
+@Command(
+        name = "lab",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Compares the six protocols on real nodes of this machine, over a simulated network. It measures your"
+                    + " workload, cuts the network, kills a node, and recommends a protocol.",
+            "Example: bin/murmur lab --profile usa --reads 90%% --quick"
+        })
+public final class LabCommand implements Callable<Integer> {
+
+    private static final long STOP_MILLIS = 15_000;
+
+    /// The optimising compilers of several new JVMs would keep a small machine busy for all of a quick run, and the
+    /// lab would measure them.
+    private static final String QUICK_COMPILER = "-XX:CompilationMode=quick-only";
+
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Option(
+            names = "--report",
+            paramLabel = "FILE",
+            description = "The HTML report, which replaces an earlier one. Default: murmur-lab.html.")
+    private Path report = Path.of("murmur-lab.html");
+
+    @Option(names = "--json", description = "Print the result as JSON instead of tables.")
+    private boolean isJson;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The nodes use a temporary directory in DIR. Default: the system's.")
+    private Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    private final Surroundings surroundings;
+
+    public LabCommand(Surroundings surroundings) {
+        this.surroundings = surroundings;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Lab lab = options.lab(spec.root().commandLine().getParseResult().originalArgs());
+        requireWritable(parent, "--data");
+        if (Files.exists(report) && !(Files.isRegularFile(report) && Files.isWritable(report))) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--report is " + report + ", which is not a file that can be written");
+        } else if (!Files.exists(report)) {
+            requireWritable(Objects.requireNonNull(report.toAbsolutePath().getParent()), "--report");
+        }
+        return new GracefulExit(surroundings.process())
+                .run(() -> run(lab), Thread.currentThread()::interrupt, STOP_MILLIS);
+    }
+
+    private static void requireWritable(Path directory, String option) throws CommandFailed {
+        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, option + " needs " + directory + " to be a directory that can be written");
+        }
+    }
+
+    private int run(Lab lab) throws IOException {
+        PrintWriter err = spec.commandLine().getErr();
+        Progress progress = new Progress(err, surroundings.isTerminal(), lab.steps());
+        Path folder = Files.createTempDirectory(parent.toAbsolutePath(), "murmur-lab-");
+        List<String> program = lab.isQuick()
+                ? OwnProgram.of(surroundings.mainClass(), QUICK_COMPILER)
+                : OwnProgram.of(surroundings.mainClass());
+        LabResult result;
+        try {
+            result = lab.run(folder, program, surroundings.environment(), progress);
+        } catch (InterruptedException stopped) {
+            progress.clear();
+            err.println("murmur: the lab was stopped before it had a result");
+            return ExitCode.FAILURE;
+        } finally {
+            progress.clear();
+            Directories.delete(folder);
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(isJson ? Json.of(result) : LabText.of(result));
+        out.flush();
+        Files.writeString(report, LabPage.of(result));
+        err.println("\nThe report with graphs is " + report.toAbsolutePath());
+        if (!result.isPassed()) {
+            err.println("murmur: a protocol has failed its checks; please report that with this result");
+        }
+        return result.isPassed() ? ExitCode.OK : ExitCode.FAILURE;
+    }
+}

@@ -1,0 +1,189 @@
+package io.murmur.cli.lab;
+
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.probe.Protocol;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+
+/// The options that describe the network and the workload.
+final class LabOptions {
+
+    private static final int CONNECTIONS_MAX = 256;
+    private static final int KEY_CHARS_MAX = 200;
+    private static final double LOSS_PERCENT_MAX = 10;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "A built-in network: " + Network.PROFILES + ". Default: zones.")
+    private @Nullable String profile;
+
+    @Option(
+            names = "--latency",
+            paramLabel = "TIME",
+            converter = Millis.class,
+            description = "Three locations with this round trip between them, such as 20ms.")
+    private @Nullable Double latency;
+
+    @Option(
+            names = "--round-trips",
+            paramLabel = "FILE",
+            description =
+                    "Your own 3 to 5 locations. Each line has two of them and their round trip in ms: Paris, Berlin,"
+                            + " 18")
+    private @Nullable Path roundTrips;
+
+    @Option(
+            names = "--jitter",
+            paramLabel = "TIME",
+            converter = Millis.class,
+            description = "Each round trip varies by up to this much. Default: 0ms.")
+    private double jitter;
+
+    @Option(
+            names = "--loss",
+            paramLabel = "PERCENT",
+            converter = Percent.class,
+            description = "Lost packets, up to 10%%. TCP delivers them late. Default: 0%%.")
+    private double loss;
+
+    @Option(
+            names = "--reads",
+            paramLabel = "PERCENT",
+            converter = Percent.class,
+            description = "The share of reads. Default: 50%%.")
+    private double reads = 50;
+
+    @Option(
+            names = "--value-size",
+            paramLabel = "SIZE",
+            converter = ValueBytes.class,
+            description = "Bytes per value, such as 4KiB. Default: 100.")
+    private int valueBytes = 100;
+
+    @Option(
+            names = "--contention",
+            paramLabel = "PERCENT",
+            converter = Percent.class,
+            description = "The share of commands that go to one hot key. Default: 2%%.")
+    private double contention = 2;
+
+    @Option(
+            names = "--connections",
+            paramLabel = "COUNT",
+            description = "Connections per location while throughput is measured. Default: 32.")
+    private int connections = 32;
+
+    @Option(
+            names = "--key",
+            paramLabel = "NAME",
+            description = "The name of the keys, to which the lab adds a prefix and a number. Default: key.")
+    private String key = "key";
+
+    @Option(
+            names = "--protocols",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Some of active, passive, raft, paxos, two-phase, three-phase. Default: all.")
+    private List<String> protocols = List.of();
+
+    @Option(
+            names = "--needs",
+            paramLabel = "NEED",
+            description =
+                    "What the recommendation must offer: cache (reads may be stale), durability (fresh reads, no lost"
+                            + " writes), conditions (SET NX, locks) or transactions. Default: durability.")
+    private String need = Need.DURABILITY.word();
+
+    @Option(
+            names = "--quick",
+            description = "Finish within three minutes, with fewer samples. A full run takes about ten.")
+    private boolean isQuick;
+
+    static final class Millis implements ITypeConverter<Double> {
+        @Override
+        public Double convert(String text) {
+            return Amounts.millis(text);
+        }
+    }
+
+    static final class Percent implements ITypeConverter<Double> {
+        @Override
+        public Double convert(String text) {
+            return Amounts.percent(text);
+        }
+    }
+
+    static final class ValueBytes implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            return Amounts.valueBytes(text);
+        }
+    }
+
+    /// The run that these options describe.
+    Lab lab(List<String> command) throws CommandFailed {
+        require(loss <= LOSS_PERCENT_MAX, "--loss must be from 0% to 10%");
+        require(
+                connections >= 1 && connections <= CONNECTIONS_MAX,
+                "--connections must be from 1 to " + CONNECTIONS_MAX);
+        require(key.length() <= KEY_CHARS_MAX, "--key must have at most " + KEY_CHARS_MAX + " characters");
+        Set<Protocol> chosen = protocols.isEmpty() ? EnumSet.allOf(Protocol.class) : EnumSet.noneOf(Protocol.class);
+        for (String word : protocols) {
+            chosen.add(choice("--protocols", word, Protocol.values(), Protocol::word));
+        }
+        return new Lab(
+                network().with(jitter, loss),
+                new Mix(reads, valueBytes, contention, connections, key),
+                List.copyOf(chosen),
+                choice("--needs", need, Need.values(), Need::word),
+                isQuick ? Durations.QUICK : Durations.FULL,
+                command);
+    }
+
+    private Network network() throws CommandFailed {
+        require(
+                Stream.of(profile, latency, roundTrips).filter(Objects::nonNull).count() <= 1,
+                "give only one of --profile, --latency and --round-trips");
+        if (latency != null) {
+            return Network.uniform(latency);
+        } else if (roundTrips != null) {
+            return RoundTripFile.read(roundTrips);
+        }
+        Network named = Network.profile(profile == null ? "zones" : profile.toLowerCase(Locale.ROOT));
+        if (named == null) {
+            throw wrong("--profile is \"" + profile + "\"; it must be one of " + Network.PROFILES
+                    + ". For a file, use --round-trips");
+        }
+        return named;
+    }
+
+    private static <T> T choice(String option, String given, T[] all, Function<T, String> word) throws CommandFailed {
+        return Stream.of(all)
+                .filter(one -> word.apply(one).equalsIgnoreCase(given.strip()))
+                .findFirst()
+                .orElseThrow(() -> wrong(option + " has \"" + given + "\"; it takes "
+                        + Stream.of(all).map(word).collect(Collectors.joining(", "))));
+    }
+
+    private static void require(boolean condition, String sentence) throws CommandFailed {
+        if (!condition) {
+            throw wrong(sentence);
+        }
+    }
+
+    private static CommandFailed wrong(String sentence) {
+        return new CommandFailed(ExitCode.USAGE, sentence);
+    }
+}

@@ -1,0 +1,64 @@
+package io.murmur.server.http;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// A page, script or style sheet in the jar.
+///
+/// @param mediaType for the header `Content-Type`
+public record WebFile(String mediaType, String text) {
+
+    /// Pages show keys and values of clients. With this header, even one that became markup could run no script and
+    /// load nothing.
+    public static final String POLICY =
+            "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+    private static final String CHARTS_VERSION = "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
+
+    /// A path cannot lead out of these folders.
+    private static final Pattern PATH = Pattern.compile("(?:dashboard|playground|lab)/[a-z-]+\\.(html|js|css|svg)");
+
+    private static final Map<String, String> CHART_FILES =
+            Map.of("dashboard/uplot.js", "dist/uPlot.iife.min.js", "dashboard/uplot.css", "dist/uPlot.min.css");
+
+    private static final Map<String, String> TYPES = Map.of(
+            "html", "text/html; charset=utf-8",
+            "js", "text/javascript; charset=utf-8",
+            "css", "text/css; charset=utf-8",
+            "svg", "image/svg+xml");
+
+    /// The file at a path such as `dashboard/main.js`; null if there is none.
+    public static @Nullable WebFile find(String path) {
+        Matcher matcher = PATH.matcher(path);
+        if (!matcher.matches()) {
+            return null;
+        }
+        String ofCharts = CHART_FILES.get(path);
+        try (InputStream in = WebFile.class.getResourceAsStream(
+                ofCharts == null ? "/io/murmur/" + path : chartsFolder() + ofCharts)) {
+            return in == null
+                    ? null
+                    : new WebFile(
+                            Objects.requireNonNull(TYPES.get(matcher.group(1))),
+                            new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static String chartsFolder() throws IOException {
+        Properties charts = new Properties();
+        try (InputStream in = WebFile.class.getResourceAsStream(CHARTS_VERSION)) {
+            charts.load(Objects.requireNonNull(in, CHARTS_VERSION));
+        }
+        return "/META-INF/resources/webjars/uplot/" + charts.getProperty("version") + "/";
+    }
+}

@@ -1,0 +1,173 @@
+package io.murmur.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.server.http.Browser;
+import io.murmur.storage.Directories;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// `murmur lab` with real nodes. It checks what must be found on any machine, and no latency.
+@Execution(ExecutionMode.CONCURRENT)
+@Order(1)
+final class LabIT {
+
+    private static final String MARKUP = "</script><script>alert(1)</script>{{result}}$1";
+
+    @TempDir
+    private Path folder;
+
+    private final List<Process> started = new ArrayList<>();
+
+    @AfterEach
+    void stopAll() {
+        started.forEach(Process::destroy);
+        started.forEach(process -> process.onExit().join());
+    }
+
+    /// Each test has a directory `data` for the nodes.
+    private Process start(String... options) throws IOException {
+        List<String> command = new ArrayList<>(List.of(Tools.MURMUR.toString(), "lab", "--quick"));
+        command.addAll(
+                List.of("--data", Files.createDirectory(folder.resolve("data")).toString()));
+        command.addAll(List.of(options));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectOutput(folder.resolve("out").toFile())
+                .redirectError(folder.resolve("err").toFile());
+        builder.environment().putAll(MurmurFleet.SHORT_LIVED);
+        started.add(builder.start());
+        return started.getLast();
+    }
+
+    private String text(String name) {
+        try {
+            return Files.readString(folder.resolve(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void findsTheKnownResultsAndWritesAReportThatKeepsKeysText() throws Exception {
+        Process lab = start("--profile", "usa", "--connections", "8", "--key", MARKUP);
+        assertEquals(0, lab.waitFor(), () -> text("out") + text("err"));
+        assertEquals(List.of(), Directories.entriesOf(folder.resolve("data")));
+        for (String part :
+                List.of("Virginia - Ohio 11 ms", "BLOCKED until the restart", "murmur.namespaces.app { protocol = ")) {
+            assertTrue(text("out").contains(part), () -> text("out"));
+        }
+        String page = text("murmur-lab.html");
+        int at = page.indexOf('{', page.indexOf("id=\"result\""));
+        JsonNode result = new JsonMapper().readTree(page.substring(at, page.indexOf("</script>", at)));
+        assertMeasurements(result.path("protocols"));
+        assertPartition(result.path("faults").path(0));
+        assertKill(result.path("faults").path(1));
+        try (Browser browser = new Browser()) {
+            browser.open(folder.resolve("murmur-lab.html").toUri().toString());
+            browser.awaitText(
+                    "Recommendation: ", "keys named " + MARKUP, MARKUP + "-partition", "blocked until the restart");
+            assertEquals(
+                    0,
+                    browser.evaluate("document.querySelectorAll('main script').length")
+                            .asInt());
+            assertEquals(
+                    0,
+                    browser.evaluate("performance.getEntriesByType('resource').length")
+                            .asInt());
+            assertEquals(List.of(), browser.errors());
+        }
+    }
+
+    private static JsonNode of(String protocol, JsonNode all) {
+        return all.valueStream()
+                .filter(one -> one.path("protocol").asText().equals(protocol))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void assertMeasurements(JsonNode protocols) {
+        assertEquals(6, protocols.size());
+        assertEquals(
+                List.of(11, 11, 49),
+                of("active", protocols)
+                        .path("locations")
+                        .valueStream()
+                        .map(at -> at.at("/writes/predictedMillis").asInt())
+                        .toList());
+        for (JsonNode protocol : protocols) {
+            boolean isPassive = protocol.equals(of("passive", protocols));
+            assertEquals(isPassive, protocol.at("/freshness/0/y").asDouble() < 100, protocol::toString);
+            for (JsonNode at : protocol.path("locations")) {
+                assertTrue(
+                        at.at("/cost/messages").asDouble() > 0
+                                && at.at("/cost/syncs").asDouble() > 0,
+                        at::toString);
+                assertTrue(isPassive || at.at("/throughput/stalePercent").asDouble() == 0, at::toString);
+            }
+        }
+    }
+
+    private static void assertPartition(JsonNode fault) {
+        for (String protocol : List.of("raft", "paxos", "active", "passive")) {
+            JsonNode found = of(protocol, fault.path("protocols"));
+            for (JsonNode at : found.path("locations")) {
+                if (!protocol.equals("passive") && at.path("location").equals(fault.path("location"))) {
+                    assertTrue(at.path("errors").toString().contains("CLUSTERDOWN"), at::toString);
+                } else {
+                    assertTrue(at.path("served").asInt() + at.path("waited").asInt() > 0, at::toString);
+                }
+            }
+            assertEquals(
+                    protocol.equals("passive"), !found.path("conflictingKeys").isEmpty(), found::toString);
+            assertEquals(
+                    protocol.equals("passive"), found.at("/check/staleReads").asInt() > 0, found::toString);
+            assertTrue(found.path("differingKeys").asInt() > 0, found::toString);
+        }
+    }
+
+    private static void assertKill(JsonNode fault) {
+        assertTrue(
+                of("two-phase", fault.path("protocols"))
+                        .at("/locked/untilRestart")
+                        .asBoolean(),
+                fault::toString);
+        for (String protocol : List.of("raft", "paxos", "two-phase", "three-phase")) {
+            assertEquals(
+                    "yes",
+                    of(protocol, fault.path("protocols"))
+                            .at("/check/linearizable")
+                            .asText(),
+                    fault::toString);
+        }
+    }
+
+    @Test
+    void leavesNothingBehindWhenItIsStopped() throws Exception {
+        Process lab = start("--protocols", "raft");
+        Tools.await("the lab has begun", 180, () -> text("err").contains("warming up"));
+        List<ProcessHandle> nodes = lab.children().toList();
+        assertEquals(3, nodes.size());
+        lab.destroy();
+        assertEquals(1, lab.waitFor());
+        assertTrue(text("err").contains("the lab was stopped"), () -> text("err"));
+        assertTrue(nodes.stream().noneMatch(ProcessHandle::isAlive));
+        assertEquals(List.of(), Directories.entriesOf(folder.resolve("data")));
+        assertFalse(Files.exists(folder.resolve("murmur-lab.html")));
+    }
+}
