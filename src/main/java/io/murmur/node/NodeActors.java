@@ -52,6 +52,7 @@ import io.murmur.node.transport.Network;
 import io.murmur.node.transport.PeerAddresses;
 import io.murmur.node.transport.PeerLinks;
 import io.murmur.node.transport.PekkoTransport;
+import io.murmur.node.transport.PlainPorts;
 import io.murmur.node.transport.StuckConnections;
 import io.murmur.node.transport.WaitingReport;
 import io.murmur.node.watch.NodeGuardian;
@@ -316,6 +317,7 @@ final class NodeActors {
     void startMembership(
             FormedCluster formed,
             ClientEndpoints endpoints,
+            PlainPorts plainPorts,
             ClusterTracker tracker,
             OutageWatch outages,
             FeatureTracker features,
@@ -336,7 +338,7 @@ final class NodeActors {
                 memories.read(),
                 new MembershipLimits(pace.heartbeatMillis(), pace.unreachableMillis(), pace.clockGuardMillis()));
         greeter.tell(features);
-        DuplicateNodes watch = watchForDuplicates(known);
+        DuplicateNodes watch = watchForDuplicates(known, plainPorts);
         var stuck = new StuckConnections(system);
         var listeners = new MembershipActor.Listeners(
                 view -> {
@@ -369,7 +371,8 @@ final class NodeActors {
                     (process, port, address) ->
                             reach(formed().nameOf(process.node()), process, port, address, membership),
                     watch,
-                    features);
+                    features,
+                    plainPorts);
         }
         transport.watch(joined -> membership.tell(new MembershipActor.Command.NoteTransport(joined)));
     }
@@ -380,7 +383,7 @@ final class NodeActors {
         return known != null && known.leavesOnly(self.node(), formed().nodes());
     }
 
-    private DuplicateNodes watchForDuplicates(Supplier<Message> epoch) {
+    private DuplicateNodes watchForDuplicates(Supplier<Message> epoch, PlainPorts plainPorts) {
         ObservedAddress sighting = new ObservedAddress(
                 self.node(),
                 self.boot(),
@@ -405,7 +408,9 @@ final class NodeActors {
                 fatal);
         greeter.tellFirst(() -> {
             Recovery known = recoveries.known();
-            return known == null ? List.of(sighting, epoch.get()) : List.of(known, sighting, epoch.get());
+            return known == null
+                    ? List.of(sighting, epoch.get(), plainPorts.own())
+                    : List.of(known, sighting, epoch.get(), plainPorts.own());
         });
         duplicates = watch;
         return watch;

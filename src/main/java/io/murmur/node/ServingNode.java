@@ -333,11 +333,13 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 new Outbox(actors.ways(), settings.frames()),
                 features,
                 tracker::isConfirmed);
+        NodeTopology topology = new NodeTopology(tracker, cluster, raft, report);
         RedisServer bound = RedisServer.bind(
                 settings.redis(),
                 new RedisServer.Services(
                         operations,
                         tracker,
+                        topology,
                         cluster,
                         users.users(),
                         broker,
@@ -371,7 +373,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         ClientEndpoints endpoints =
                 new ClientEndpoints(settings.place().address().host(), bound.port(), report.httpPort());
         tracker.opened(endpoints);
-        actors.startMembership(formed, endpoints, tracker, outages, features, models, epochs::withHeartbeat);
+        actors.startMembership(
+                formed, endpoints, topology.ports(), tracker, outages, features, models, epochs::withHeartbeat);
         epochs.start(actors.guardian(), actors.self(), promise);
         listeningNanos = System.nanoTime();
         plans = new Plans(epochs, search, settings.exchange().bytesPerSecond());

@@ -80,6 +80,16 @@ public final class GroupPlan {
         return GroupId.of(namespaces.groupRangeAt(place), home, homes);
     }
 
+    /// The namespaces that the plan is for.
+    public List<Namespace> namespaces() {
+        return namespaces.all();
+    }
+
+    /// The groups of the namespace at a place of [#namespaces], in the order of their homes.
+    public List<GroupId> groupsAt(int place) {
+        return homesOf(place).stream().map(home -> idOf(place, home)).toList();
+    }
+
     /// Whether there are no groups.
     public boolean isEmpty() {
         return replicas.isEmpty();

@@ -13,6 +13,7 @@ import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
+import io.murmur.cluster.bootstrap.heartbeat.PlainPortTold;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.message.Introduction;
@@ -61,6 +62,7 @@ final class GoldenGreetings {
         named.put("hello-joined", heartbeat(new Contact(false, true, 0xB3, new PeerProgress(0xB2, 0xB1, 300))));
         named.put("link-offered", new LinkOffered(7356));
         named.put("link-at", new LinkAt("10.0.0.7", 7356));
+        named.put("plain-port", new PlainPortTold(7378));
         named.put("level-told", new LevelTold(2, 1, false));
         named.put("epoch", new EpochFrame(Value.of("for the stewards")));
         named.put("recovery-none", Recovery.none(CLUSTER));

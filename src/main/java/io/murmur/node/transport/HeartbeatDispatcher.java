@@ -7,6 +7,7 @@ import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
+import io.murmur.cluster.bootstrap.heartbeat.PlainPortTold;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
@@ -56,6 +57,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     private volatile @Nullable DuplicateNodes duplicates;
     private volatile LinkMaker links = (_, _, _) -> {};
     private volatile @Nullable FeatureTracker features;
+    private volatile @Nullable PlainPorts plainPorts;
 
     /// Creates the dispatcher of a node that is not yet a member of its cluster, see [#open].
     ///
@@ -77,7 +79,9 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             ActorRef<MembershipActor.Command> actor,
             LinkMaker linkMaker,
             DuplicateNodes watch,
-            FeatureTracker tracker) {
+            FeatureTracker tracker,
+            PlainPorts ports) {
+        plainPorts = ports;
         features = tracker;
         links = linkMaker;
         duplicates = watch;
@@ -89,6 +93,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
         ActorRef<MembershipActor.Command> members = membership;
         FeatureTracker tracker = features;
         DuplicateNodes watch = duplicates;
+        PlainPorts ports = plainPorts;
         switch (message) {
             case BootstrapMessage.Question question -> {
                 peers.callsItself(question.from().name(), question.replyTo());
@@ -118,6 +123,9 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             }
             case LevelTold level when tracker != null -> tracker.told(header, level);
             case ObservedAddress sighting when watch != null -> watch.hear(header.sender(), sighting);
+            case PlainPortTold told
+            when ports != null ->
+                ports.hear(header.sender().node(), header.sender().boot(), told);
             case EpochFrame frame -> epochs.accept(header, frame);
             case Recovery told -> recoveries.hear(header.sender(), told);
             case LinkAt(var address, var port) -> links.reach(header.sender(), port, address);

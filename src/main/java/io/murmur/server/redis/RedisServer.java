@@ -10,6 +10,7 @@ import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.cluster.TopologyView;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.connection.ConnectionSupplies;
 import io.murmur.server.redis.connection.LargeArguments;
@@ -82,6 +83,7 @@ public final class RedisServer {
     public record Services(
             ClientOperations operations,
             ClusterView cluster,
+            TopologyView topology,
             NamespaceSource namespaces,
             Users users,
             Broker broker,

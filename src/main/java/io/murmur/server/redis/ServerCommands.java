@@ -79,6 +79,7 @@ final class ServerCommands {
                 settings.valueBytesMax(),
                 settings.threads(),
                 cluster,
+                services.topology(),
                 connections.sessions(),
                 connections.statistics(),
                 services.statistics(),

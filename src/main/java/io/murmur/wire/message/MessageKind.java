@@ -10,6 +10,7 @@ import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
+import io.murmur.cluster.bootstrap.heartbeat.PlainPortTold;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage.Answer;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage.Question;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
@@ -154,7 +155,8 @@ public enum MessageKind {
     RECOVERY(70, ANYONE, Recovery.class, Recovery::writeTo, Recovery::readFrom),
     SIGHTING(71, ANYONE, ObservedAddress.class, ObservedAddress::writeTo, ObservedAddress::readFrom),
     LINK_AT(72, ANYONE, LinkAt.class, LinkAt::writeTo, LinkAt::readFrom),
-    EPOCH(73, ANYONE, EpochFrame.class, EpochFrame::writeTo, EpochFrame::readFrom);
+    EPOCH(73, ANYONE, EpochFrame.class, EpochFrame::writeTo, EpochFrame::readFrom),
+    PLAIN_PORT(74, ANYONE, PlainPortTold.class, PlainPortTold::writeTo, PlainPortTold::readFrom);
 
     private static final int TAG_MAX = 255;
     private static final Map<Class<?>, MessageKind> BY_TYPE = byType();
@@ -219,6 +221,7 @@ public enum MessageKind {
                     RECOVERY,
                     SIGHTING,
                     LINK_AT,
+                    PLAIN_PORT,
                     EPOCH -> false;
             default -> true;
         };

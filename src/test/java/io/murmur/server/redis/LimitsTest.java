@@ -82,11 +82,13 @@ class LimitsTest {
     @Test
     void answersClientsThatConnectedBeforeOpen() throws IOException {
         Namespace plain = TestNamespace.active("default", 2, 2);
+        MutableView view = new MutableView(0, List.of(0), new Partitions(4));
         RedisServer server = RedisServer.bind(
                 tight(2, 60_000),
                 new RedisServer.Services(
                         ServerFixture.memory(),
-                        new MutableView(0, List.of(0), new Partitions(4)),
+                        view,
+                        view,
                         new Namespaces(plain, List.of()),
                         TestUsers.of(List.of()),
                         MemoryHost.alone(BrokerSettings.DEFAULT),

@@ -44,6 +44,10 @@ public final class AdminCommands {
         var commands = new ServerCommands(server);
         registry.serve("CONFIG GET", commands::configGet)
                 .serveAfterEarlier("CONFIG SET", commands::configSet)
+                .serve(
+                        "KV.TOPOLOGY",
+                        call -> call.answer(
+                                TopologyCommand.replyOf(server.topology().topology())))
                 .serve("TIME", commands::time)
                 .serve("LOLWUT", commands::version)
                 .serveAfterEarlier("INFO", new InfoCommand(server, keyspace)::info);

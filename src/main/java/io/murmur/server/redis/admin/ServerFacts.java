@@ -3,6 +3,7 @@ package io.murmur.server.redis.admin;
 import io.murmur.access.Audit;
 import io.murmur.pubsub.Broker;
 import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.cluster.TopologyView;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.server.redis.statistics.NodeStatistics;
@@ -22,6 +23,7 @@ public record ServerFacts(
         int argumentBytesMax,
         int dataThreads,
         ShownClusterCache cluster,
+        TopologyView topology,
         SessionDirectory sessions,
         ServerStatistics statistics,
         NodeStatistics node,

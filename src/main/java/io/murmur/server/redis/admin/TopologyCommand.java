@@ -1,0 +1,99 @@
+package io.murmur.server.redis.admin;
+
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.machine.NodeId;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.cluster.ClusterNode;
+import io.murmur.server.redis.cluster.Topology;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/// `KV.TOPOLOGY`: the nodes, replicas, namespaces and leaders of the cluster in one reply.
+final class TopologyCommand {
+
+    private static final int NO_NODE = -1;
+
+    private final Topology topology;
+    private final Map<NodeId, Integer> indexes = new TreeMap<>();
+
+    private TopologyCommand(Topology topology) {
+        this.topology = topology;
+        topology.members().forEach(member -> indexes.put(member.node().id(), indexes.size()));
+    }
+
+    static Reply replyOf(Topology topology) {
+        return new TopologyCommand(topology).reply();
+    }
+
+    private Reply reply() {
+        List<Topology.Member> members = topology.members();
+        int self = IntStream.range(0, members.size())
+                .filter(index -> members.get(index).node().self())
+                .findFirst()
+                .orElseThrow();
+        return Reply.pairs(
+                Reply.bulk("cluster"), Reply.bulk(topology.clusterId()),
+                Reply.bulk("epoch"), Reply.number(topology.epoch()),
+                Reply.bulk("self"), Reply.number(self),
+                Reply.bulk("partitions"), Reply.number(topology.replicas().size()),
+                Reply.bulk("features"), listOf(topology.features(), TopologyCommand::word),
+                Reply.bulk("nodes"), listOf(members, TopologyCommand::member),
+                Reply.bulk("replicas"), listOf(topology.replicas(), this::replicas),
+                Reply.bulk("namespaces"), listOf(topology.namespaces(), this::namespace));
+    }
+
+    private static Reply member(Topology.Member member) {
+        ClusterNode node = member.node();
+        return Reply.pairs(
+                Reply.bulk("name"), Reply.bulk(node.name()),
+                Reply.bulk("host"), Reply.bulk(node.host()),
+                Reply.bulk("port"), Reply.number(member.plainPort()),
+                Reply.bulk("cluster-port"), Reply.number(node.port()),
+                Reply.bulk("zone"), Reply.bulk(member.zone()),
+                Reply.bulk("reachable"), flag(node.isUsable()));
+    }
+
+    private Reply replicas(List<NodeId> nodes) {
+        return new Reply.Listing(indexesOf(nodes).mapToObj(Reply::number).toList());
+    }
+
+    private Reply namespace(Topology.Groups groups) {
+        Namespace namespace = groups.namespace();
+        return Reply.pairs(
+                Reply.bulk("name"), Reply.bulk(namespace.name()),
+                Reply.bulk("protocol"), Reply.bulk(namespace.protocol().word()),
+                Reply.bulk("together"), flag(namespace.together()),
+                Reply.bulk("commit"), Reply.bulk(namespace.commit().word()),
+                Reply.bulk("conflict"), word(namespace.conflict()),
+                Reply.bulk("leaders"), listOf(groups.candidates(), this::leader));
+    }
+
+    private Reply leader(List<NodeId> candidates) {
+        return Reply.number(indexesOf(candidates)
+                .filter(index -> topology.members().get(index).node().isUsable())
+                .findFirst()
+                .orElse(NO_NODE));
+    }
+
+    /// While an epoch is being applied, replicas may name a node that is not among the members yet.
+    private IntStream indexesOf(List<NodeId> nodes) {
+        return nodes.stream().map(indexes::get).filter(Objects::nonNull).mapToInt(Integer::intValue);
+    }
+
+    private static <T> Reply listOf(List<T> elements, Function<T, Reply> reply) {
+        return new Reply.Listing(elements.stream().map(reply).toList());
+    }
+
+    private static Reply flag(boolean isSet) {
+        return Reply.number(isSet ? 1 : 0);
+    }
+
+    private static Reply word(Enum<?> constant) {
+        return Reply.bulk(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    }
+}
