@@ -7,12 +7,18 @@ import io.murmur.resp.Reply;
 public final class CommandDefect extends RuntimeException {
 
     private static final long serialVersionUID = 1;
+    private static final String TOLD = "internal error, nothing was done: ";
 
     CommandDefect(String command, RuntimeException cause) {
         super("could not carry out a " + command + ": " + cause, cause);
     }
 
     public Reply reply() {
-        return Reply.error("internal error, nothing was done: " + getMessage());
+        return Reply.error(TOLD + getMessage());
+    }
+
+    /// Whether an error is the [#reply] of a defect.
+    public static boolean caused(Reply.Failure failure) {
+        return failure.sentence().startsWith(TOLD);
     }
 }

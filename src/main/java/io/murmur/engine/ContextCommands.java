@@ -4,6 +4,7 @@ import io.murmur.bytes.TokenFormat;
 import io.murmur.bytes.XxHash64;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.CommandError;
+import io.murmur.engine.keyspace.Expiry;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
@@ -57,6 +58,7 @@ final class ContextCommands {
         Request request = call.request();
         int contextAt = 0;
         int idAt = 0;
+        long end = Item.NEVER;
         for (int i = optionsAt; i < request.size(); i++) {
             if (request.is(i, "W")) {
                 throw new CommandError(
@@ -66,6 +68,11 @@ final class ContextCommands {
                 contextAt = ++i;
             } else if (request.is(i, "ID") && idAt == 0 && i + 1 < request.size()) {
                 idAt = ++i;
+            } else if (optionsAt > 2
+                    && end == Item.NEVER
+                    && (call.hasOption(i, "EX", 1) || call.hasOption(i, "PX", 1))) {
+                end = (request.is(i, "EX") ? Expiry.EX : Expiry.PX).endOfValueAt(call, i + 1);
+                i++;
             } else if (!request.is(i, "FIRST") || idAt == 0) {
                 throw Invocation.syntaxError();
             }
@@ -75,17 +82,22 @@ final class ContextCommands {
         Request plain = Request.ofBytes(
                 IntStream.range(0, optionsAt).mapToObj(request::at).toArray(byte[][]::new));
         Invocation inner = new Invocation(plain, call.keys(), call.client(), call.valueBytesMax());
-        return idAt == 0 ? replace(inner, seen) : OnceCommand.run(request.at(idAt), one -> replace(one, seen), inner);
+        Command replace = replacing(seen, end);
+        return idAt == 0 ? replace.run(inner) : OnceCommand.run(request.at(idAt), replace, inner);
     }
 
-    private static Reply replace(Invocation call, @Nullable Long seen) {
+    private static Command replacing(@Nullable Long seen, long end) {
+        return call -> replace(call, seen, end);
+    }
+
+    private static Reply replace(Invocation call, @Nullable Long seen, long end) {
         if (seen != null && seen != hashOf(call)) {
             throw new CommandError(
                     "CONFLICT",
                     "the key holds another value than the context says; not executed. Read it again with KV.GET.");
         }
         if (call.request().size() > 2) {
-            call.set(call.key(1), call.request().at(2), Item.NEVER);
+            call.set(call.key(1), call.request().at(2), end);
         } else {
             call.delete(call.key(1));
         }

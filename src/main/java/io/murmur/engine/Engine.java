@@ -17,6 +17,7 @@ import io.murmur.engine.sortedset.SortedSetCommands;
 import io.murmur.engine.stream.StreamCommands;
 import io.murmur.engine.text.HyperLogLogCommands;
 import io.murmur.engine.text.TextCommands;
+import io.murmur.machine.Safeguards;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -38,6 +39,7 @@ public final class Engine {
 
     private final NameTable<Command> commands = new NameTable<>(COMMANDS);
     private final int valueBytesMax;
+    private final SequencedReplies sequenced;
 
     /// @param valueBytesMax see [Invocation]
     public Engine(int valueBytesMax) {
@@ -45,7 +47,12 @@ public final class Engine {
     }
 
     public Engine(int valueBytesMax, Extension extension) {
+        this(valueBytesMax, extension, Safeguards.ALL);
+    }
+
+    public Engine(int valueBytesMax, Extension extension, Safeguards safeguards) {
         this.valueBytesMax = valueBytesMax;
+        this.sequenced = new SequencedReplies(safeguards);
         TextCommands.addTo(commands);
         BitCommands.addTo(commands);
         KeyCommands.addTo(commands);
@@ -59,6 +66,7 @@ public final class Engine {
         PlainCommands.addTo(commands);
         ContextCommands.addTo(commands);
         commands.put(OnceCommand.NAME, new OnceCommand(commands));
+        sequenced.addTo(commands, this);
         extension.addTo(commands, this);
     }
 
@@ -107,13 +115,22 @@ public final class Engine {
         return run(command, keys, client);
     }
 
-    /// Runs the commands of a transaction, and lists their replies.
+    /// Runs the commands of a transaction, and lists their replies. A [Sequenced] one may have another reply.
     public Reply runAll(List<Request> commands, Workspace keys, Client first) {
         List<Reply> results = new ArrayList<>(commands.size());
         long bytes = 0;
         Client client = first;
         for (Request command : commands) {
             keys.checkTime();
+            if (Sequenced.opens(command)) {
+                List<Request> rest = commands.subList(results.size() + 1, commands.size());
+                Reply reply = sequenced.run(command.at(1), keys, () -> runAll(rest, keys, first));
+                if (!(reply instanceof Reply.Listing(var replies))) {
+                    return reply;
+                }
+                results.addAll(replies);
+                break;
+            }
             results.add(runKnown(command, keys, client));
             client = client.after(command, results.getLast());
             bytes += Replies.weightOf(results.getLast());

@@ -287,6 +287,13 @@ public enum Safeguard {
     /// A key refuses a fenced command whose token is below one that it has seen. Keeps: no stale write is accepted.
     REFUSE_STALE_TOKEN,
 
+    /// An operation is refused if its id has reached a higher sequence number. Keeps: a retry takes effect once.
+    REFUSE_SUPERSEDED,
+
+    /// The reply of a sequenced operation is stored even if it has failed or changed nothing. Otherwise a delayed copy
+    /// could succeed. Keeps: refused means not executed.
+    REMEMBER_WITHOUT_EFFECT,
+
     /// A replica creates no event for a key whose namespace is being added, changes its protocol, or has a leader.
     /// A late write would be hidden by the change. Keeps: acknowledged writes stay.
     REFUSE_RESERVED_KEYS,

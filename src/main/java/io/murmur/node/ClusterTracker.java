@@ -388,6 +388,11 @@ final class ClusterTracker implements ClusterView {
     }
 
     @Override
+    public boolean hasSequencedOnce() {
+        return cluster.order().features().has(Feature.SEQUENCED_ONCE);
+    }
+
+    @Override
     public boolean hasLocks() {
         return cluster.order().features().has(Feature.LOCKS);
     }

@@ -1,6 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.consensus.group.GroupOperation;
+import io.murmur.engine.Sequenced;
 import io.murmur.log.Log;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
@@ -71,6 +72,7 @@ final class DiskWatch {
     boolean refuses(GroupOperation operation, List<NodeId> members) {
         return states.lacksRoom(members, false)
                 && operation.commands().stream()
+                        .map(Sequenced::unwrap)
                         .filter(isWrite)
                         .anyMatch(write -> !Removals.include(write) || states.lacksRoom(members, true));
     }

@@ -80,7 +80,7 @@ public final class Shard implements AutoCloseable {
                 batch,
                 files,
                 supplies.context(),
-                new Engine(settings.valueBytesMax(), supplies.context().extension()),
+                new Engine(settings.valueBytesMax(), supplies.context().extension(), settings.safeguards()),
                 new Budget(settings.copyBytesPerSecond()),
                 new SplittableRandom(start ^ supplies.self().bits() ^ thread.nanos()));
         this.groups = new GroupTable(supplies, shared, protocols, start, disk::isDamaged, commitCounts);

@@ -37,10 +37,13 @@ public enum Feature {
     LOCKS(6),
 
     /// A page of a collection can hold corrections for the counts in the pages below it.
-    COUNT_CORRECTIONS(7);
+    COUNT_CORRECTIONS(7),
+
+    /// `KV.ONCE` takes sequence numbers, and can end a transaction.
+    SEQUENCED_ONCE(8);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 7;
+    static final int OWN_LEVEL = 8;
 
     private final int level;
 

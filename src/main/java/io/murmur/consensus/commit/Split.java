@@ -2,6 +2,7 @@ package io.murmur.consensus.commit;
 
 import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
+import io.murmur.engine.Sequenced;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ final class Split {
         List<GroupId> groups = one.keys().stream().map(whole::groupOf).toList();
         SortedMap<GroupId, Integer> places = new TreeMap<>();
         Merge merge = Merge.FIRST;
-        if (command.is(0, "SELECT") || command.is(0, "KV.ONCE")) {
+        if (command.is(0, "SELECT") || command.is(0, "KV.ONCE") || command.is(0, Sequenced.RUN)) {
             return false;
         } else if (groups.isEmpty() || Collections.frequency(groups, groups.getFirst()) == groups.size()) {
             GroupId only = groups.isEmpty() ? home : groups.getFirst();

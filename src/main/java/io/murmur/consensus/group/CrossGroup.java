@@ -1,9 +1,11 @@
 package io.murmur.consensus.group;
 
 import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.engine.Sequenced;
 import io.murmur.machine.Key;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,7 +15,7 @@ import java.util.TreeMap;
 /// A command or transaction whose keys are in several groups. It never leaves the client's node, which coordinates it.
 ///
 /// @param isExec whether the reply lists the results of the commands. Otherwise there is one command
-/// @param places the group of each key that is named or watched
+/// @param places the group of each key that is named or watched, and of the row of a [Sequenced] operation
 /// @param isRead whether all commands only read
 /// @param awaitsCommit whether the reply waits for the last round, so that the breakdown of its latency shows that too
 public record CrossGroup(
@@ -48,6 +50,17 @@ public record CrossGroup(
         places.forEach((key, group) ->
                 keys.computeIfAbsent(group, _ -> new ArrayList<>()).add(key));
         return keys;
+    }
+
+    /// The same transaction as a sequenced operation.
+    ///
+    /// @param group keeps the reply
+    public CrossGroup under(Sequenced sequenced, GroupId group) {
+        List<Keyed> all = new ArrayList<>(keyed);
+        all.addFirst(new Keyed(sequenced.opening(), List.of()));
+        Map<Key, GroupId> more = new LinkedHashMap<>(places);
+        more.put(sequenced.row(), group);
+        return new CrossGroup(protocol, all, isExec, watched, more, false, awaitsCommit);
     }
 
     /// The same operation with another form of its only command.

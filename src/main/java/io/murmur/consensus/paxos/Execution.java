@@ -6,6 +6,7 @@ import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupSettings;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
+import io.murmur.engine.Sequenced;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.CommandError;
@@ -90,7 +91,7 @@ final class Execution {
             keys.requireRoom(Replies.weightOf(reply));
             Map<Key, @Nullable Item> changes = changesOf(keys, register.key());
             boolean isTight = !register.hasRoomFor(changes);
-            if (isTight && !fitsWithoutGarbage(changes, register)) {
+            if (isTight && !fitsWithoutGarbage(submit.operation(), changes, register)) {
                 throw new Aborted(
                         "TOOLARGE",
                         "with protocol = paxos a key holds at most " + Register.BYTES_MAX
@@ -116,11 +117,12 @@ final class Execution {
     }
 
     /// Deleting or replacing a collection only marks its pages.
-    private boolean fitsWithoutGarbage(Map<Key, @Nullable Item> changes, Register register) {
+    private boolean fitsWithoutGarbage(GroupOperation operation, Map<Key, @Nullable Item> changes, Register register) {
         Register trial = register.copyOfRows();
         changes.forEach(trial::put);
         expire(trial, new Effects());
-        return trial.bytes() <= Register.BYTES_MAX;
+        boolean settles = operation instanceof GroupOperation.Command(var command) && command.is(0, Sequenced.SETTLE);
+        return trial.bytes() <= (settles ? Register.SETTLED_BYTES_MAX : Register.BYTES_MAX);
     }
 
     private static boolean isScriptFlush(GroupOperation operation) {

@@ -30,6 +30,9 @@ final class Register {
     /// The limit for all rows of a register together.
     static final long BYTES_MAX = 2 << 20;
 
+    /// The limit for an error that ends a sequenced operation, which may be the error that the register is full.
+    static final long SETTLED_BYTES_MAX = BYTES_MAX + (256 << 10);
+
     /// The limit for all stored replies together, so that a register always fits into a message.
     private static final long REPLY_BYTES_MAX = 4 << 20;
 

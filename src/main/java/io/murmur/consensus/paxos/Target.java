@@ -2,6 +2,7 @@ package io.murmur.consensus.paxos;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.consensus.group.GroupOperation;
+import io.murmur.engine.Sequenced;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.lock.LockCommands;
@@ -30,7 +31,7 @@ record Target(Key key, Use use) {
             return new Target(HiddenKeys.KEYLESS, Use.READ);
         }
         Request command = innerOf(operation);
-        if (command.is(0, KeyCommands.FLUSH_KEY) && command.size() > 1) {
+        if ((command.is(0, KeyCommands.FLUSH_KEY) || command.is(0, Sequenced.SETTLE)) && command.size() > 1) {
             return new Target(Key.in(database, command.at(1)), Use.WRITE);
         }
         CommandFacts facts = table.find(command.at(0));
@@ -50,7 +51,7 @@ record Target(Key key, Use use) {
     /// The first command of an operation, without `KV.ONCE` and `KV.FENCE`.
     static Request innerOf(GroupOperation operation) {
         List<Request> commands = operation.commands();
-        Request command = commands.isEmpty() ? Request.of("PING") : commands.getFirst();
+        Request command = commands.isEmpty() ? Request.of("PING") : Sequenced.unwrap(commands.getFirst());
         while ((command.is(0, "KV.ONCE") || command.is(0, LockCommands.FENCE)) && command.size() > WRAPPED_AT) {
             command = command.from(WRAPPED_AT);
         }

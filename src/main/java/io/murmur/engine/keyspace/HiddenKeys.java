@@ -16,6 +16,7 @@ public final class HiddenKeys {
     private static final int TRANSACTIONS = ANSWERS + 4;
     private static final int REFUSED_TRANSACTIONS = ANSWERS + 5;
     private static final int FOREIGN = ANSWERS + 6;
+    private static final int LAST_OPERATIONS = ANSWERS + 9;
     private static final int REGISTERS = ANSWERS + 10;
 
     /// The set of databases with the rows of [#transaction] and [#refusedTransactions].
@@ -40,6 +41,11 @@ public final class HiddenKeys {
     /// The answer to a `KV.ONCE`.
     public static Key answer(byte[] operationId) {
         return Key.in(ANSWERS, operationId);
+    }
+
+    /// The number and the reply of the last operation of an id, for `KV.ONCE id SEQ n`.
+    public static Key lastOperation(byte[] id) {
+        return Key.in(LAST_OPERATIONS, id);
     }
 
     /// The source of a script.

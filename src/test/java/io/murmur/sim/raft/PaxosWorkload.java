@@ -243,11 +243,13 @@ final class PaxosWorkload {
         return leftOver(replicas.getFirst()).isEmpty() && replicas.stream().allMatch(replicas.getFirst()::equals);
     }
 
-    /// A register has a due time only if something in it expires, or if it waits for its purge.
+    /// A register has a due time only if something in it expires, or if it waits for its purge. The replies of a
+    /// [RetryWorkload] outlast the run.
     private static List<Key> leftOver(NavigableMap<Key, Row> rows) {
         return rows.entrySet().stream()
                 .filter(row -> row.getValue().item().expires())
                 .map(Map.Entry::getKey)
+                .filter(key -> !key.toString().startsWith(RetryWorkload.FAMILY))
                 .toList();
     }
 

@@ -117,6 +117,16 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.BLANK_DISKS, 1L),
                     Map.entry(ShardSimulation.RESTORED_DISKS, 2L)));
 
+    static final RaftSeeds WITH_RETRIES = new RaftSeeds(
+            12,
+            seed -> ShardSimulation.runWithRetries(seed, Safeguards.ALL),
+            50,
+            Map.ofEntries(
+                    Map.entry(RetryWorkload.APPLIED, 320L),
+                    Map.entry(RetryWorkload.DISCARDED, 100L),
+                    Map.entry(RetryWorkload.SUPERSEDED, 180L),
+                    Map.entry(CommitCalls.UNKNOWN, 100L)));
+
     /// Runs the seeds of the build, or those that `murmur.seed`, `murmur.seeds` and `murmur.from` name.
     public void check() {
         Long one = Long.getLong("murmur.seed");

@@ -95,6 +95,7 @@ final class ShardSimulation {
     private final Map<GroupId, PaxosWorkload> registers = new TreeMap<>();
     private final @Nullable CommitWorkload transactions;
     private final boolean hasPaxos;
+    private @Nullable RetryWorkload retries;
     private boolean mayLoseDisk;
 
     /// The node that is not started again during the liveness phase.
@@ -144,6 +145,15 @@ final class ShardSimulation {
         return new ShardSimulation(seed, safeguards, null, true).run("PaxosSimulationTest");
     }
 
+    /// Adds a [RetryWorkload] to the clients of two-phase commit, of three-phase commit or of Paxos.
+    static RaftResult runWithRetries(long seed, Safeguards safeguards) {
+        boolean hasPaxos = seed % 4 >= 2;
+        CommitProtocol commit = seed % 2 == 0 ? CommitProtocol.TWO_PHASE : CommitProtocol.THREE_PHASE;
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, hasPaxos ? null : commit, hasPaxos);
+        simulation.retries = new RetryWorkload(simulation, hasPaxos ? CommitProtocol.OFF : commit);
+        return simulation.run("RetrySimulationTest");
+    }
+
     boolean isPaxos(GroupId group) {
         return hasPaxos && group.range(PARTITIONS) == 0;
     }
@@ -188,6 +198,11 @@ final class ShardSimulation {
                 world.runUntil(world.nanos() + QUIET_NANOS);
             }
             world.runUntil(world.nanos() + QUIET_NANOS);
+            if (retries != null) {
+                retries.finish();
+                world.runUntil(world.nanos() + QUIET_NANOS);
+                retries.judge();
+            }
             awaitPurges();
             judge();
         } catch (InvariantViolation failed) {
@@ -215,6 +230,9 @@ final class ShardSimulation {
         }
         if (transactions != null) {
             transactions.begin();
+        }
+        if (retries != null) {
+            retries.begin();
         }
         for (int i = 0; i < options.cuts(); i++) {
             duringFaults(_ -> network.partitionRandomly());

@@ -22,6 +22,9 @@ public interface ClusterView {
     /// Whether all members know locks and fences. Once true, it stays true.
     boolean hasLocks();
 
+    /// Whether all members know `KV.ONCE` with a sequence number. Once true, it stays true.
+    boolean hasSequencedOnce();
+
     /// The time that decides whether values have expired, in milliseconds since 1970.
     long wallMillis();
 

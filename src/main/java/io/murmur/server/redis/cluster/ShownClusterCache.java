@@ -36,6 +36,11 @@ public final class ShownClusterCache {
         return mode == ServerMode.STANDALONE && view.hasDatabases() ? Key.DATABASES : 1;
     }
 
+    /// See [ClusterView#hasSequencedOnce].
+    public boolean hasSequencedOnce() {
+        return view.hasSequencedOnce();
+    }
+
     /// See [ClusterView#hasLocks].
     public boolean hasLocks() {
         return view.hasLocks();

@@ -52,6 +52,7 @@ public final class CommandRegistry {
                     + "|ACL (CAT|DRYRUN|GENPASS|GETUSER|LIST|USERS|WHOAMI)|CLUSTER (?!.*KEYSINSLOT).*");
 
     private static final Reply NOT_LOGGED_IN = new Reply.Failure("NOAUTH", "Authentication required.");
+    private static final Request EXEC = Request.of("EXEC");
     private static final int QUOTED_MAX = 64;
     private static final int QUOTED_ARGUMENTS_MAX = 4;
 
@@ -159,14 +160,15 @@ public final class CommandRegistry {
     /// The handler for `request`, or one that answers with the error in it, or that the user of the session has
     /// no permission.
     public Entry entryOf(Request request, Session session) {
-        Entry entry = routed(request, session);
-        entry = entry == null ? entryOf(request) : entry;
         Transaction open = session.transaction();
+        boolean endsOnce = open != null && endsOnce(request);
+        Entry entry = endsOnce ? entryOf(EXEC) : routed(request, session);
+        entry = entry == null ? entryOf(request) : entry;
         if (open != null
                 && (open.database() != session.database()
                         || !open.nodeCommands().isEmpty()
                         || open.mayFlush())
-                && request.is(0, "EXEC")) {
+                && (endsOnce || request.is(0, "EXEC"))) {
             // Later commands depend on what it does to the connection, such as selecting a database. A flush may be
             // sent to its leader twice.
             entry = new Entry(entry.facts(), entry.shownName(), entry.handler(), true, false);
@@ -174,6 +176,14 @@ public final class CommandRegistry {
         User user = session.checked();
         entry = user == null ? entry : guarded(entry, request, session, user);
         return session.isInSubscriberMode() ? forSubscriber(entry) : entry;
+    }
+
+    /// Whether a request is `KV.ONCE id [SEQ n] EXEC` or `DISCARD`, which the handler of `EXEC` takes.
+    private static boolean endsOnce(Request request) {
+        int last = request.size() - 1;
+        return request.is(0, "KV.ONCE")
+                && (last == 2 || (last == 4 && request.is(2, "SEQ")))
+                && (request.is(last, "EXEC") || request.is(last, "DISCARD"));
     }
 
     private static boolean isAboutNode(String name) {
@@ -215,7 +225,7 @@ public final class CommandRegistry {
     }
 
     /// Null for an unknown command or subcommand, and for a command that is not served.
-    private @Nullable CommandFacts factsOf(Request request) {
+    public @Nullable CommandFacts factsOf(Request request) {
         Served known = served.get(request.at(0));
         return known == null || known.isContainer() ? table.findSubcommand(request) : known.facts();
     }

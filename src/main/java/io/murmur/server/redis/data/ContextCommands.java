@@ -78,7 +78,7 @@ final class ContextCommands {
 
     private void write(Call call, @Nullable Value value, int optionsFrom) {
         Key key = supplies.arguments().key(call, 1);
-        Options options = new Options(key, call.request(), optionsFrom, levels.max());
+        Options options = new Options(key, call.request(), optionsFrom, value != null);
         if (options.isForeign) {
             call.answer(FailureReplies.of(Failure.FOREIGN_CONTEXT));
             return;
@@ -90,7 +90,7 @@ final class ContextCommands {
         AttemptCount tries = id == null ? AttemptCount.ONLY : options.isFirst ? AttemptCount.FIRST : AttemptCount.AGAIN;
         var write = new ClientOperation.Put(
                 key,
-                Mutation.of(value, Lifetime.PLAIN),
+                Mutation.of(value, options.end),
                 options.past,
                 id == null ? supplies.ids().next() : id,
                 tries,
@@ -103,8 +103,9 @@ final class ContextCommands {
                                 : FailureReplies.of(outcome)));
     }
 
-    /// The options `CONTEXT token`, `ID operation-id [FIRST]`, `W n [WEAK]`, each at most once and in any order.
-    private static final class Options {
+    /// The options `CONTEXT token`, `ID operation-id [FIRST]`, `W n [WEAK]` and `EX seconds` or `PX milliseconds`, each
+    /// at most once and in any order.
+    private final class Options {
 
         private @Nullable CausalPast past;
         private @Nullable OperationId id;
@@ -112,8 +113,9 @@ final class ContextCommands {
         private boolean isForeign;
         private boolean isWeak;
         private int writeQuorum;
+        private long end = Lifetime.PLAIN;
 
-        Options(Key key, Request request, int from, int writeQuorumMax) {
+        Options(Key key, Request request, int from, boolean mayExpire) {
             int at = from;
             while (at < request.size()) {
                 if (request.is(at, "FIRST") && id != null && !isFirst) {
@@ -129,19 +131,22 @@ final class ContextCommands {
                 if (at + 1 >= request.size()) {
                     throw Arguments.syntaxError();
                 }
-                read(key, request, at, writeQuorumMax);
+                read(key, request, at, mayExpire);
                 at += 2;
             }
         }
 
-        private void read(Key key, Request request, int at, int writeQuorumMax) {
+        private void read(Key key, Request request, int at, boolean mayExpire) {
             if (request.is(at, "CONTEXT") && past == null && !isForeign) {
                 past = ContextToken.decode(key, request.at(at + 1));
                 isForeign = past == null;
             } else if (request.is(at, "ID") && id == null) {
                 id = parseId(request.text(at + 1));
             } else if (request.is(at, "W") && writeQuorum == 0) {
-                writeQuorum = request.number(at + 1, 1, writeQuorumMax);
+                writeQuorum = request.number(at + 1, 1, levels.max());
+            } else if ((request.is(at, "EX") || request.is(at, "PX")) && mayExpire && end == Lifetime.PLAIN) {
+                ExpiryOptions.Unit unit = request.is(at, "EX") ? ExpiryOptions.Unit.EX : ExpiryOptions.Unit.PX;
+                end = supplies.expiryOptions().ofWrite(request, at + 1, unit);
             } else {
                 throw Arguments.syntaxError();
             }

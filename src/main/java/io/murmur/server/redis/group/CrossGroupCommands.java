@@ -5,6 +5,7 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
+import io.murmur.engine.Sequenced;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
@@ -56,13 +57,18 @@ final class CrossGroupCommands {
     /// The operation for one command.
     static CrossGroup of(Call call, CommandFacts facts, List<Key> keys, GroupPlan plan) {
         // The stored reply of KV.ONCE is written, whatever the command does.
-        boolean isOnce = call.sent().is(0, GroupRouter.ONCE);
+        Sequenced sequenced = Sequenced.in(call.sent());
+        boolean isOnce = sequenced != null || call.sent().is(0, OnceCommands.NAME);
+        Map<Key, GroupId> places = placesOf(keys.stream(), plan);
+        if (sequenced != null) {
+            places.put(sequenced.row(), Objects.requireNonNull(plan.groupOf(keys.getFirst())));
+        }
         return new CrossGroup(
                 plan.namespaceOf(keys.getFirst()).commit(),
                 List.of(new CrossGroup.Keyed(call.sent(), keys)),
                 false,
                 List.of(),
-                placesOf(keys.stream(), plan),
+                places,
                 facts.flags().contains("readonly") && !isOnce,
                 call instanceof InnerCall && !isOnce);
     }

@@ -72,7 +72,7 @@ public final class FencedCommands {
 
     /// Whether a request is fenced, perhaps within `KV.ONCE`. It then writes, whatever the wrapped command does.
     static boolean isFenced(Request sent) {
-        return sent.is(sent.is(0, GroupRouter.ONCE) ? GroupRouter.ONCE_COMMAND_AT : 0, LockCommands.FENCE);
+        return sent.is(sent.is(0, OnceCommands.NAME) ? OnceCommands.COMMAND_AT : 0, LockCommands.FENCE);
     }
 
     private void fence(Call call) {

@@ -7,6 +7,7 @@ import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupRequest;
 import io.murmur.engine.Engine;
+import io.murmur.engine.Sequenced;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.machine.Key;
@@ -29,6 +30,7 @@ import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// in several groups unless their namespace commits across groups, and queues those of a transaction.
 public final class GroupRouter implements CommandRoute {
 
-    static final String ONCE = "KV.ONCE";
-
-    private static final Reply NOT_ONCE = new Reply.Failure(
-            "NOTSUPPORTED",
-            "KV.ONCE is for single commands on keys of namespaces with protocol = raft or paxos; not executed."
-                    + " Elsewhere KV.SET and KV.DEL take an ID.");
-
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
-    static final int ONCE_COMMAND_AT = 2;
     private static final String WATCH = "WATCH";
 
     private final GroupSender sender;
@@ -99,9 +93,9 @@ public final class GroupRouter implements CommandRoute {
     private CommandRegistry.@Nullable Entry entryOf(
             CommandFacts facts, Request request, Session session, GroupPlan plan) {
         boolean isKnown = facts.state() == CommandState.RAFT || (facts.isServed() && engine.knows(request.at(0)));
-        if (facts.name().equals(ONCE)) {
+        if (facts.name().equals(OnceCommands.NAME)) {
             // Its keys are those of another command, so a transaction could not tell where they are.
-            return session.transaction() != null ? refusal(facts, NOT_ONCE) : null;
+            return session.transaction() != null ? refusal(facts, OnceCommands.NOT_ONCE) : null;
         }
         Transaction open = session.transaction();
         if (open != null && facts.name().equals("SELECT") && !exists(request.number(1))) {
@@ -181,7 +175,12 @@ public final class GroupRouter implements CommandRoute {
             CrossGroup operation = CrossGroupCommands.of(call, facts, keys, plan);
             GroupRequest sent = GroupSender.requestOf(call, operation);
             boolean blocks = mayBlock && !(call instanceof InnerCall);
-            sender.send(call, group, operation.isRead(), blocks ? sent.blocking() : sent, call::answer);
+            sender.send(
+                    call,
+                    group,
+                    operation.isRead(),
+                    blocks ? sent.blocking() : sent,
+                    answering(call, facts, group, sent));
         };
         return new CommandRegistry.Entry(facts, facts.shownName(), new Routed(handler), mayBlock, false);
     }
@@ -282,19 +281,30 @@ public final class GroupRouter implements CommandRoute {
         CommandHandler handler = call -> {
             GroupRequest sent = GroupSender.requestOf(call, new GroupOperation.Command(call.sent()));
             if (facts.name().equals("EVAL") || facts.name().equals("EVALSHA")) {
-                sender.sendGuarded(call, group, sent, call::answer);
+                sender.sendGuarded(call, group, sent, answering(call, facts, group, sent));
                 return;
             }
             // Within another command nobody waits, as in a transaction.
             sender.send(
                     call,
                     group,
-                    isRead && !FencedCommands.isFenced(call.sent()),
+                    isRead
+                            && !FencedCommands.isFenced(call.sent())
+                            && !call.sent().is(0, Sequenced.RUN),
                     mayBlock && !(call instanceof InnerCall) ? sent.blocking() : sent,
-                    call::answer);
+                    answering(call, facts, group, sent));
         };
         return new CommandRegistry.Entry(
                 facts, facts.shownName(), new Routed(handler), mayBlock || Transaction.mayFlush(request), false);
+    }
+
+    private Consumer<Reply> answering(Call call, CommandFacts facts, GroupId group, GroupRequest sent) {
+        return new Settlement(sender, call, group, sent).before(() -> firstKey(facts, call.request()), call::answer);
+    }
+
+    private static byte[] firstKey(CommandFacts facts, Request request) {
+        List<Integer> places = placesOfKeys(facts, request);
+        return places.isEmpty() ? Settlement.NO_KEY : request.at(places.getFirst());
     }
 
     private static CommandRegistry.Entry entry(CommandFacts facts, CommandHandler handler) {
@@ -307,18 +317,6 @@ public final class GroupRouter implements CommandRoute {
         @Override
         public void handle(Call call) {
             handler.handle(call);
-        }
-    }
-
-    /// `KV.ONCE`: the leader gets the whole command, and knows what to do.
-    static void once(Call call, CommandRegistry registry) {
-        Request inner = call.request().from(ONCE_COMMAND_AT);
-        CommandRegistry.Entry entry = registry.entryOf(inner, call.session());
-        boolean isRefusal = entry.facts() == null;
-        if (isRefusal || entry.handler() instanceof Routed) {
-            entry.handler().handle(new InnerCall(call, inner, call.request(), (reply, _) -> reply));
-        } else {
-            call.answer(NOT_ONCE);
         }
     }
 }

@@ -69,6 +69,11 @@ public final class GroupSender {
         return plans.get();
     }
 
+    /// Whether all members know sequenced operations.
+    boolean hasSequencedOnce() {
+        return cluster.hasSequencedOnce();
+    }
+
     /// The request of a client, with its permissions if they have to be checked while it runs.
     static GroupRequest requestOf(Call call, GroupOperation operation) {
         Session session = call.session();

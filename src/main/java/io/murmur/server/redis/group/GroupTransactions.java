@@ -7,6 +7,8 @@ import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage.Watched;
 import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.engine.Sequenced;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -23,6 +25,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// `WATCH` and `EXEC` on keys of groups. All keys of a transaction, watched ones included, must be in one group, or in
 /// one namespace that commits across groups.
@@ -35,6 +38,8 @@ public final class GroupTransactions {
                     + " where nobody can tell whether it has changed.";
     private static final Reply PROTOCOL_CHANGED = new Reply.Failure(
             "EXECABORT", "Transaction discarded, nothing of it was done: the protocol of its namespace has changed.");
+    private static final Reply WITHOUT_KEYS = new Reply.Failure(
+            "NOTSUPPORTED", "with KV.ONCE and WATCH, a transaction needs a command with a key; not executed");
     private static final long WATCHED_BYTES_MAX = 2 << 20;
     private static final long WATCHED_KEY_BYTES = 24;
     private static final Reply WATCHES_TOO_MUCH = new Reply.Failure(
@@ -52,6 +57,11 @@ public final class GroupTransactions {
     /// Whether the cluster has any group.
     boolean isInUse() {
         return !sender.plan().isEmpty();
+    }
+
+    /// See [GroupSender#hasSequencedOnce].
+    boolean hasSequencedOnce() {
+        return sender.hasSequencedOnce();
     }
 
     void begin(Transaction transaction) {
@@ -115,7 +125,8 @@ public final class GroupTransactions {
         return new Reply.Failure("EXECABORT", UNWATCHABLE + session.unwatchable());
     }
 
-    /// Executes a transaction, unless a watched key has changed.
+    /// Executes a transaction, unless a watched key has changed. If `call` is a `KV.ONCE`, the group of the first key
+    /// keeps the reply, and `DISCARD` ends the operation without executing it.
     ///
     /// @param then receives the outcome if the transaction was sent; if it was refused here, `call` is answered
     void execute(Call call, Transaction transaction, WatchedKeys watched, Consumer<Reply> then) {
@@ -132,6 +143,13 @@ public final class GroupTransactions {
                         "EXECABORT", "Transaction discarded, nothing of it was done: NOPERM " + refusal.sentence()));
                 return;
             }
+        }
+        // An empty transaction has no effect that a retry could repeat.
+        boolean isOnce = call.request().size() > 1 && !transaction.commands().isEmpty();
+        if (isOnce && transaction.group() == null && watched.group() != null) {
+            // A retry has no watched keys, so it would look for the reply in another group.
+            call.answer(WITHOUT_KEYS);
+            return;
         }
         GroupPlan plan = sender.plan();
         GroupId group = transaction.group() == null ? watched.group() : transaction.group();
@@ -153,23 +171,55 @@ public final class GroupTransactions {
             }
             then.accept(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
         };
+        Sequenced once = isOnce ? OnceCommands.operationOf(call, requests) : null;
+        GroupOperation operation = once != null && discards(call.request())
+                ? new GroupOperation.Command(once.settling(Settlement.NO_KEY, Replies.NO_LISTING))
+                : operationOf(call.session(), transaction, requests, watched, group, once);
+        if (operation == null) {
+            call.answer(PROTOCOL_CHANGED);
+            return;
+        }
+        GroupRequest sent = GroupSender.requestOf(call, operation);
+        Consumer<Reply> settled = new Settlement(sender, call, group, sent).before(() -> Settlement.NO_KEY, answered);
+        if (operation instanceof GroupOperation.Transaction) {
+            sender.sendGuarded(call, group, sent, settled);
+        } else {
+            sender.send(call, group, operation instanceof CrossGroup across && across.isRead(), sent, settled);
+        }
+    }
+
+    /// Whether a request is `KV.ONCE ... DISCARD`, and not one of the forms of `EXEC`.
+    static boolean discards(Request end) {
+        return end.is(end.size() - 1, "DISCARD");
+    }
+
+    /// Null if the keys can no longer be in one transaction.
+    private @Nullable GroupOperation operationOf(
+            Session session,
+            Transaction transaction,
+            List<Request> requests,
+            WatchedKeys watched,
+            GroupId group,
+            @Nullable Sequenced once) {
+        GroupPlan plan = sender.plan();
         if (!plan.isTogether(group) && !isSurelyIn(group, transaction, watched, plan)) {
             // The setting may have changed since the commands were queued.
-
             CrossGroup across = crossGroup.of(
-                    transaction.commands(), watched.keys(), call.session().database(), plan.namespaceOf(group), plan);
+                    transaction.commands(), watched.keys(), session.database(), plan.namespaceOf(group), plan);
             if (across == null || (across.groups().size() > 1 && across.protocol() == CommitProtocol.OFF)) {
-                call.answer(PROTOCOL_CHANGED);
-                return;
+                return null;
             } else if (across.groups().size() > 1) {
-                sender.send(call, group, across.isRead(), GroupSender.requestOf(call, across), answered);
-                return;
+                return once == null ? across : across.under(once, group);
             }
         }
-        // An empty transaction still tells whether watched keys have changed.
-        var operation = new GroupOperation.Transaction(
-                requests.isEmpty() ? List.of(Request.of("PING")) : requests, watched.keys());
-        sender.sendGuarded(call, group, GroupSender.requestOf(call, operation), answered);
+        List<Request> commands = new ArrayList<>(requests);
+        if (once != null) {
+            commands.addFirst(once.opening());
+        } else if (commands.isEmpty()) {
+            // An empty transaction still tells whether watched keys have changed.
+            commands.add(Request.of("PING"));
+        }
+        return new GroupOperation.Transaction(commands, watched.keys());
     }
 
     /// Without `commit`, commands on keys of other groups were refused when they were queued.

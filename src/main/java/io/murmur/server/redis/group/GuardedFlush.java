@@ -83,7 +83,7 @@ final class GuardedFlush {
 
     private void searched(@Nullable Key other) {
         if (other != null) {
-            call.answer(new Reply.Failure(
+            then.accept(new Reply.Failure(
                     "CROSSSLOT",
                     "a script or transaction cannot flush database " + other.database() + ", since the namespace "
                             + plan.namespaceOf(other).name()

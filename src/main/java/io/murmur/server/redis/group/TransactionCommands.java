@@ -27,11 +27,12 @@ public final class TransactionCommands {
 
     /// Registers them.
     public void writeInto(CommandRegistry registry) {
+        OnceCommands once = new OnceCommands(registry, () -> groups == null || groups.hasSequencedOnce());
         registry.serveInTransaction("MULTI", this::begin)
-                .serveInTransaction("EXEC", call -> execute(call, registry))
+                .serveInTransaction("EXEC", call -> execute(call, registry, once))
                 .serveInTransaction("DISCARD", TransactionCommands::discard)
                 .serveInTransaction("WATCH", TransactionCommands::watch)
-                .serve(GroupRouter.ONCE, call -> GroupRouter.once(call, registry))
+                .serve(OnceCommands.NAME, once::once)
                 .serve("UNWATCH", call -> {
                     call.session().watch(WatchedKeys.NONE);
                     call.answer(Replies.OK);
@@ -50,7 +51,8 @@ public final class TransactionCommands {
         call.answer(Replies.OK);
     }
 
-    private void execute(Call call, CommandRegistry registry) {
+    /// `EXEC`, or a `KV.ONCE` in its place. Whatever the reply is, the connection leaves the transaction.
+    private void execute(Call call, CommandRegistry registry, OnceCommands once) {
         Session session = call.session();
         Transaction open = session.transaction();
         if (open == null) {
@@ -58,18 +60,21 @@ public final class TransactionCommands {
             call.answer(Reply.error("EXEC without MULTI"));
             return;
         }
-        WatchedKeys watched = session.watched();
+        boolean isOnce = call.request().size() > 1;
+        boolean discards = GroupTransactions.discards(call.request());
+        WatchedKeys watched = discards ? WatchedKeys.NONE : session.watched();
         session.watch(WatchedKeys.NONE);
         boolean isEmpty = groups != null && groups.isInUse() && open.isEmpty();
-        Reply refusal = isEmpty ? null : open.refusal();
+        Reply fault = isOnce ? once.faultOfEnd(call.request(), session) : null;
+        Reply refusal = fault != null || isEmpty ? fault : open.refusal();
         session.endTransaction(refusal != null);
         if (refusal != null) {
-            call.answer(session.database() == 0 ? refusal : eachRefused(open, refusal));
+            call.answer(session.database() == 0 || isOnce ? refusal : eachRefused(open, refusal));
             return;
         }
         NodeReplies replies = new NodeReplies(call, registry, open.nodeCommands());
         if (open.commands().isEmpty() && watched.equals(WatchedKeys.NONE)) {
-            replies.addTo(Replies.EMPTY);
+            replies.addTo(discards ? Replies.NO_LISTING : Replies.EMPTY);
         } else if (groups != null) {
             groups.execute(call, open, watched, replies::addTo);
         } else {

@@ -33,6 +33,11 @@ class ExpiryOptionsTest {
         }
 
         @Override
+        public boolean hasSequencedOnce() {
+            return true;
+        }
+
+        @Override
         public boolean hasLocks() {
             return true;
         }

@@ -1,0 +1,103 @@
+package io.murmur.engine;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.XxHash64;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import io.murmur.resp.ReplyFormat;
+import io.murmur.resp.Request;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One operation of a client that counts its operations per id, as in `KV.ONCE id SEQ n`. The client's node sends it to
+/// a group in one of three forms, which clients cannot send themselves:
+///
+/// | form | meaning |
+/// |---|---|
+/// | `KV.SEQ operation command [argument...]` | executes the command |
+/// | `KV.SEQ operation`, in a transaction | executes the commands after it |
+/// | `KV.SETTLE key operation reply` | ends the operation with this reply. The key selects the Paxos register |
+///
+/// Each form returns the stored reply instead if the operation has ended, see [SequencedReplies].
+///
+/// @param row holds the last operation of the id
+/// @param mark a hash of the commands, which detects a number that is used for two operations
+public record Sequenced(Key row, long number, long mark) {
+
+    public static final String RUN = "KV.SEQ";
+    public static final String SETTLE = "KV.SETTLE";
+
+    /// The position of the command that [#RUN] wraps.
+    public static final int COMMAND_AT = 2;
+
+    private static final byte[] RUN_NAME = Value.of(RUN).bytes();
+
+    /// The operation that executes these commands in a database.
+    public static Sequenced of(byte[] id, long number, int database, List<Request> commands) {
+        long mark = database;
+        for (Request command : commands) {
+            for (int i = 0; i < command.size(); i++) {
+                mark = XxHash64.hash(command.at(i), 0, command.at(i).length, mark + i);
+            }
+        }
+        return new Sequenced(HiddenKeys.lastOperation(id), number, mark);
+    }
+
+    /// The operation of a [#RUN] command; null for any other command.
+    public static @Nullable Sequenced in(Request command) {
+        return command.is(0, RUN) ? read(command.at(1)) : null;
+    }
+
+    /// Whether a command is the [#opening] of a transaction.
+    public static boolean opens(Request command) {
+        return command.size() == COMMAND_AT && command.is(0, RUN);
+    }
+
+    /// The command that [#RUN] wraps, or else `command` itself.
+    public static Request unwrap(Request command) {
+        return command.size() > COMMAND_AT && command.is(0, RUN) ? command.from(COMMAND_AT) : command;
+    }
+
+    static Sequenced read(byte[] bytes) {
+        BytesReader in = new BytesReader(bytes);
+        long number = in.varint();
+        long mark = in.i64();
+        return new Sequenced(Key.ofOwned(in.raw(in.remaining())), number, mark);
+    }
+
+    private byte[] encoded() {
+        return new BytesWriter(2 * Long.BYTES + row.length())
+                .varint(number)
+                .i64(mark)
+                .raw(row.bytes())
+                .toByteArray();
+    }
+
+    /// The form for one command.
+    public Request wrap(Request command) {
+        byte[][] words = new byte[COMMAND_AT + command.size()][];
+        words[0] = RUN_NAME;
+        words[1] = encoded();
+        for (int i = 0; i < command.size(); i++) {
+            words[COMMAND_AT + i] = command.at(i);
+        }
+        return Request.ofBytes(words);
+    }
+
+    /// The first command of a transaction.
+    public Request opening() {
+        return Request.ofBytes(RUN_NAME, encoded());
+    }
+
+    /// The command that ends the operation with `reply`, unless it has ended.
+    ///
+    /// @param key the name of the operation's key. Only `paxos` namespaces need it
+    public Request settling(byte[] key, Reply reply) {
+        BytesWriter out = new BytesWriter(Long.BYTES);
+        ReplyFormat.write(reply, out);
+        return Request.ofBytes(Value.of(SETTLE).bytes(), key, encoded(), out.toByteArray());
+    }
+}

@@ -1,0 +1,133 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.access.rules.User;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.Sequenced;
+import io.murmur.machine.Value;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.InnerCall;
+import io.murmur.server.redis.session.Session;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The server's part of `KV.ONCE`. It routes the wrapped command like any other. Without a sequence number the group
+/// gets the whole request, and with one it gets a [Sequenced] operation.
+final class OnceCommands {
+
+    static final String NAME = "KV.ONCE";
+    static final Reply NOT_ONCE = new Reply.Failure(
+            "NOTSUPPORTED",
+            "KV.ONCE is for single commands on keys of namespaces with protocol = raft or paxos; not executed."
+                    + " Elsewhere KV.SET and KV.DEL take an ID.");
+
+    /// The position of the command if there is no sequence number.
+    static final int COMMAND_AT = 2;
+
+    private static final int SEQUENCED_COMMAND_AT = 4;
+    private static final int ID_BYTES_MAX = 256;
+    private static final int FIRST_GROUP_OPTION = 4;
+    private static final Reply BAD_ID =
+            Reply.error("the operation id is empty, or longer than " + ID_BYTES_MAX + " bytes; not executed");
+    private static final String BAD_NUMBER = "the sequence number must be a positive integer; not executed";
+    private static final Reply NOT_YET = new Reply.Failure(
+            "NOTSUPPORTED",
+            "not all members of the cluster run a version in which KV.ONCE takes SEQ, EXEC and DISCARD; not executed."
+                    + " Upgrade all of them first");
+    private static final Reply BLOCKING = new Reply.Failure(
+            "NOTSUPPORTED", "KV.ONCE with SEQ cannot wait; not executed. Use a command that does not block");
+
+    private final CommandRegistry registry;
+    private final BooleanSupplier hasSequences;
+
+    /// @param hasSequences whether all members know sequenced operations
+    OnceCommands(CommandRegistry registry, BooleanSupplier hasSequences) {
+        this.registry = registry;
+        this.hasSequences = hasSequences;
+    }
+
+    void once(Call call) {
+        Request request = call.request();
+        boolean isSequenced = request.is(COMMAND_AT, "SEQ");
+        Reply fault = isSequenced ? faultOf(request) : null;
+        if (fault != null) {
+            call.answer(fault);
+            return;
+        }
+        Request inner = request.from(isSequenced ? SEQUENCED_COMMAND_AT : COMMAND_AT);
+        CommandRegistry.Entry entry = registry.entryOf(inner, call.session());
+        CommandFacts facts = entry.facts();
+        // An entry without facts answers with an error of its own.
+        if (facts != null && !(entry.handler() instanceof GroupRouter.Routed)) {
+            call.answer(NOT_ONCE);
+        } else if (facts != null && isSequenced && blocks(facts, inner)) {
+            call.answer(BLOCKING);
+        } else {
+            Request sent = isSequenced ? operationOf(call, List.of(inner)).wrap(inner) : request;
+            entry.handler().handle(new InnerCall(call, inner, sent, (reply, _) -> reply));
+        }
+    }
+
+    private static boolean blocks(CommandFacts facts, Request command) {
+        if (!facts.name().startsWith("XREAD")) {
+            return facts.flags().contains("blocking");
+        }
+        return IntStream.range(facts.name().equals("XREAD") ? 1 : FIRST_GROUP_OPTION, command.size())
+                .takeWhile(at -> !command.is(at, "STREAMS"))
+                .anyMatch(at -> command.is(at, "BLOCK"));
+    }
+
+    /// The error for a `KV.ONCE` that ends a transaction; null if it is valid and permitted.
+    @Nullable
+    Reply faultOfEnd(Request request, Session session) {
+        User user = session.checked();
+        Reply refusal = user == null
+                ? null
+                : registry.refusal(session, user, Objects.requireNonNull(registry.factsOf(request)), request);
+        return refusal != null ? refusal : faultOf(request);
+    }
+
+    private @Nullable Reply faultOf(Request request) {
+        if (request.at(1).length == 0 || request.at(1).length > ID_BYTES_MAX) {
+            return BAD_ID;
+        } else if (request.is(COMMAND_AT, "SEQ") && request.size() <= SEQUENCED_COMMAND_AT) {
+            return Reply.error("wrong number of arguments for 'kv.once' command");
+        }
+        try {
+            var _ = numberOf(request);
+        } catch (MalformedBytes _) {
+            return Reply.error(BAD_NUMBER);
+        }
+        return hasSequences.getAsBoolean() ? null : NOT_YET;
+    }
+
+    /// A transaction without a sequence number has the number 0.
+    private static long numberOf(Request request) {
+        if (!request.is(COMMAND_AT, "SEQ")) {
+            return 0;
+        }
+        long number = request.number(COMMAND_AT + 1);
+        if (number < 1) {
+            throw new MalformedBytes(BAD_NUMBER);
+        }
+        return number;
+    }
+
+    /// The operation of a valid request. Each user has its own ids, so that no user can read the replies of another
+    /// one, or supersede its operations.
+    static Sequenced operationOf(Call call, List<Request> commands) {
+        String user = call.session().user().name();
+        byte[] id = new BytesWriter(1 + call.request().at(1).length)
+                .bytes(Value.of(user.equals(User.DEFAULT) ? "" : user).bytes())
+                .raw(call.request().at(1))
+                .toByteArray();
+        return Sequenced.of(id, numberOf(call.request()), call.session().database(), commands);
+    }
+}
