@@ -5,18 +5,22 @@ import io.murmur.cluster.bootstrap.heartbeat.PlainPortTold;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.dialogue.Quorums;
 import io.murmur.node.transport.PlainPorts;
 import io.murmur.server.redis.cluster.ClusterNode;
 import io.murmur.server.redis.cluster.Topology;
 import io.murmur.server.redis.cluster.TopologyView;
 import io.murmur.shard.GroupPlan;
 import io.murmur.shard.ShardStatistics;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Collects what clients are told about members, replicas and leaders. Thread-safe.
 final class NodeTopology implements TopologyView {
@@ -24,13 +28,15 @@ final class NodeTopology implements TopologyView {
     private final ClusterTracker tracker;
     private final CurrentCluster cluster;
     private final RaftGroups raft;
+    private final NodeReport report;
     private final PlainPorts ports;
 
     NodeTopology(ClusterTracker tracker, CurrentCluster cluster, RaftGroups raft, NodeReport report) {
         this.tracker = tracker;
         this.cluster = cluster;
         this.raft = raft;
-        this.ports = new PlainPorts(tracker::members, () -> new PlainPortTold(report.singlePort()));
+        this.report = report;
+        this.ports = new PlainPorts(tracker::members, report::singlePort, this::isServing);
     }
 
     PlainPorts ports() {
@@ -56,13 +62,60 @@ final class NodeTopology implements TopologyView {
                         .toList());
     }
 
-    private Topology.Member memberOf(ClusterNode node, FormedCluster formed) {
-        FormedCluster.Member member = formed.member(node.id());
-        return new Topology.Member(node, toldBy(node).port(), member == null ? "" : member.zone());
+    @Override
+    public List<Topology.Member> membersByPreference() {
+        FormedCluster formed = tracker.formed();
+        GroupPlan plan = raft.plan();
+        GroupId group = defaultGroupOf(plan);
+        List<NodeId> preferred = group == null ? List.of() : candidatesOf(group, plan);
+        return tracker.current().nodes().stream()
+                .sorted(Comparator.comparingInt(
+                        node -> preferred.contains(node.id()) ? preferred.indexOf(node.id()) : preferred.size()))
+                .map(node -> memberOf(node, formed))
+                .toList();
     }
 
-    private PlainPortTold toldBy(ClusterNode node) {
-        return node.self() ? ports.own() : ports.of(node.id());
+    /// The group that has all keys of the default namespace; null if there is none.
+    private static @Nullable GroupId defaultGroupOf(GroupPlan plan) {
+        return plan.namespaces().getFirst().together() ? plan.groupsAt(0).getFirst() : null;
+    }
+
+    /// Where the keys are spread, a majority of the members counts as enough even if some partitions lack replicas,
+    /// since no other node can do better. A minority is enough if the namespace has small or sloppy quorums.
+    @Override
+    public boolean isCutOff() {
+        ClusterState state = cluster.get();
+        GroupPlan plan = raft.plan();
+        GroupId group = defaultGroupOf(plan);
+        if (group != null) {
+            return !Objects.requireNonNull(plan.replicas().get(group)).isMajority(state::isReachable);
+        }
+        Namespace namespace = plan.namespaces().getFirst();
+        List<NodeId> nodes = tracker.formed().nodes();
+        int reachable = state.reachableOf(nodes);
+        return reachable < Quorums.majorityOf(nodes.size())
+                && !(namespace.sloppy() && reachable >= namespace.writeQuorum())
+                && report.partitionsShort() > 0;
+    }
+
+    private boolean isServing() {
+        return report.readiness().isReady() && tracker.answers() && !isCutOff();
+    }
+
+    @Override
+    public boolean hasSentinelClients() {
+        return ports.hasSentinelClients();
+    }
+
+    @Override
+    public void noteSentinelClient() {
+        ports.noteSentinelClient();
+    }
+
+    private Topology.Member memberOf(ClusterNode node, FormedCluster formed) {
+        FormedCluster.Member member = formed.member(node.id());
+        PlainPortTold told = node.self() ? ports.own() : ports.of(node.id());
+        return new Topology.Member(node, told.port(), member == null ? "" : member.zone(), told.isServing());
     }
 
     private Topology.Groups groupsAt(int place, GroupPlan plan) {

@@ -51,6 +51,7 @@ import io.murmur.pubsub.Loop;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.redis.RedisServer;
+import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.statistics.NodeStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Room;
@@ -379,6 +380,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         listeningNanos = System.nanoTime();
         plans = new Plans(epochs, search, settings.exchange().bytesPerSecond());
         watchClocks();
+        actors.every(Sentinel.TICK, bound.sentinel()::tick);
         lookForDuplicate();
         MembershipSettings pace = settings.membership();
         new ReadinessGate(pace.unreachableMillis(), pace.heartbeatMillis())

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -40,8 +42,38 @@ final class TopologyPathTest {
         return Integer.parseInt(found.group(1)) + 1;
     }
 
+    private static String master(OperatedNodes nodes, int asked) throws IOException {
+        return nodes.ask(asked, "SENTINEL", "get-master-addr-by-name", "mymaster");
+    }
+
+    private static String address(OperatedNodes nodes, int node) {
+        return "[\"127.0.0.1\", \"" + nodes.node(node).view().singlePort() + "\"]";
+    }
+
     @Test
-    void followsJoinsAndTheLossOfALeader() throws Exception {
+    void namesNoMasterWhileItStops() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(folder)) {
+            nodes.configure(1, 1, """
+                murmur { formation.founder-wait = 0 s, shutdown.leave = 3 s, redis.sentinel-names = [shop, jobs] }
+                """);
+            nodes.start(1);
+            nodes.awaitInTouch(1);
+            assertEquals(address(nodes, 1), master(nodes, 1));
+            assertTrue(nodes.ask(1, "SENTINEL", "MASTERS").matches(".*\"shop\".*\"jobs\".*"));
+
+            MurmurNode node = nodes.node(1);
+            FutureTask<Boolean> stop = new FutureTask<>(() -> {
+                node.close();
+                return true;
+            });
+            Thread.ofPlatform().start(stop);
+            Clients.await("it names no master", () -> master(nodes, 1).equals("nil"));
+            stop.get();
+        }
+    }
+
+    @Test
+    void followsJoinsAndTheLossOfNodes() throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             nodes.grow();
             nodes.writeAll(1, "value");
@@ -60,12 +92,32 @@ final class TopologyPathTest {
 
             int leader = leader(nodes, 1);
             int other = leader % 3 + 1;
+            int last = other % 3 + 1;
             String lost = entry(nodes, leader) + "0]";
+            Clients.await(
+                    "the leader is the master",
+                    () -> master(nodes, other).equals(address(nodes, leader(nodes, other))));
+            nodes.stop(last);
+            nodes.start(last);
+            nodes.awaitInTouch(1, 2, 3);
+            Clients.await("the new port is known", () -> topology(nodes, other).contains(entry(nodes, last) + "1]"));
+
             nodes.stop(leader);
             Clients.await(
                     "the leader is unreachable", () -> topology(nodes, other).contains(lost));
             assertNotEquals(leader, leader(nodes, other));
             assertNotEquals(0, leader(nodes, other));
+            List<String> left = List.of(address(nodes, other), address(nodes, last));
+            Clients.await("another node is the master", () -> left.contains(master(nodes, other)));
+
+            // No Sentinel client has asked the last node. It has heard of them from the others.
+            try (RawClient client = new RawClient(nodes.node(last).view().singlePort())) {
+                Clients.await("it serves", () -> client.ask("ROLE").equals("[\"master\", 0, []]"));
+                nodes.stop(other);
+                assertTrue(client.isClosedByTheServer());
+            }
+            assertTrue(nodes.ask(last, "ROLE").startsWith("[\"slave\""));
+            assertNotEquals(address(nodes, last), master(nodes, last));
             assertEquals(List.of(), nodes.stops);
         }
     }

@@ -62,7 +62,7 @@ final class GoldenGreetings {
         named.put("hello-joined", heartbeat(new Contact(false, true, 0xB3, new PeerProgress(0xB2, 0xB1, 300))));
         named.put("link-offered", new LinkOffered(7356));
         named.put("link-at", new LinkAt("10.0.0.7", 7356));
-        named.put("plain-port", new PlainPortTold(7378));
+        named.put("plain-port", new PlainPortTold(7378, true, false));
         named.put("level-told", new LevelTold(2, 1, false));
         named.put("epoch", new EpochFrame(Value.of("for the stewards")));
         named.put("recovery-none", Recovery.none(CLUSTER));

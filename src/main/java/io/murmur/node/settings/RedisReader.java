@@ -7,6 +7,7 @@ import io.murmur.pubsub.EventClasses;
 import io.murmur.server.redis.RedisServerSettings;
 import io.murmur.server.redis.RedisServerSettings.ArgumentLimit;
 import io.murmur.server.redis.RedisServerSettings.ValueLimit;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Reads `murmur.redis`. Constraints between the values are checked by [RedisServerSettings].
@@ -55,6 +56,7 @@ final class RedisReader {
                     place.bindHost(),
                     place.redisPort(),
                     place.singlePort(),
+                    sentinelNames(redis),
                     redis.whole("threads", 1, 256),
                     redis.whole("connections-max", 1, 1_000_000),
                     redis.whole("backlog", 1, 65_535),
@@ -78,6 +80,17 @@ final class RedisReader {
             }
             return null;
         }
+    }
+
+    /// Clients split the announcements of a sentinel at spaces.
+    private static List<String> sentinelNames(Readings redis) {
+        String key = "sentinel-names";
+        String allowed = "a list of names, each of 1 to 256 printable ASCII characters without spaces";
+        List<String> names = redis.texts(key, allowed);
+        if (!names.stream().allMatch(name -> name.matches("[!-~]{1,256}"))) {
+            redis.refuse(key, allowed);
+        }
+        return names.stream().distinct().toList();
     }
 
     private static ValueLimit value(Readings redis, long roomBytes) {

@@ -18,6 +18,7 @@ import io.murmur.server.redis.connection.MemoryBudget;
 import io.murmur.server.redis.data.ExpiryOptions;
 import io.murmur.server.redis.group.CommandMeter;
 import io.murmur.server.redis.pubsub.KeyEvents;
+import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionDirectory;
@@ -67,6 +68,7 @@ public final class RedisServer {
     private final boolean ownsLoops;
     private final ConnectionGate gate;
     private final ShownClusterCache slots;
+    private final Sentinel sentinel;
     private final Channel listener;
     private final @Nullable Channel single;
 
@@ -127,7 +129,9 @@ public final class RedisServer {
                 new KeyEvents(services.broker()),
                 loopsOf("redis-subscribers"),
                 wallClock);
-        ServerCommands commands = new ServerCommands(settings, services, supplies, random.nextLong());
+        this.sentinel =
+                new Sentinel(settings.sentinelNames(), services.topology(), services.broker(), supplies.sessions());
+        ServerCommands commands = new ServerCommands(settings, services, supplies, sentinel, random.nextLong());
         this.slots = new ShownClusterCache(cluster, ServerMode.CLUSTER);
         CommandRegistry ofCluster = commands.of(slots);
         CommandRegistry ofSingle = commands.of(new ShownClusterCache(cluster, ServerMode.STANDALONE));
@@ -235,6 +239,11 @@ public final class RedisServer {
 
     private static int portOf(Channel channel) {
         return ((InetSocketAddress) channel.localAddress()).getPort();
+    }
+
+    /// The sentinel of the plain port, which its owner has to tick.
+    public Sentinel sentinel() {
+        return sentinel;
     }
 
     /// Counters for metrics.

@@ -3,12 +3,14 @@ package io.murmur.server.redis;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.resp.RequestLimits;
 import io.murmur.server.redis.connection.ConnectionLimits;
+import java.util.List;
 
 /// Settings of the Redis server, `murmur.redis` in the configuration.
 ///
 /// @param bindHost address to listen on
 /// @param port 0 for any free one
 /// @param single the port on which the node presents itself as a single server
+/// @param sentinelNames the names that `SENTINEL MASTERS` lists
 /// @param threads number of event loops, among which connections are distributed
 /// @param connectionsMax maximum number of connections
 /// @param backlog connections that the kernel queues until they are accepted
@@ -26,6 +28,7 @@ public record RedisServerSettings(
         String bindHost,
         int port,
         SinglePort single,
+        List<String> sentinelNames,
         int threads,
         int connectionsMax,
         int backlog,
@@ -144,6 +147,7 @@ public record RedisServerSettings(
     private static final int INLINE_BYTES_MAX = 64 * 1024;
 
     public RedisServerSettings {
+        sentinelNames = List.copyOf(sentinelNames);
         require(port, 0, 65_535, "port");
         require(threads, 1, 256, "threads");
         require(connectionsMax, 1, 1_000_000, "connections-max");
@@ -164,6 +168,7 @@ public record RedisServerSettings(
                 "127.0.0.1",
                 0,
                 SinglePort.ANY,
+                List.of("mymaster"),
                 1,
                 10_000,
                 1024,
@@ -185,6 +190,7 @@ public record RedisServerSettings(
                 bindHost,
                 port,
                 single,
+                sentinelNames,
                 threads,
                 connections,
                 backlog,

@@ -24,6 +24,8 @@ import io.murmur.server.redis.group.TransactionCommands;
 import io.murmur.server.redis.keyspace.KeyspaceCommands;
 import io.murmur.server.redis.keyspace.KeyspaceLines;
 import io.murmur.server.redis.pubsub.PubSubCommands;
+import io.murmur.server.redis.sentinel.Sentinel;
+import io.murmur.server.redis.sentinel.SentinelCommands;
 import io.murmur.server.redis.sortedset.SortedSetCommands;
 import io.murmur.server.redis.trace.TraceCommands;
 import io.murmur.server.redis.users.UserCommands;
@@ -36,14 +38,20 @@ final class ServerCommands {
     private final ConnectionSupplies connections;
     private final DataSupplies keys;
     private final AccessLog accessLog;
+    private final Sentinel sentinel;
 
     /// Commands for one start of the server.
     ///
     /// @param origin random for each start: the prefix of its operation ids
     ServerCommands(
-            RedisServerSettings settings, RedisServer.Services services, ConnectionSupplies connections, long origin) {
+            RedisServerSettings settings,
+            RedisServer.Services services,
+            ConnectionSupplies connections,
+            Sentinel sentinel,
+            long origin) {
         this.settings = settings;
         this.services = services;
+        this.sentinel = sentinel;
         this.connections = connections;
         this.keys = new DataSupplies(
                 services.namespaces(),
@@ -89,6 +97,7 @@ final class ServerCommands {
         new AdminCommands(server, table, new KeyspaceLines(keys, cluster)::find).writeInto(registry);
         new UserCommands(server, services.users(), accessLog, table).writeInto(registry);
         new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).writeInto(registry);
+        new SentinelCommands(sentinel, cluster).writeInto(registry);
         new TraceCommands(cluster, connections.slowLog()).writeInto(registry);
         RedisServer.RaftServices raft = services.raft();
         GroupTransactions transactions = null;

@@ -38,6 +38,7 @@ final class EncryptedLimitsTest {
                 "127.0.0.1",
                 0,
                 RedisServerSettings.SinglePort.ANY,
+                List.of(),
                 1,
                 2,
                 16,

@@ -53,6 +53,7 @@ class LatencyChecksTest {
                 usual.bindHost(),
                 usual.port(),
                 usual.single(),
+                List.of(),
                 usual.threads(),
                 usual.connectionsMax(),
                 usual.backlog(),

@@ -46,6 +46,7 @@ class LimitsTest {
                 "127.0.0.1",
                 0,
                 RedisServerSettings.SinglePort.ANY,
+                List.of(),
                 1,
                 connectionsMax,
                 16,

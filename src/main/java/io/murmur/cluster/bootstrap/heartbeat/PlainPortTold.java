@@ -8,16 +8,23 @@ import io.murmur.machine.Message;
 /// neither send nor read it.
 ///
 /// @param port at the host of its [ClientEndpoints]; 0 if it has none
-public record PlainPortTold(int port) implements Message {
+/// @param isServing whether clients should be sent to it: it is ready, not stopping, and not cut off
+/// @param hasSentinelClients whether a client has asked any node for the Sentinel master, as far as the sender knows
+public record PlainPortTold(int port, boolean isServing, boolean hasSentinelClients) implements Message {
+
+    private static final int SERVING = 1;
+    private static final int SENTINEL_CLIENTS = 2;
 
     public void writeTo(BytesWriter out) {
-        out.u16(port);
+        out.u16(port).u8((isServing ? SERVING : 0) | (hasSentinelClients ? SENTINEL_CLIENTS : 0));
     }
 
-    /// Decodes it.
+    /// Decodes it. Unknown flags are ignored.
     ///
     /// @throws io.murmur.bytes.MalformedBytes when the bytes are not valid
     public static PlainPortTold readFrom(BytesReader in) {
-        return new PlainPortTold(in.u16());
+        int port = in.u16();
+        int flags = in.u8();
+        return new PlainPortTold(port, (flags & SERVING) != 0, (flags & SENTINEL_CLIENTS) != 0);
     }
 }

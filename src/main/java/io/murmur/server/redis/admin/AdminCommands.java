@@ -44,10 +44,7 @@ public final class AdminCommands {
         var commands = new ServerCommands(server);
         registry.serve("CONFIG GET", commands::configGet)
                 .serveAfterEarlier("CONFIG SET", commands::configSet)
-                .serve(
-                        "KV.TOPOLOGY",
-                        call -> call.answer(
-                                TopologyCommand.replyOf(server.topology().topology())))
+                .serve("KV.TOPOLOGY", this::topology)
                 .serve("TIME", commands::time)
                 .serve("LOLWUT", commands::version)
                 .serveAfterEarlier("INFO", new InfoCommand(server, keyspace)::info);
@@ -57,6 +54,11 @@ public final class AdminCommands {
             refuseClusterIn(registry);
         }
         new SessionCommands(server.cluster()).writeInto(registry);
+    }
+
+    private void topology(Call call) {
+        call.session().noteFindsNodes();
+        call.answer(TopologyCommand.replyOf(server.topology().topology()));
     }
 
     private void writeConnectionInto(CommandRegistry registry) {

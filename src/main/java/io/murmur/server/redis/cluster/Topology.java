@@ -24,7 +24,19 @@ public record Topology(
     ///
     /// @param plainPort 0 if it is unknown, or if the node has none
     /// @param zone empty if it has none
-    public record Member(ClusterNode node, int plainPort, String zone) {}
+    /// @param isServing whether it was ready, not stopping and not cut off when it was last heard
+    public record Member(ClusterNode node, int plainPort, String zone, boolean isServing) {
+
+        /// Whether clients of the plain port may be sent to it.
+        public boolean isEligible() {
+            return node.reachable() && plainPort > 0 && isServing;
+        }
+
+        /// Whether both have the same address for clients of the plain port.
+        public boolean isAt(Member other) {
+            return plainPort == other.plainPort && node.host().equals(other.node.host());
+        }
+    }
 
     /// A namespace with its Raft groups.
     ///

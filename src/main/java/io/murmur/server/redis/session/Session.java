@@ -44,6 +44,7 @@ public final class Session {
     private volatile @Nullable Transaction transaction;
     private boolean isRefusedAtExec;
     private boolean isIntroduced;
+    private volatile boolean findsNodes;
     private volatile @Nullable Subscriber subscriber;
     private boolean isLeaving;
     private @Nullable Runnable leavingHook;
@@ -223,6 +224,15 @@ public final class Session {
     /// Whether the client has sent `HELLO` or `CLIENT SETINFO`, as most do that are maintained.
     public boolean isIntroduced() {
         return isIntroduced;
+    }
+
+    /// Whether the client has asked on this connection which nodes to use, with `SENTINEL` or `KV.TOPOLOGY`.
+    public boolean findsNodes() {
+        return findsNodes;
+    }
+
+    public void noteFindsNodes() {
+        findsNodes = true;
     }
 
     public void nameLibrary(String to) {

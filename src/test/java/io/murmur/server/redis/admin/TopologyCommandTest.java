@@ -32,9 +32,9 @@ final class TopologyCommandTest {
                 4,
                 List.of(Feature.LOCKS, Feature.LARGE_VALUES),
                 List.of(
-                        new Topology.Member(new ClusterNode(A, "a", "ha", 11, false, false), 0, ""),
-                        new Topology.Member(new ClusterNode(B, "b", "hb", 21, true, true), 20, "east"),
-                        new Topology.Member(new ClusterNode(C, "c", "hc", 31, false, true), 30, "west")),
+                        new Topology.Member(new ClusterNode(A, "a", "ha", 11, false, false), 0, "", true),
+                        new Topology.Member(new ClusterNode(B, "b", "hb", 21, true, true), 20, "east", true),
+                        new Topology.Member(new ClusterNode(C, "c", "hc", 31, false, true), 30, "west", true)),
                 List.of(List.of(A, B), List.of(C, STRANGER, B), List.of(A)),
                 List.of(
                         new Topology.Groups(TestNamespace.active("default", 2, 2), List.of()),

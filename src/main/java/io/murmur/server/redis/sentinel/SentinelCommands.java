@@ -1,0 +1,170 @@
+package io.murmur.server.redis.sentinel;
+
+import io.murmur.machine.dialogue.Quorums;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.cluster.ServerMode;
+import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.cluster.Topology;
+import io.murmur.server.redis.command.CommandHandler;
+import io.murmur.server.redis.command.CommandRegistry;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// `SENTINEL` and `ROLE`. All nodes but the master are shown as its replicas, and all but this one as other sentinels.
+public final class SentinelCommands {
+
+    private static final Reply WRONG_PORT =
+            Reply.error("SENTINEL is served on the plain port (murmur.ports.single), not on the cluster port");
+    private static final Reply NO_MASTER = Reply.error("this node knows no node that is ready; ask another sentinel");
+    private static final Reply MASTER_ROLE = Reply.listing(Reply.bulk("master"), Replies.ZERO, Replies.EMPTY);
+    private static final int NAME_AT = 2;
+
+    private final Sentinel sentinel;
+    private final ShownClusterCache cluster;
+
+    public SentinelCommands(Sentinel sentinel, ShownClusterCache cluster) {
+        this.sentinel = sentinel;
+        this.cluster = cluster;
+    }
+
+    /// Registers them.
+    public void writeInto(CommandRegistry registry) {
+        registry.serve("ROLE", call -> call.answer(isPlainPort() ? role() : MASTER_ROLE))
+                .serve("SENTINEL GET-MASTER-ADDR-BY-NAME", handler(this::address))
+                .serve("SENTINEL MASTER", handler(this::master))
+                .serve("SENTINEL MASTERS", handler(_ -> masters()))
+                .serve("SENTINEL REPLICAS", handler(_ -> replicas()))
+                .serve("SENTINEL SLAVES", handler(_ -> replicas()))
+                .serve("SENTINEL SENTINELS", handler(_ -> sentinels()))
+                .serve(
+                        "SENTINEL MYID",
+                        handler(_ -> Reply.bulk(cluster.current().self().shownId())));
+    }
+
+    private boolean isPlainPort() {
+        return cluster.mode() == ServerMode.STANDALONE;
+    }
+
+    private CommandHandler handler(Function<Request, Reply> reply) {
+        return call -> {
+            call.session().noteFindsNodes();
+            call.answer(isPlainPort() ? reply.apply(call.request()) : WRONG_PORT);
+        };
+    }
+
+    /// Any eligible node calls itself master, since another sentinel may have named it.
+    private Reply role() {
+        Sentinel.Sight sight = sentinel.look();
+        if (sight.members().stream().anyMatch(member -> member.node().self() && member.isEligible())) {
+            return MASTER_ROLE;
+        }
+        Topology.Member master = sight.master();
+        return Reply.listing(
+                Reply.bulk("slave"),
+                Reply.bulk(master == null ? "?" : master.node().host()),
+                Reply.number(master == null ? 0 : master.plainPort()),
+                Reply.bulk("connect"),
+                Reply.number(-1));
+    }
+
+    private Reply address(Request request) {
+        sentinel.noteClientOf(request.text(NAME_AT));
+        Topology.Member master = sentinel.masterOrGuess(sentinel.look());
+        return master == null
+                ? new Reply.NoListing()
+                : Reply.texts(List.of(master.node().host(), Integer.toString(master.plainPort())));
+    }
+
+    private Reply master(Request request) {
+        String name = request.text(NAME_AT);
+        sentinel.noteClientOf(name);
+        Sentinel.Sight sight = sentinel.look();
+        Topology.Member master = sentinel.masterOrGuess(sight);
+        return master == null ? NO_MASTER : masterEntry(name, master, true, sight);
+    }
+
+    /// Without a master, it shows this node as one that is down. redis-py then asks the next sentinel.
+    private Reply masters() {
+        sentinel.names().forEach(sentinel::noteClientOf);
+        Sentinel.Sight sight = sentinel.look();
+        Topology.Member master = sight.master();
+        List<Topology.Member> shown = master != null
+                ? List.of(master)
+                : sight.members().stream()
+                        .filter(member -> member.node().self())
+                        .toList();
+        return new Reply.Listing(sentinel.names().stream()
+                .flatMap(name -> shown.stream().map(member -> masterEntry(name, member, master != null, sight)))
+                .toList());
+    }
+
+    private Reply masterEntry(String name, Topology.Member master, boolean isUp, Sentinel.Sight sight) {
+        int members = sight.members().size();
+        return entry(
+                name,
+                master,
+                flags("master", isUp),
+                Map.of(
+                        "config-epoch",
+                        cluster.current().snapshot().configEpoch(),
+                        "num-slaves",
+                        members - 1,
+                        "num-other-sentinels",
+                        members - 1,
+                        "quorum",
+                        Quorums.majorityOf(members)));
+    }
+
+    private Reply replicas() {
+        Sentinel.Sight sight = sentinel.look();
+        Topology.Member master = sight.master();
+        return new Reply.Listing(sight.members().stream()
+                .filter(member -> master == null || !member.isAt(master))
+                .map(member -> entry(
+                        member.node().host() + ":" + member.plainPort(),
+                        member,
+                        flags("slave", member.isEligible()),
+                        Map.of(
+                                "master-link-status", member.isEligible() ? "ok" : "err",
+                                "master-host",
+                                        master == null ? "?" : master.node().host(),
+                                "master-port", master == null ? 0 : master.plainPort())))
+                .toList());
+    }
+
+    private Reply sentinels() {
+        return new Reply.Listing(sentinel.look().members().stream()
+                .filter(member -> !member.node().self())
+                .map(member -> entry(
+                        member.node().shownId(),
+                        member,
+                        flags("sentinel", member.node().reachable()),
+                        Map.of()))
+                .toList());
+    }
+
+    private static String flags(String role, boolean isUp) {
+        return isUp ? role : "s_down," + role + ",disconnected";
+    }
+
+    /// As in Redis, all values are strings.
+    private static Reply entry(String name, Topology.Member member, String flags, Map<String, Object> more) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", name);
+        fields.put("ip", member.node().host());
+        fields.put("port", member.plainPort());
+        fields.put("runid", member.node().shownId());
+        fields.put("flags", flags);
+        fields.putAll(new TreeMap<>(more));
+        return new Reply.Pairs(fields.entrySet().stream()
+                .flatMap(field -> Stream.of(
+                        Reply.bulk(field.getKey()), Reply.bulk(field.getValue().toString())))
+                .toList());
+    }
+}

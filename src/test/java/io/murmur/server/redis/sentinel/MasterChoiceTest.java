@@ -1,0 +1,104 @@
+package io.murmur.server.redis.sentinel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.machine.NodeId;
+import io.murmur.server.redis.cluster.ClusterNode;
+import io.murmur.server.redis.cluster.Topology;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Which node is the master, and when clients are told, in virtual time.
+final class MasterChoiceTest {
+
+    private static final Topology.Member A = member(1, true, true);
+    private static final Topology.Member B = member(2, true, true);
+    private static final Topology.Member C = member(3, true, true);
+    private static final long LATER = 100_000;
+
+    private final MasterChoice choice = new MasterChoice();
+
+    private static Topology.Member member(int number, boolean isReachable, boolean isServing) {
+        ClusterNode node = new ClusterNode(new NodeId(number), "n" + number, "host", number, false, isReachable);
+        return new Topology.Member(node, 10 + number, "", isServing);
+    }
+
+    private void look(long millis, Topology.Member... members) {
+        choice.look(List.of(members), false, millis);
+    }
+
+    @Test
+    void skipsNodesThatAreUnreachableOrNotServingOrHaveNoPlainPort() {
+        look(0, member(1, false, true), member(2, true, false), new Topology.Member(A.node(), 0, "", true), C);
+
+        assertEquals(C, choice.master());
+        assertNull(choice.takeSwitch(LATER), "no client has to leave a node");
+    }
+
+    @Test
+    void replacesALostMasterAtOnceAndAnnouncesThatOnce() {
+        look(0, A, B, C);
+        look(100, member(1, true, false), B, C);
+
+        assertEquals(B, choice.master());
+        assertNull(choice.takeSwitch(99 + MasterChoice.ANNOUNCE_MILLIS));
+        assertEquals(new MasterChoice.Switch(A, B), choice.takeSwitch(100 + MasterChoice.ANNOUNCE_MILLIS));
+        assertNull(choice.takeSwitch(LATER));
+    }
+
+    @Test
+    void followsANewLeaderOnlyAfterItHasLedWithoutABreak() {
+        look(0, B, C);
+        look(1_000, A, B, C);
+        look(9_000, B, A, C);
+        look(9_500, A, B, C);
+        look(9_499 + MasterChoice.SETTLE_MILLIS, A, B, C);
+        assertEquals(B, choice.master());
+
+        look(9_500 + MasterChoice.SETTLE_MILLIS, A, B, C);
+        assertEquals(A, choice.master());
+        assertEquals(new MasterChoice.Switch(B, A), choice.takeSwitch(LATER));
+    }
+
+    /// A restarted node names itself before the others do. Jedis follows it, and learns of its loss only from them.
+    @Test
+    void announcesTheMasterAgainWhenAnotherNodeIsLost() {
+        look(0, B, C);
+        look(1_000, A, B, C);
+        look(2_000, B, C);
+
+        assertEquals(new MasterChoice.Switch(A, B), choice.takeSwitch(LATER));
+    }
+
+    @Test
+    void announcesNothingWhileItIsBeingCutOff() {
+        look(0, A, B, C);
+        look(1_000, B, C);
+        assertNull(choice.takeSwitch(1_250));
+        look(1_500);
+        assertNull(choice.master());
+        assertNull(choice.takeSwitch(LATER));
+
+        look(LATER, A, B, C);
+        assertNull(choice.takeSwitch(LATER));
+        assertEquals(new MasterChoice.Switch(B, A), choice.takeSwitch(LATER + MasterChoice.ANNOUNCE_MILLIS));
+    }
+
+    @Test
+    void disconnectsClientsRepeatedlyWhileItStaysCutOff() {
+        choice.look(List.of(), true, 0);
+        choice.look(List.of(A), false, 500);
+        assertFalse(choice.takeDisconnect(LATER));
+
+        long first = LATER + MasterChoice.DISCONNECT_AFTER_MILLIS;
+        choice.look(List.of(), true, LATER);
+        choice.look(List.of(), true, first - 1);
+        assertFalse(choice.takeDisconnect(first - 1));
+        assertTrue(choice.takeDisconnect(first));
+        assertFalse(choice.takeDisconnect(first + MasterChoice.DISCONNECT_EVERY_MILLIS - 1));
+        assertTrue(choice.takeDisconnect(first + MasterChoice.DISCONNECT_EVERY_MILLIS));
+    }
+}
