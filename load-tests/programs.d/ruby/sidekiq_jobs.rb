@@ -4,9 +4,11 @@ require "sidekiq/api"
 require_relative "evidence"
 
 Redis.silence_deprecations = true
-Sidekiq.configure_client { |config| config.redis = {url: URL} }
+sentinels = ENV["SENTINELS"]&.split(",")&.map { |port| {host: "127.0.0.1", port: port.to_i} }
+SERVER = sentinels ? {url: "redis://mymaster/0", sentinels: sentinels, role: :master} : {url: URL}
+Sidekiq.configure_client { |config| config.redis = SERVER.dup }
 Sidekiq.configure_server do |config|
-  config.redis = {url: URL}
+  config.redis = SERVER.dup
   config.options[:poll_interval_average] = 0.5
 end
 

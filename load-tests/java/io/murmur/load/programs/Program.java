@@ -17,7 +17,11 @@ enum Program {
     REDISSON(Delivery.DIRECT),
     REDIS_PY_LOCK(Delivery.DIRECT),
     REDLOCK(Delivery.DIRECT),
-    RATE_LIMITER(Delivery.DIRECT);
+    RATE_LIMITER(Delivery.DIRECT),
+    SIDEKIQ_SENTINEL(Delivery.POPPED),
+    IOREDIS_SENTINEL(Delivery.DIRECT),
+    REDIS_PY_SENTINEL(Delivery.DIRECT),
+    LETTUCE_SENTINEL(Delivery.DIRECT);
 
     /// How work reaches the one who does it.
     enum Delivery {
@@ -39,6 +43,11 @@ enum Program {
 
     Delivery delivery() {
         return delivery;
+    }
+
+    /// Whether it finds its node through Sentinel's protocol, without a load balancer.
+    boolean usesSentinel() {
+        return name().endsWith("_SENTINEL");
     }
 
     /// The name on the command line and in the start script.

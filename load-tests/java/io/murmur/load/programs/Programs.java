@@ -52,6 +52,13 @@ public final class Programs implements Callable<Integer> {
     @Option(names = "--spare", description = "Connect the programs to one follower, which is never killed.")
     private boolean isSparing;
 
+    @Option(
+            names = "--sentinel",
+            description =
+                    "Run the programs NAME-sentinel, which use no load balancer, instead of the others. --kill then"
+                            + " kills the master.")
+    private boolean isSentinel;
+
     @Option(names = "--redis", description = "Use one redis-server instead of Murmur.")
     private boolean isRedis;
 
@@ -78,10 +85,10 @@ public final class Programs implements Callable<Integer> {
                             ? List.of(fleet.address(0))
                             : connected.stream().map(plain::get).toList(),
                     folder);
-            for (int kill = 0; kill < kills; kill++) {
-                int place = isRedis || kill % 2 == 0 ? 0 : 1 + kill / 2 % (nodes.size() - 1);
-                System.err.printf("Kill %d of %d: %s%n", kill + 1, kills, place == 0 ? "the leader" : "a follower");
-                killAndRestart(fleet, nodes.get(place));
+            if (isSentinel) {
+                killMasters(fleet, plain, kills);
+            } else {
+                killLeaderAndFollowers(fleet, nodes, kills);
             }
             finishPrograms();
             // A node that has ended by itself must not go unnoticed.
@@ -101,7 +108,35 @@ public final class Programs implements Callable<Integer> {
         if (isSparing && isRedis) {
             throw new IllegalArgumentException("--redis has no follower for --spare");
         }
+        if (isSentinel && (isSparing || isRedis)) {
+            throw new IllegalArgumentException("--sentinel cannot be combined with --spare or --redis");
+        }
+        if (names.stream().anyMatch(name -> name.usesSentinel() != isSentinel)) {
+            throw new IllegalArgumentException("the programs NAME-sentinel need --sentinel, which runs no others");
+        }
         return isKilling ? times : 0;
+    }
+
+    private void killLeaderAndFollowers(Fleet fleet, List<Integer> nodes, int kills) throws IOException {
+        for (int kill = 0; kill < kills; kill++) {
+            int place = isRedis || kill % 2 == 0 ? 0 : 1 + kill / 2 % (nodes.size() - 1);
+            System.err.printf("Kill %d of %d: %s%n", kill + 1, kills, place == 0 ? "the leader" : "a follower");
+            killAndRestart(fleet, nodes.get(place));
+        }
+    }
+
+    /// Asks a node that was not killed last, because it has sent the programs to their current master.
+    private void killMasters(Fleet fleet, List<InetSocketAddress> plain, int kills) throws IOException {
+        int node = 0;
+        for (int kill = 0; kill < kills; kill++) {
+            try (RespClient sentinel = new RespClient(plain.get((node + 1) % plain.size()), TIMEOUT_MILLIS)) {
+                String master = String.valueOf(sentinel.call("SENTINEL", "get-master-addr-by-name", "mymaster"));
+                node = plain.indexOf(
+                        Ports.loopback(Integer.parseInt(master.lines().toList().getLast())));
+            }
+            System.err.printf("Kill %d of %d: the master, node %d%n", kill + 1, kills, node);
+            killAndRestart(fleet, node);
+        }
     }
 
     private Fleet murmur(Path folder, List<InetSocketAddress> plain) throws IOException {
@@ -148,6 +183,9 @@ public final class Programs implements Callable<Integer> {
     /// Starts one after the other, since those of one language share an installation.
     private void startPrograms(List<InetSocketAddress> nodes, Path folder) throws IOException {
         for (Program name : names.isEmpty() ? EnumSet.allOf(Program.class) : EnumSet.copyOf(names)) {
+            if (name.usesSentinel() != isSentinel) {
+                continue;
+            }
             System.err.println("Starting " + name);
             programs.add(new RunningProgram(name, nodes, folder));
             programs.getLast().await("version", 1, INSTALL_SECONDS);
@@ -163,7 +201,7 @@ public final class Programs implements Callable<Integer> {
             ProcessHandle.of(murmur.pid(node)).ifPresent(ProcessHandle::destroyForcibly);
         }
         fleet.kill(node);
-        programs.forEach(program -> program.note("killed"));
+        programs.forEach(RunningProgram::noteKill);
         if (isRedis) {
             fleet.start(node);
         }

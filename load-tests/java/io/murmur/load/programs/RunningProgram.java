@@ -10,15 +10,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The processes of one program, its load balancer and its notes. After its first failure nobody waits for it.
 final class RunningProgram implements AutoCloseable {
-    private static final String COLUMNS = "%-15s %-8s %6s %7s %8s %4s %6s  %s";
+    private static final String COLUMNS = "%-17s %-8s %6s %7s %8s %4s %6s  %s";
     static final String HEAD =
             COLUMNS.formatted("program", "result", "done", "missing", "repeated", "cut", "errors", "library");
 
@@ -27,10 +31,13 @@ final class RunningProgram implements AutoCloseable {
     private static final int STEP_MILLIS = 100;
     private static final int REFUSALS_MAX = 5;
 
+    /// The workers of a Sentinel program that wait for jobs.
+    private static final int WORKERS = 3;
+
     private final Program program;
     private final Path notes;
     private final Path log;
-    private final Balancer balancer;
+    private final @Nullable Balancer balancer;
     private final ServerProcess process;
     private final List<String> failures = new ArrayList<>();
     private boolean isInstalled = true;
@@ -39,15 +46,30 @@ final class RunningProgram implements AutoCloseable {
         this.program = program;
         notes = Files.createFile(folder.resolve(program + ".notes").toAbsolutePath());
         log = folder.resolve(program + ".log");
-        balancer = new Balancer(nodes, this::note);
+        balancer = program.usesSentinel() ? null : new Balancer(nodes, this::note);
+        Map<String, String> environment = new TreeMap<>(Map.of("EVIDENCE", notes.toString()));
+        environment.put(
+                "PORT", Integer.toString(balancer == null ? nodes.getFirst().getPort() : balancer.port()));
+        if (balancer == null) {
+            environment.put(
+                    "SENTINELS",
+                    nodes.stream().map(node -> Integer.toString(node.getPort())).collect(Collectors.joining(",")));
+        }
         // A process group of its own lets close() find workers whose parent has failed.
         process = ServerProcess.start(
-                List.of("setsid", "load-tests/programs.d/start", program.toString()),
-                Map.of("PORT", Integer.toString(balancer.port()), "EVIDENCE", notes.toString()),
-                log);
+                List.of("setsid", "load-tests/programs.d/start", program.toString()), environment, log);
     }
 
-    void note(String line) {
+    /// Without a balancer, the drill does not see connections. It then assumes that each worker has lost one.
+    void noteKill() {
+        if (balancer == null) {
+            boolean pops = program.delivery() == Program.Delivery.POPPED;
+            (pops ? Collections.nCopies(WORKERS, "cut pop") : List.of("cut")).forEach(this::note);
+        }
+        note("killed");
+    }
+
+    private void note(String line) {
         try {
             Files.writeString(notes, line + "\n", StandardOpenOption.APPEND);
         } catch (IOException e) {
@@ -112,6 +134,10 @@ final class RunningProgram implements AutoCloseable {
                 evidence.count("error"),
                 String.join("", evidence.of("version"))));
         wrong.forEach(text -> out.accept(text.indent(4).stripTrailing()));
+        evidence.of("gap").stream()
+                .map(Long::valueOf)
+                .max(Long::compare)
+                .ifPresent(millis -> out.accept("    longest gap between two turns: " + millis + " ms"));
         if (program.delivery() == Program.Delivery.POPPED && !evidence.missing().isEmpty()) {
             out.accept("    of the missing jobs the worker was sent " + evidence.dropped() + "; pops that were cut: "
                     + evidence.count("cut pop"));
@@ -137,7 +163,9 @@ final class RunningProgram implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        balancer.close();
+        if (balancer != null) {
+            balancer.close();
+        }
         if (failures.isEmpty()) {
             end();
         }
