@@ -171,6 +171,13 @@ final class PlaygroundIT {
               .map(request => fetch('%s', request))).then(() => document.body.append('tried'))\
             """.formatted(home + kill));
         browser().awaitText("tried");
+        List<String> errors = browser().errors();
+        assertEquals(
+                2,
+                errors.stream()
+                        .filter(error -> error.contains("blocked by CORS policy"))
+                        .count(),
+                errors::toString);
         String header = "Murmur-Playground: 1\r\n";
         assertEquals(403, statusOf(100, "POST /" + kill, "evil.example:" + (basePort + 100), header));
         assertEquals(403, statusOf(100, "POST /" + kill, "127.0.0.1", header + "Origin: http://evil.example\r\n"));

@@ -108,7 +108,7 @@ final class LabOptions {
 
     @Option(
             names = "--quick",
-            description = "Finish within three minutes, with fewer samples. A full run takes about ten.")
+            description = "Finish within three minutes, with fewer samples. A full run takes about eight.")
     private boolean isQuick;
 
     static final class Millis implements ITypeConverter<Double> {

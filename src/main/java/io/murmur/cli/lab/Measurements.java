@@ -11,8 +11,12 @@ import io.murmur.wire.message.Audience;
 import io.murmur.wire.message.MessageKind;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -204,31 +208,39 @@ final class Measurements {
     /// Writes at each location, and reads at each other one after a pause.
     private List<LabResult.Point> freshness(Protocol protocol) throws IOException, InterruptedException {
         int pairs = locations * (locations - 1);
-        List<List<Boolean>> seen = Parallel.times(2 * pairs, number -> {
+        List<Map<Integer, Boolean>> seen = Parallel.times(2 * pairs, number -> {
             int writer = number % locations;
             int reader = (writer + 1 + number % pairs / locations) % locations;
             return seenAtEachAge(bed.item(protocol, "fresh", number), writer, reader);
         });
-        return IntStream.range(0, AGES_MILLIS.size())
-                .mapToObj(age -> new LabResult.Point(
-                        AGES_MILLIS.get(age),
-                        Figures.percent(
-                                (double) seen.stream()
-                                        .filter(ages -> ages.get(age))
-                                        .count(),
-                                seen.size())))
-                .toList();
+        List<LabResult.Point> points = new ArrayList<>();
+        for (int millis : AGES_MILLIS) {
+            List<Boolean> reads = seen.stream()
+                    .map(ages -> ages.get(millis))
+                    .filter(Objects::nonNull)
+                    .toList();
+            if (!reads.isEmpty()) {
+                points.add(
+                        new LabResult.Point(millis, Figures.percent(Collections.frequency(reads, true), reads.size())));
+            }
+        }
+        return points;
     }
 
-    private List<Boolean> seenAtEachAge(Item item, int writeAt, int readAt) throws IOException, InterruptedException {
-        List<Boolean> seen = new ArrayList<>();
+    /// An age is missing if its write or its read has failed, because that says nothing about staleness.
+    private Map<Integer, Boolean> seenAtEachAge(Item item, int writeAt, int readAt)
+            throws IOException, InterruptedException {
+        Map<Integer, Boolean> seen = new HashMap<>();
         try (Client writer = bed.client(writeAt);
                 Client reader = bed.client(readAt)) {
             reader.ping();
             for (int millis : AGES_MILLIS) {
                 Recorded write = writer.write(item, bed.nextValue());
                 Pause.until(write.endNanos() + TimeUnit.MILLISECONDS.toNanos(millis));
-                seen.add(reader.read(item).values().containsAll(write.values()));
+                Recorded read = reader.read(item);
+                if (write.isAcknowledged() && read.isAcknowledged()) {
+                    seen.put(millis, read.values().containsAll(write.values()));
+                }
             }
         }
         return seen;
