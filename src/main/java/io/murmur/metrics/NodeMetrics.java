@@ -20,6 +20,7 @@ import io.murmur.shard.paxos.PaxosStatistics;
 import io.murmur.shard.raft.RaftStatistics;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rows.RowScrub;
+import io.murmur.tracking.Tracking;
 import io.murmur.wire.DropReason;
 import java.util.Collection;
 import java.util.Locale;
@@ -294,6 +295,22 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.counter("murmur.redis.errors", "Commands answered with an error", server.errors()::sum);
         bindings.bytesCounter("murmur.redis.received", "Bytes received from clients", server.bytesIn()::sum);
         bindings.bytesCounter("murmur.redis.sent", "Bytes sent to clients", server.bytesOut()::sum);
+    }
+
+    /// Shows the state of `CLIENT TRACKING`.
+    public void bindTracking(Supplier<Tracking.Figures> figures) {
+        bindings.gauge(
+                "murmur.tracking.clients",
+                "Connections with CLIENT TRACKING on",
+                () -> figures.get().clients());
+        bindings.gauge(
+                "murmur.tracking.keys",
+                "Keys that tracking clients may have cached",
+                () -> figures.get().keys());
+        bindings.counter(
+                "murmur.tracking.resets",
+                "Times that all caches were invalidated because changes may have been missed",
+                () -> figures.get().resets());
     }
 
     /// Registers the metrics of certificates.

@@ -22,6 +22,7 @@ import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.LookupCommands;
 import io.murmur.shard.GroupPlan;
 import io.murmur.shard.ShardContext;
+import io.murmur.tracking.Tracking;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -34,6 +35,7 @@ import java.util.function.Supplier;
 public record RaftContext(
         Supplier<GroupPlan> plan,
         Broker broker,
+        Tracking tracking,
         CommandTable table,
         WorkLimits limits,
         BooleanSupplier hasDatabases,
@@ -94,6 +96,11 @@ public record RaftContext(
             @Override
             public boolean wantsEvents(char kind) {
                 return broker.wantsEvents(kind);
+            }
+
+            @Override
+            public void changed(Key key, long writer) {
+                tracking.changed(key, writer);
             }
 
             @Override

@@ -53,6 +53,7 @@ import io.murmur.storage.DurableFile;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
+import io.murmur.tracking.Tracking;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -150,6 +151,7 @@ final class RaftGroups implements AutoCloseable {
             Outbox outbox,
             BusyLinks busyLinks,
             Broker broker,
+            Tracking tracking,
             KeyStatistics keys,
             Predicate<NodeId> isHeard,
             BooleanSupplier hasDatabases,
@@ -217,6 +219,7 @@ final class RaftGroups implements AutoCloseable {
                 new RaftContext(
                         () -> plan,
                         around.broker(),
+                        around.tracking(),
                         table,
                         settings.commands(),
                         around.hasDatabases(),

@@ -57,6 +57,8 @@ import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Room;
 import io.murmur.storage.StateFile;
 import io.murmur.tls.ServerTls;
+import io.murmur.tracking.LeaderlessChanges;
+import io.murmur.tracking.Tracking;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -103,6 +105,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final ClusterTracker tracker;
     private final GossipView gossip;
     private final Broker broker;
+    private final Tracking tracking;
     private final RaftGroups raft;
     private final LeaderlessModel leaderless;
     private final ReplicationModels models;
@@ -161,6 +164,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.gossip = new GossipView(formed.members().size(), System::nanoTime);
         this.tracker = actors.track(formed, cluster, gossip, clock);
         this.broker = openBroker();
+        this.tracking = openTracking();
         this.raft = new RaftGroups(RaftModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
         var aroundRaft = new RaftGroups.Surroundings(
                 new Outbox(actors.ways(), settings.frames()),
@@ -169,6 +173,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         new Outbox(actors.ways(), settings.frames()),
                         () -> others(node -> tracker.isConfirmed() && tracker.isHeard(node))),
                 broker,
+                tracking,
                 metrics.keys(),
                 tracker::isHeard,
                 tracker::hasDatabases,
@@ -259,6 +264,15 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 new BrokerHost(new Outbox(actors.ways(), settings.frames()), opened.dataDirectory()));
     }
 
+    private Tracking openTracking() {
+        Tracking created = new Tracking(
+                settings.redis().trackingBytesMax(), actors.self().boot(), new TrackingHost(broker, features, clock));
+        created.follow(others(_ -> true));
+        broker.whenRelayed(created::receive);
+        metrics.bindTracking(created::figures);
+        return created;
+    }
+
     private OutageWatch watchOutages() {
         NodeId self = actors.self().node();
         ClusterState known = cluster.get();
@@ -292,7 +306,10 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 settings.replica(),
                 gate,
                 replicas,
-                outages::stored,
+                row -> {
+                    outages.stored(row);
+                    LeaderlessChanges.stored(row, tracking);
+                },
                 clock,
                 actors.ways(),
                 settings.frames(),
@@ -344,6 +361,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         cluster,
                         users.users(),
                         broker,
+                        tracking,
                         new NodeStatistics(metrics.keys(), actors.statistics()::bytesIn, actors.statistics()::bytesOut),
                         tls,
                         raftServices()),
@@ -439,6 +457,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 .forEach(node -> shared.put(node, new TreeSet<>(cluster.get().sharedWith(node))));
         outages.follow(shared, joined);
         features.follow(others(_ -> true));
+        tracking.follow(others(_ -> true));
         later.members().forEach(member -> metrics.delays().name(member.node(), member.name()));
         actors.follow(later);
         tracker.follow(later);

@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -53,6 +55,7 @@ public final class Broker {
     private final Map<Loop, FanOut> fanOuts = new LinkedHashMap<>();
     private final Map<NodeId, RemoteBroker> remotes = new TreeMap<>();
     private volatile EventSetting eventSetting;
+    private volatile BiConsumer<NodeId, byte[]> relayReceiver = (_, _) -> {};
     private long subscriptionBytes;
     private long streams;
     private boolean isFlushDue;
@@ -283,8 +286,30 @@ public final class Broker {
         return stream;
     }
 
+    /// Sends a message of another service through the stream to a node. It is dropped if that node is unreachable or
+    /// far behind. The node must support `Feature.TRACKING`.
+    public synchronized void relay(NodeId to, byte[] message) {
+        RemoteBroker remote = remotes.get(to);
+        // The other half is for publishers.
+        if (remote != null && remote.backlogBytes() <= BACKLOG_BYTES_SOFT / 2) {
+            remote.send(new Update.Relayed(Value.ofOwned(message)).encode());
+            flushSoon();
+        }
+    }
+
+    /// Sets the receiver of what other nodes [#relay]. It is called without the lock of the broker.
+    public void whenRelayed(BiConsumer<NodeId, byte[]> receiver) {
+        relayReceiver = receiver;
+    }
+
     /// Takes what the broker of another node has sent.
-    public synchronized void receive(NodeId from, BrokerFrame frame) {
+    public void receive(NodeId from, BrokerFrame frame) {
+        List<Value> relayed = new ArrayList<>();
+        receive(from, frame, relayed::add);
+        relayed.forEach(message -> relayReceiver.accept(from, message.bytes()));
+    }
+
+    private synchronized void receive(NodeId from, BrokerFrame frame, Consumer<Value> relayed) {
         RemoteBroker remote = remotes.get(from);
         if (remote == null || remote.boot() != frame.boot()) {
             return;
@@ -298,7 +323,8 @@ public final class Broker {
                             message.payload().bytes()),
                     setting -> {
                         var _ = learn(setting);
-                    });
+                    },
+                    relayed);
             if (stream != null) {
                 long updates = stream.updates();
                 var _ = delivered().thenRun(() -> applied(remote, stream, updates));

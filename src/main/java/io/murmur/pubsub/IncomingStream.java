@@ -48,7 +48,12 @@ final class IncomingStream {
     /// Takes a segment if it is the next one.
     ///
     /// @throws MalformedBytes when it is not valid
-    void take(long sequence, Value segment, Consumer<Update.Published> messages, Consumer<EventSetting> settings) {
+    void take(
+            long sequence,
+            Value segment,
+            Consumer<Update.Published> messages,
+            Consumer<EventSetting> settings,
+            Consumer<Value> relayed) {
         if (sequence != segments) {
             return;
         }
@@ -69,6 +74,7 @@ final class IncomingStream {
                 case Update.Listed() -> isListed = true;
                 case Update.Published message -> messages.accept(message);
                 case Update.EventsSet(var setting) -> settings.accept(setting);
+                case Update.Relayed(var message) -> relayed.accept(message);
             }
         }
     }

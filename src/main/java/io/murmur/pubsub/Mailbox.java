@@ -64,6 +64,11 @@ public final class Mailbox {
         return written;
     }
 
+    /// Whether a push is written in part, so that nothing else may be written before its rest.
+    public boolean isInPush() {
+        return offset > 0;
+    }
+
     /// What [#written] will be after all pushes that are ready now.
     public long end() {
         return written + ready.size();

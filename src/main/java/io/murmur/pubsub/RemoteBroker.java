@@ -123,7 +123,11 @@ final class RemoteBroker {
 
     /// Takes a frame of the process, and returns the stream that it has continued; null if there is none.
     @Nullable
-    IncomingStream take(BrokerFrame frame, Consumer<Update.Published> messages, Consumer<EventSetting> settings) {
+    IncomingStream take(
+            BrokerFrame frame,
+            Consumer<Update.Published> messages,
+            Consumer<EventSetting> settings,
+            Consumer<Value> relayed) {
         hasSpoken = true;
         owesReceipt |= frame.wantsReceipt();
         if (isReachable && outgoing == null) {
@@ -137,7 +141,7 @@ final class RemoteBroker {
         }
         boolean continues = frame.stream() != 0 && frame.stream() == incoming.number();
         if (continues) {
-            incoming.take(frame.sequence(), frame.segment(), messages, settings);
+            incoming.take(frame.sequence(), frame.segment(), messages, settings, relayed);
         }
         release();
         return continues ? incoming : null;

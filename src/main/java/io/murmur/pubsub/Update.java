@@ -13,6 +13,7 @@ sealed interface Update {
     int LISTED = 2;
     int PUBLISHED = 3;
     int EVENTS_SET = 4;
+    int RELAYED = 5;
 
     /// The sender has `count` subscribers of a topic now.
     record Subscribed(Topic topic, int count) implements Update {}
@@ -26,6 +27,9 @@ sealed interface Update {
     /// The latest setting that the sender knows.
     record EventsSet(EventSetting setting) implements Update {}
 
+    /// A message of another service, see [Broker#relay].
+    record Relayed(Value message) implements Update {}
+
     default byte[] encode() {
         BytesWriter out = new BytesWriter(64);
         switch (this) {
@@ -35,6 +39,7 @@ sealed interface Update {
             case Published(var channel, var payload) ->
                 write(channel, out.u8(PUBLISHED)).shared(payload.bytes());
             case EventsSet(var setting) -> out.u8(EVENTS_SET).bytes(setting.encode());
+            case Relayed(var message) -> out.u8(RELAYED).bytes(message.bytes());
         }
         return out.toByteArray();
     }
@@ -50,6 +55,7 @@ sealed interface Update {
             case LISTED -> new Listed();
             case PUBLISHED -> new Published(readTopic(in), Value.ofOwned(in.bytes()));
             case EVENTS_SET -> new EventsSet(EventSetting.decode(in.bytes()));
+            case RELAYED -> new Relayed(Value.ofOwned(in.bytes()));
             default -> throw new MalformedBytes("no update of a broker has the number " + tag);
         };
         in.expectEnd();

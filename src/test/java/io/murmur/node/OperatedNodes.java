@@ -62,8 +62,12 @@ final class OperatedNodes implements AutoCloseable {
         return folder.resolve("n" + node);
     }
 
+    int port(int node) {
+        return ports.get(node - 1);
+    }
+
     String address(int node) {
-        return "127.0.0.1:" + ports.get(node - 1);
+        return "127.0.0.1:" + port(node);
     }
 
     String entry(int node) {

@@ -164,6 +164,11 @@ public record User(
         return !keys.isEmpty() && keys.getFirst().isAll();
     }
 
+    /// Whether the key rules let this user read a key.
+    public boolean mayRead(byte[] key) {
+        return mayUse(key, KeyPositions.Use.READ);
+    }
+
     private boolean mayUse(byte[] key, KeyPositions.Use use) {
         for (KeyRule rule : keys) {
             if (rule.allows(key, use)) {

@@ -40,7 +40,10 @@ public enum Feature {
     COUNT_CORRECTIONS(7),
 
     /// `KV.ONCE` takes sequence numbers, and can end a transaction.
-    SEQUENCED_ONCE(8);
+    SEQUENCED_ONCE(8),
+
+    /// Nodes tell each other which keys change, for `CLIENT TRACKING`. Commands and accepts can name their writer.
+    TRACKING(8);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 8;

@@ -52,6 +52,7 @@ public final class GroupFormat {
     private static final int HAS_USER = 8;
     private static final int HAS_WAITER = 16;
     private static final int IS_STEP = 32;
+    private static final int HAS_WRITER = 64;
     private static final int HAS_LEADER = 2;
 
     private GroupFormat() {}
@@ -121,7 +122,8 @@ public final class GroupFormat {
                 | (submit.operation() instanceof TransactionStep ? IS_STEP : 0)
                 | (client.isResp3() ? IS_RESP3 : 0)
                 | (hasUser ? HAS_USER : 0)
-                | (waiter != null ? HAS_WAITER : 0));
+                | (waiter != null ? HAS_WAITER : 0)
+                | (client.writer() != 0 ? HAS_WRITER : 0));
         out.varint(client.database());
         if (hasUser) {
             out.bytes(Value.of(client.userName()).bytes())
@@ -129,6 +131,9 @@ public final class GroupFormat {
         }
         if (waiter != null) {
             out.varint(waiter.id()).varint(waiter.waitedMillis());
+        }
+        if (client.writer() != 0) {
+            out.i64(client.writer());
         }
         if (submit.operation() instanceof TransactionStep step) {
             StepFormat.write(step, out);
@@ -288,12 +293,13 @@ public final class GroupFormat {
                 (flags & HAS_USER) == 0 ? "" : Value.ofOwned(in.bytes()).toString();
         GroupMessage.Waiter waiter =
                 (flags & HAS_WAITER) == 0 ? null : new GroupMessage.Waiter(in.varint(), in.varint());
+        long writer = (flags & HAS_WRITER) == 0 ? 0 : in.i64();
         return new Submit(
                 name,
                 floor,
                 after,
                 (flags & MAY_HAVE_RUN) != 0,
-                new Client(database, (flags & IS_RESP3) != 0, userName, userRules),
+                new Client(database, (flags & IS_RESP3) != 0, userName, userRules, writer),
                 waiter,
                 (flags & IS_STEP) != 0 ? StepFormat.read(in) : readOperation((flags & IS_TRANSACTION) != 0, in));
     }

@@ -14,7 +14,9 @@ import io.murmur.engine.Engine;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -331,6 +333,7 @@ public final class GroupReplica {
 
     /// Does what follows from a change of the log.
     private void react(GroupStep step) {
+        boolean hasLed = leaderTerm != null;
         if (leaderTerm != null && (!raft.isLeader() || raft.term() != leaderTerm.term())) {
             leaderTerm.resign(step);
             leaderTerm = null;
@@ -340,20 +343,22 @@ public final class GroupReplica {
         }
         // Fetched rows may be those of an earlier entry than the log here knows to be committed.
         while (!hasSnapshot() && applied < raft.commitIndex()) {
-            apply(raft.entry(applied + 1), step);
+            apply(raft.entry(applied + 1), hasLed || leaderTerm != null, step);
         }
         if (leaderTerm != null) {
             leaderTerm.answer(applied, wallMillis, results, step);
         }
     }
 
-    private void apply(LogEntry entry, GroupStep step) {
+    /// @param invalidates whether to tell tracking clients. Every entry is committed by a leader, so followers need not
+    private void apply(LogEntry entry, boolean invalidates, GroupStep step) {
         // Rows that are here already may go back with this entry, and be missed when the fetch goes on later.
         if (snapshot != null && !snapshot.isWhole()) {
             snapshot = null;
         }
         long index = entry.index();
         Change change = leaderTerm == null ? Change.of(entry.payload()) : leaderTerm.takeCommitted(entry, step);
+        Map<Key, Long> writers = leaderTerm == null ? Collections.emptyMap() : leaderTerm.takeWriters(index);
         change.items().forEach((key, item) -> {
             if (item == null) {
                 rows.remove(key);
@@ -362,6 +367,9 @@ public final class GroupReplica {
             }
             if (leaderTerm != null) {
                 leaderTerm.committed(key, index);
+            }
+            if (invalidates) {
+                settings.surroundings().changed(key, writers.getOrDefault(key, 0L));
             }
         });
         change.results().forEach(result -> results.add(result, index));

@@ -178,6 +178,7 @@ final class LeaderTerm {
     private final PendingReplies replies;
     private final LockTable locks;
     private final Participant participant;
+    private final Writers writers = new Writers();
 
     // The open batch.
     private Map<Key, @Nullable Item> changes = new LinkedHashMap<>();
@@ -566,15 +567,17 @@ final class LeaderTerm {
                 keys.has(ended.get(i));
             }
         }
-        change(keys, raft.lastIndex() + 1);
+        change(keys, raft.lastIndex() + 1, 0);
         endBatch(step);
         expiryIndex = raft.lastIndex();
     }
 
-    private void change(Workspace keys, long index) {
+    private void change(Workspace keys, long index, long writer) {
         batchIndex = changes.isEmpty() && answers.isEmpty() ? index : batchIndex;
         keys.changes().forEach((key, item) -> {
+            int before = changes.size();
             changes.put(key, item);
+            writers.note(key, writer, changes.size() > before);
             newest.put(key, new Newest(item, index));
             lines.note(key);
             locks.note(key, item, index);
@@ -589,7 +592,8 @@ final class LeaderTerm {
     private void log(Submit submit, Reply reply, Workspace keys) {
         Name name = submit.name();
         long index = raft.lastIndex() + 1;
-        change(keys, index);
+        // The client does not know of keys that have expired during its command.
+        change(keys, index, keys.lookups().hasExpired() ? 0 : submit.client().writer());
         seen.ran(name, term, reply, true);
         if (safeguards.has(Safeguard.LOG_EARLIER_ANSWERS)) {
             seen.takeUnlogged(name.caller(), submit.floor(), submit.after(), term)
@@ -614,6 +618,7 @@ final class LeaderTerm {
             long index = raft.append(change.encoded(), step);
             Invariant.check(index == batchIndex, "nothing is appended while a batch is open");
             uncommitted.put(index, change);
+            writers.endBatch(index);
             changes = new LinkedHashMap<>();
             answers = new ArrayList<>();
             batchBytes = 0;
@@ -653,6 +658,11 @@ final class LeaderTerm {
             step.announce(new GroupMessage.Announced(entry.index(), entry.term(), change.notices()));
         }
         return change;
+    }
+
+    /// See [Writers#take].
+    Map<Key, Long> takeWriters(long index) {
+        return writers.take(index);
     }
 
     /// Gives the answers, and the rows for other replicas, whose time has come.

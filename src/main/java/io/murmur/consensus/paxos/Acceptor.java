@@ -79,7 +79,7 @@ final class Acceptor {
         return switch (ask) {
             case PaxosMessage.Read _ -> new PaxosMessage.Holds(ask.question(), held.ballot());
             case PaxosMessage.Prepare prepare -> prepare(prepare, held);
-            case PaxosMessage.Accept accept -> accept(accept, held.ballot());
+            case PaxosMessage.Accept accept -> accept(accept, held);
         };
     }
 
@@ -98,7 +98,8 @@ final class Acceptor {
                 ledger.pledges().forgotten());
     }
 
-    private PaxosMessage.Answer accept(PaxosMessage.Accept ask, Ballot accepted) {
+    private PaxosMessage.Answer accept(PaxosMessage.Accept ask, Proposal held) {
+        Ballot accepted = held.ballot();
         Ballot ballot = ask.proposal().ballot();
         Ballot obstacle = obstacle(ask.key(), ballot, accepted);
         if (obstacle != null) {
@@ -106,6 +107,8 @@ final class Acceptor {
         }
         if (!ballot.equals(accepted)) {
             store(ask.key(), accepted, ask.proposal());
+            // Versions that this replica has missed may have other writers.
+            site.step.changed(ask.key(), ask.proposal().version() == held.version() + 1 ? ask.writer() : 0);
         }
         return new PaxosMessage.Accepted(ask.question());
     }
@@ -132,6 +135,7 @@ final class Acceptor {
             floor = floor();
         }
         store(key, before, proposal);
+        site.step.changed(key, 0);
     }
 
     private void store(Key key, Ballot before, Proposal proposal) {

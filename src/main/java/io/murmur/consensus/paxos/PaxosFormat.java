@@ -24,6 +24,7 @@ public final class PaxosFormat {
     private static final int ASK_PAGE = 9;
     private static final int PAGE = 10;
     private static final int SUMMARY = 11;
+    private static final int ACCEPT_OF_WRITER = 12;
 
     private PaxosFormat() {}
 
@@ -31,6 +32,9 @@ public final class PaxosFormat {
         switch ((PaxosMessage) message) {
             case PaxosMessage.Read ask -> begin(READ, ask, out);
             case PaxosMessage.Prepare ask -> ask.known().writeTo(ask.ballot().writeTo(begin(PREPARE, ask, out)));
+            case PaxosMessage.Accept ask
+            when ask.writer() != 0 ->
+                ask.proposal().writeTo(begin(ACCEPT_OF_WRITER, ask, out)).i64(ask.writer());
             case PaxosMessage.Accept ask -> ask.proposal().writeTo(begin(ACCEPT, ask, out));
             case PaxosMessage.Purge(var epoch, var key, var ballot, var forgotten) ->
                 forgotten.writeTo(ballot.writeTo(out.u8(PURGE).varint(epoch).bytes(key.bytes())));
@@ -90,6 +94,9 @@ public final class PaxosFormat {
                         in.i64(), in.varint(), Key.ofOwned(in.bytes()), Ballot.readFrom(in), Ballot.readFrom(in));
             case ACCEPT ->
                 new PaxosMessage.Accept(in.i64(), in.varint(), Key.ofOwned(in.bytes()), Proposal.readFrom(in));
+            case ACCEPT_OF_WRITER ->
+                new PaxosMessage.Accept(
+                        in.i64(), in.varint(), Key.ofOwned(in.bytes()), Proposal.readFrom(in), in.i64());
             case PURGE ->
                 new PaxosMessage.Purge(
                         in.varint(), Key.ofOwned(in.bytes()), Ballot.readFrom(in), Forgotten.readFrom(in));

@@ -32,7 +32,12 @@ sealed interface PaxosMessage extends Message {
     /// @param known the ballot of the value that the proposer already has
     record Prepare(long question, long epoch, Key key, Ballot ballot, Ballot known) implements Ask {}
 
-    record Accept(long question, long epoch, Key key, Proposal proposal) implements Ask {}
+    /// @param writer the `NOLOOP` connection whose commands alone lead to this version of the register, or 0
+    record Accept(long question, long epoch, Key key, Proposal proposal, long writer) implements Ask {
+        public Accept(long question, long epoch, Key key, Proposal proposal) {
+            this(question, epoch, key, proposal, 0);
+        }
+    }
 
     /// Answers [Read].
     record Holds(long question, Ballot accepted) implements Answer {}

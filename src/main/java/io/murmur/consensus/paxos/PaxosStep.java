@@ -2,6 +2,7 @@ package io.murmur.consensus.paxos;
 
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.WantedRows;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -26,6 +27,9 @@ public interface PaxosStep extends PaxosMeter {
 
     /// Sends a message to all nodes.
     void announce(Message message);
+
+    /// This replica has stored another value of a key. See [io.murmur.engine.keyspace.Surroundings#changed].
+    default void changed(Key key, long writer) {}
 
     /// Adds a record to the log.
     void write(Consumer<BytesWriter> record);

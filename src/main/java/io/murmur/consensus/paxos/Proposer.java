@@ -1,5 +1,6 @@
 package io.murmur.consensus.paxos;
 
+import io.murmur.engine.keyspace.Lookups;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
@@ -221,7 +222,16 @@ final class Proposer {
         long purgeMillis = site.step.now().wallMillis() + site.settings.purgeMillis();
         Proposal next = register.propose(ballot, base.version() + 1, purgeMillis);
         site.step.count(PaxosMeter.Event.ACCEPT);
-        ask(line, new PaxosMessage.Accept(site.nextQuestion(), site.epoch(), line.key, next), next);
+        ask(line, new PaxosMessage.Accept(site.nextQuestion(), site.epoch(), line.key, next, writerOf(line)), next);
+    }
+
+    private static long writerOf(Line line) {
+        long writer =
+                line.batch.isEmpty() ? 0 : line.batch.getFirst().submit.client().writer();
+        boolean isAlone = writer != 0
+                && line.batch.stream().allMatch(one -> one.submit.client().writer() == writer)
+                && line.effects.lookups().stream().noneMatch(Lookups::hasExpired);
+        return isAlone ? writer : 0;
     }
 
     /// The own acceptor goes first, so its row is always the last proposal of this proposer, or a later one.

@@ -54,6 +54,11 @@ public final class Lookups {
         expired += HiddenKeys.isHidden(key) ? 0 : 1;
     }
 
+    /// Whether a key was deleted because it had expired.
+    public boolean hasExpired() {
+        return expired > 0;
+    }
+
     /// Adds the counts to the statistics of the node. Call it at most once.
     public void report() {
         if (hits + misses + expired > 0) {

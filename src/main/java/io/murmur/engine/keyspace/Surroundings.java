@@ -49,6 +49,11 @@ public interface Surroundings {
         return false;
     }
 
+    /// A row has changed, so clients must drop the key from their caches.
+    ///
+    /// @param writer the [Client#writer] that alone caused the change, or 0
+    default void changed(Key key, long writer) {}
+
     /// Whether the keys that a command looks up count as hits and misses.
     default boolean countsLookups(Request command) {
         return false;

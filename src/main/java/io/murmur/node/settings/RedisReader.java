@@ -71,7 +71,8 @@ final class RedisReader {
                     commandTimeout,
                     stallTimeout,
                     slowThreshold,
-                    pubsub(redis.at("pubsub")));
+                    pubsub(redis.at("pubsub")),
+                    redis.size("tracking-bytes-max", 64 * KIB, TIB));
             return redis.problems().count() == before ? settings : null;
         } catch (IllegalArgumentException e) {
             // The values contradict each other. If one of them was refused before, the cause may be its default.

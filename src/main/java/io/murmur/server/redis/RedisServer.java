@@ -30,6 +30,7 @@ import io.murmur.server.redis.trace.SlowLog;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
 import io.murmur.tls.ServerTls;
+import io.murmur.tracking.Tracking;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -79,6 +80,7 @@ public final class RedisServer {
     /// @param namespaces how values of a key are shown
     /// @param users who may log in, and what they may do
     /// @param broker passes messages to subscribers
+    /// @param tracking tells clients which keys have changed
     /// @param statistics what the rest of the node counts for `INFO`
     /// @param tls null if connections are not encrypted
     /// @param raft null if there can be no `raft` namespaces
@@ -89,6 +91,7 @@ public final class RedisServer {
             NamespaceSource namespaces,
             Users users,
             Broker broker,
+            Tracking tracking,
             NodeStatistics statistics,
             @Nullable ServerTls tls,
             @Nullable RaftServices raft) {}
@@ -127,6 +130,7 @@ public final class RedisServer {
                 new CommandSampler(services.namespaces(), slowLog, System.nanoTime()),
                 new WrittenEvents(cluster.current().partitions()),
                 new KeyEvents(services.broker()),
+                services.tracking(),
                 loopsOf("redis-subscribers"),
                 wallClock);
         this.sentinel =

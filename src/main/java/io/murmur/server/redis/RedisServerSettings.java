@@ -24,6 +24,7 @@ import java.util.List;
 /// @param stallMillis how long a client may leave replies unread
 /// @param slowMillis commands that take longer are recorded in the slow log; 0 for all
 /// @param pubsub publish and subscribe
+/// @param trackingBytesMax memory of the keys that tracking clients have read
 public record RedisServerSettings(
         String bindHost,
         int port,
@@ -41,7 +42,8 @@ public record RedisServerSettings(
         long commandTimeoutMillis,
         long stallMillis,
         long slowMillis,
-        BrokerSettings pubsub) {
+        BrokerSettings pubsub,
+        long trackingBytesMax) {
 
     /// The port for clients that do not support Redis Cluster.
     ///
@@ -181,7 +183,8 @@ public record RedisServerSettings(
                 5_000,
                 30_000,
                 100,
-                BrokerSettings.DEFAULT);
+                BrokerSettings.DEFAULT,
+                32L << 20);
     }
 
     /// The same settings with another maximum number of connections.
@@ -203,7 +206,8 @@ public record RedisServerSettings(
                 commandTimeoutMillis,
                 stallMillis,
                 slowMillis,
-                pubsub);
+                pubsub,
+                trackingBytesMax);
     }
 
     ConnectionLimits connectionLimits() {

@@ -3,6 +3,7 @@ package io.murmur.server.redis;
 import io.murmur.resp.CommandTable;
 import io.murmur.server.redis.admin.AdminCommands;
 import io.murmur.server.redis.admin.ServerFacts;
+import io.murmur.server.redis.admin.TrackingCommands;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.collection.CollectionCommands;
@@ -72,6 +73,7 @@ final class ServerCommands {
         new KeyspaceCommands(
                         keys,
                         cluster,
+                        services.tracking(),
                         led == null
                                 ? null
                                 : new KeyspaceCommands.Groups(led.plan(), led.commands(), (int)
@@ -93,11 +95,13 @@ final class ServerCommands {
                 services.statistics(),
                 services.users().audit(),
                 services.broker(),
+                services.tracking(),
                 connections.wallClock());
         new AdminCommands(server, table, new KeyspaceLines(keys, cluster)::find).writeInto(registry);
         new UserCommands(server, services.users(), accessLog, table).writeInto(registry);
         new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).writeInto(registry);
         new SentinelCommands(sentinel, cluster).writeInto(registry);
+        new TrackingCommands(services.tracking(), connections.sessions()).writeInto(registry);
         new TraceCommands(cluster, connections.slowLog()).writeInto(registry);
         RedisServer.RaftServices raft = services.raft();
         GroupTransactions transactions = null;

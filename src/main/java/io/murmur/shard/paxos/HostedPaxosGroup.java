@@ -14,6 +14,8 @@ import io.murmur.consensus.paxos.PaxosNode;
 import io.murmur.consensus.paxos.PaxosReplica;
 import io.murmur.consensus.paxos.PaxosStep;
 import io.murmur.consensus.paxos.PaxosSupplies;
+import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -29,6 +31,7 @@ import java.util.function.Consumer;
 final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     private final GroupHost host;
+    private final Surroundings surroundings;
     private final Ledger ledger;
     private final PaxosMeter meter;
     private final PaxosReplica replica;
@@ -43,13 +46,14 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     HostedPaxosGroup(GroupHost host, Replicas replicas, Ledger ledger, PaxosNode node, PaxosMeter meter) {
         this.host = host;
+        this.surroundings = host.surroundings();
         this.ledger = ledger;
         this.meter = meter;
         ShardSettings all = host.settings();
         var settings = new GroupSettings(
                 all.changeBytesMax(),
                 all.runMillisMax(),
-                host.surroundings(),
+                surroundings,
                 all.raft().safeguards());
         var supplies = new PaxosSupplies(
                 host.view().self(), node, host.rows(), ledger, host.engine(), settings, host.random());
@@ -224,6 +228,11 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     @Override
     public void announce(Message message) {
         host.announce(message);
+    }
+
+    @Override
+    public void changed(Key key, long writer) {
+        surroundings.changed(key, writer);
     }
 
     @Override

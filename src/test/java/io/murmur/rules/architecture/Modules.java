@@ -74,6 +74,7 @@ final class Modules {
         // Apart from the engine, which uses the JDK only.
         module("script", "bytes", "machine", "access.rules", "resp", "engine");
         module("pubsub", ANY_CORE, "resp");
+        module("tracking", ANY_CORE);
         module(
                 "consensus",
                 "bytes",
@@ -106,6 +107,7 @@ final class Modules {
                 "server.redis",
                 "link",
                 "pubsub",
+                "tracking",
                 "resp",
                 "engine",
                 "consensus",
@@ -128,6 +130,7 @@ final class Modules {
                 "consensus",
                 "shard.raft",
                 "shard.paxos",
+                "tracking",
                 "server.redis");
         module("client", "resp", "bytes", "machine", "cluster.ring");
         module("linear", "machine", "resp", "engine", "access");

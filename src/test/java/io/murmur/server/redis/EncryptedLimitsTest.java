@@ -51,7 +51,8 @@ final class EncryptedLimitsTest {
                 5_000,
                 stallMillis,
                 100,
-                BrokerSettings.DEFAULT);
+                BrokerSettings.DEFAULT,
+                1 << 20);
     }
 
     private static String writes() {

@@ -66,7 +66,8 @@ class LatencyChecksTest {
                 usual.commandTimeoutMillis(),
                 usual.stallMillis(),
                 millis,
-                BrokerSettings.DEFAULT);
+                BrokerSettings.DEFAULT,
+                1 << 20);
     }
 
     private static long number(String shown, String name) {

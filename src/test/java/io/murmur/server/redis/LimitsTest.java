@@ -22,6 +22,7 @@ import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.NodeStatistics;
+import io.murmur.tracking.LoneHost;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -59,7 +60,8 @@ class LimitsTest {
                 5_000,
                 stallMillis,
                 100,
-                BrokerSettings.DEFAULT);
+                BrokerSettings.DEFAULT,
+                1 << 20);
     }
 
     @Test
@@ -93,6 +95,7 @@ class LimitsTest {
                         new Namespaces(plain, List.of()),
                         TestUsers.of(List.of()),
                         MemoryHost.alone(BrokerSettings.DEFAULT),
+                        LoneHost.tracking(),
                         new NodeStatistics(new KeyStatistics(), () -> 0, () -> 0),
                         null,
                         null),

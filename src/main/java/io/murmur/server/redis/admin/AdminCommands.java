@@ -79,9 +79,6 @@ public final class AdminCommands {
                 .serve("CLIENT LIST", client::list)
                 .serve("CLIENT KILL", client::kill)
                 .serve("CLIENT REPLY", client::reply)
-                .serve("CLIENT TRACKING", client::tracking)
-                .serve("CLIENT TRACKINGINFO", client::trackingInfo)
-                .serve("CLIENT GETREDIR", client::redirection)
                 .serve("CLIENT NO-EVICT", client::ignoreSwitch)
                 .serve("CLIENT NO-TOUCH", client::ignoreSwitch);
     }

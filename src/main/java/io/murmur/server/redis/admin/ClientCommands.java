@@ -16,10 +16,6 @@ final class ClientCommands {
 
     private static final List<String> OTHER_TYPES = List.of("master", "replica", "slave");
     private static final Reply SYNTAX_ERROR = Reply.error("syntax error");
-    private static final Reply NO_TRACKING = new Reply.Failure(
-            "NOTSUPPORTED",
-            "CLIENT TRACKING ON is not served, not yet: tracking comes with the near cache, in a later version.");
-
     private final ServerFacts server;
 
     ClientCommands(ServerFacts server) {
@@ -165,25 +161,6 @@ final class ClientCommands {
             return;
         }
         call.answer(Replies.OK);
-    }
-
-    void tracking(Call call) {
-        boolean isOn = call.request().is(2, "ON");
-        call.answer(isOn ? NO_TRACKING : call.request().is(2, "OFF") ? Replies.OK : SYNTAX_ERROR);
-    }
-
-    void trackingInfo(Call call) {
-        call.answer(Reply.pairs(
-                Reply.bulk("flags"),
-                new Reply.Unordered(List.of(Reply.bulk("off"))),
-                Reply.bulk("redirect"),
-                Reply.number(-1),
-                Reply.bulk("prefixes"),
-                Replies.EMPTY));
-    }
-
-    void redirection(Call call) {
-        call.answer(Reply.number(-1));
     }
 
     /// A switch that makes no difference here.

@@ -96,8 +96,7 @@ final class InfoCommand {
                 + "\r\nuptime_in_days:" + upSeconds / 86_400 + "\r\nio_threads_active:" + server.dataThreads() + "\r\n";
     }
 
-    /// There are two connections with each reachable node, one in each direction. No client is tracked, since
-    /// `CLIENT TRACKING ON` is refused.
+    /// There are two connections with each reachable node, one in each direction.
     private String clientLines() {
         SessionTotals sessions = server.sessions().totals();
         long peers = server.cluster().current().snapshot().nodes().stream()
@@ -105,7 +104,8 @@ final class InfoCommand {
                 .count();
         return "connected_clients:" + server.sessions().size() + "\r\ncluster_connections:" + 2 * peers
                 + "\r\nmaxclients:" + server.connectionsMax() + "\r\nblocked_clients:" + sessions.blocked()
-                + "\r\ntracking_clients:0\r\npubsub_clients:" + sessions.subscribed() + "\r\nwatching_clients:"
+                + "\r\ntracking_clients:" + server.tracking().figures().clients() + "\r\npubsub_clients:"
+                + sessions.subscribed() + "\r\nwatching_clients:"
                 + sessions.watching() + "\r\n";
     }
 

@@ -7,6 +7,7 @@ import io.murmur.server.redis.cluster.TopologyView;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.server.redis.statistics.NodeStatistics;
+import io.murmur.tracking.Tracking;
 import java.time.InstantSource;
 
 /// Facts about this node for `INFO` and similar commands.
@@ -29,6 +30,7 @@ public record ServerFacts(
         NodeStatistics node,
         Audit audit,
         Broker broker,
+        Tracking tracking,
         InstantSource wallClock) {
 
     /// The version of Redis that this server is compatible with. Clients choose features by it.

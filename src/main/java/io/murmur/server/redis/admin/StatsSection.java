@@ -6,6 +6,7 @@ import io.murmur.pubsub.BrokerStatistics;
 import io.murmur.pubsub.Topic;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
+import io.murmur.tracking.Tracking;
 import java.util.Locale;
 
 /// The lines of `INFO stats`.
@@ -25,6 +26,7 @@ final class StatsSection {
         section.addRefusals(server.audit());
         section.addKeys(server.node().keys());
         section.addMessages(server.broker());
+        section.addTracking(server.tracking().figures());
         return section.lines.toString();
     }
 
@@ -67,6 +69,13 @@ final class StatsSection {
         add("pubsub_delivered", messages.delivered());
         add("pubsub_dropped", messages.dropped());
         add("pubsub_unread_bytes", messages.unreadBytes());
+    }
+
+    private void addTracking(Tracking.Figures tracking) {
+        add("tracking_total_keys", tracking.keys());
+        add("tracking_total_items", tracking.items());
+        add("tracking_total_prefixes", tracking.prefixes());
+        add("tracking_resets", tracking.resets());
     }
 
     private static String kibibytes(double bytes) {

@@ -17,6 +17,8 @@ import io.murmur.server.redis.session.ReplyMode;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
+import io.murmur.tracking.LeaderlessChanges;
+import io.murmur.tracking.Reader;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -163,6 +165,7 @@ final class Connection implements Subscriber.Outlet {
         }
         if (operation.operation() instanceof ClientOperation.Get get && outcome instanceof Outcome.Read(var object)) {
             supplies.lookups().read(operation.command().request(), get.key(), object);
+            LeaderlessChanges.read(get.key(), object, supplies.tracking());
         }
         Outcome told = fits ? outcome : new Outcome.Failed(Failure.OVERLOADED);
         long now = System.nanoTime();
@@ -231,6 +234,7 @@ final class Connection implements Subscriber.Outlet {
         PendingCommand command = newCommand(request);
         command.keep(input.takeReservation());
         command.describe(entry.facts(), entry.shownName());
+        command.track(TrackedRead.begin(session, entry.facts(), request));
         pushes.begin(command);
         barrier = entry.waitsForEarlier() && !command.publishes() ? command : null;
         if (session.replyMode() == ReplyMode.SKIP_NEXT) {
@@ -270,6 +274,10 @@ final class Connection implements Subscriber.Outlet {
     }
 
     void admit(PendingCommand command, ClientOperation operation, Consumer<Outcome> then) {
+        Reader reader = session.reader();
+        if (reader != null && operation instanceof ClientOperation.Put put) {
+            reader.beginWrite(LeaderlessChanges.writerOf(put.operation()));
+        }
         PendingOperation pending = new PendingOperation(command, operation, then, completions);
         admitting = pending;
         order.admit(pending);
@@ -366,6 +374,7 @@ final class Connection implements Subscriber.Outlet {
                 writer.write(reply, head.protocol());
             }
             commands.poll();
+            head.endTracking();
             head.releaseReservation();
             barrier = head == barrier ? null : barrier;
             heldBytes -= head.heldBytes();
@@ -374,6 +383,7 @@ final class Connection implements Subscriber.Outlet {
             }
             head = commands.peek();
         }
+        pushes.writeInvalidations();
         if (clientHasClosed && phase == Phase.OPEN && input.isEmpty()) {
             phase = Phase.DRAINING;
         }
@@ -459,6 +469,7 @@ final class Connection implements Subscriber.Outlet {
             input.discard();
             writer.discard();
             pushes.close();
+            commands.forEach(PendingCommand::endTracking);
             commands.forEach(PendingCommand::leavePlaceLater);
             commands.clear();
             heldBytes = 0;

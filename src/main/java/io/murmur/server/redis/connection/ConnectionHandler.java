@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -160,6 +161,19 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         Connection drained = connection;
         if (current != null && drained != null) {
             new ConnectionLoop(current.channel()).execute(drained::drain);
+        }
+    }
+
+    @Override
+    public void wake() {
+        ChannelHandlerContext current = context;
+        Connection woken = connection;
+        try {
+            if (current != null && woken != null) {
+                new ConnectionLoop(current.channel()).execute(woken::advance);
+            }
+        } catch (RejectedExecutionException _) {
+            // The server has stopped, and has closed the connection.
         }
     }
 

@@ -9,6 +9,7 @@ import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.server.redis.statistics.LookupCounter;
 import io.murmur.server.redis.trace.CommandSampler;
 import io.murmur.server.redis.trace.SlowLog;
+import io.murmur.tracking.Tracking;
 import io.netty.channel.EventLoopGroup;
 import java.time.InstantSource;
 
@@ -29,5 +30,6 @@ public record ConnectionSupplies(
         CommandSampler sampler,
         WrittenEvents written,
         KeyEvents keyEvents,
+        Tracking tracking,
         EventLoopGroup subscriberLoops,
         InstantSource wallClock) {}

@@ -72,6 +72,7 @@ final class PendingCommand implements Call {
     private @Nullable CommandFacts facts;
     private String shownName = CommandRegistry.UNKNOWN;
     private LargeArguments.@Nullable Place place;
+    private @Nullable TrackedRead tracked;
 
     PendingCommand(Connection connection, Request request, long takenNanos, long deadlineNanos) {
         this.connection = connection;
@@ -97,6 +98,17 @@ final class PendingCommand implements Call {
     /// Keeps the room of large arguments until the command is answered.
     void keep(LargeArguments.@Nullable Place taken) {
         place = taken;
+    }
+
+    void track(@Nullable TrackedRead read) {
+        tracked = read;
+    }
+
+    /// The reply was written, or never will be.
+    void endTracking() {
+        if (tracked != null) {
+            tracked.end();
+        }
     }
 
     void describe(@Nullable CommandFacts known, String name) {

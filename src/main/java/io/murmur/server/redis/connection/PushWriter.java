@@ -2,8 +2,11 @@ package io.murmur.server.redis.connection;
 
 import io.murmur.pubsub.Mailbox;
 import io.murmur.pubsub.Subscriber;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.session.Session;
+import io.murmur.tracking.Invalidations;
 import java.util.ArrayDeque;
 
 /// Writes the pushes of a subscriber between the replies of its connection. Runs on the event loop only.
@@ -12,10 +15,19 @@ import java.util.ArrayDeque;
 /// itself: as in Redis, its reply comes before all pushes that arrive after the command began.
 ///
 /// Pushes are copied only while the socket takes them: in the mailbox all subscribers share one copy.
+///
+/// Invalidations wait for no reply, since a slow command must not keep a cache stale.
 final class PushWriter {
+
+    private static final Reply INVALIDATE = Reply.bulk("invalidate");
+    private static final Reply REDIRECT_BROKEN = Reply.bulk("tracking-redir-broken");
+    private static final Reply MESSAGE = Reply.bulk("message");
+    private static final Reply CHANNEL = Reply.bulk("__redis__:invalidate");
 
     /// Written at a time, so that other connections have their turn.
     private static final int PORTION_BYTES = 32 << 10;
+    private static final byte[] PUSH_OF_TWO = {'>', '2', '\r', '\n'};
+
     private static final long NO_REPLY = -1;
 
     private final Session session;
@@ -49,7 +61,47 @@ final class PushWriter {
         Subscriber subscriber = session.subscriber();
         if (subscriber != null && isDue(subscriber.mailbox())) {
             Mailbox mailbox = subscriber.mailbox();
-            mailbox.writeTo(writer.sink(), protocol, limitOf(mailbox), PORTION_BYTES);
+            Invalidations waiting = session.invalidations();
+            long until = waiting == null || waiting.isEmpty() ? limitOf(mailbox) : mailbox.written() + 1;
+            mailbox.writeTo(writer.sink(), protocol, until, PORTION_BYTES);
+        }
+        writeInvalidations();
+    }
+
+    /// Writes the waiting invalidations, as far as the client reads them.
+    void writeInvalidations() {
+        Invalidations waiting = session.invalidations();
+        if (waiting == null) {
+            return;
+        }
+        Subscriber subscriber = session.subscriber();
+        while (!waiting.isEmpty()
+                && writer.hasRoom()
+                && (subscriber == null || !subscriber.mailbox().isInPush())) {
+            switch (waiting.take()) {
+                case Invalidations.Message.Keys(var names) ->
+                    invalidate(new Reply.Listing(
+                            names.stream().map(name -> Reply.bulk(name.bytes())).toList()));
+                case Invalidations.Message.Everything() -> invalidate(Replies.NULL);
+                case Invalidations.Message.RedirectBroken(var id) -> push(REDIRECT_BROKEN, Reply.number(id));
+            }
+        }
+    }
+
+    /// As in Redis, a RESP2 connection gets invalidations only while it is a subscriber.
+    private void invalidate(Reply keys) {
+        if (protocol == RespVersion.RESP2 && session.isSubscribed()) {
+            writer.write(Reply.listing(MESSAGE, CHANNEL, keys), protocol);
+        } else {
+            push(INVALIDATE, keys);
+        }
+    }
+
+    private void push(Reply kind, Reply content) {
+        if (protocol == RespVersion.RESP3) {
+            writer.sink().put(PUSH_OF_TWO, 0, PUSH_OF_TWO.length);
+            writer.write(kind, protocol);
+            writer.write(content, protocol);
         }
     }
 

@@ -22,6 +22,7 @@ import io.murmur.server.redis.session.Session;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
 import io.murmur.shard.ShardClients;
+import io.murmur.tracking.Reader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -79,11 +80,13 @@ public final class GroupSender {
         Session session = call.session();
         User user = session.checked();
         boolean isResp3 = session.protocol() == RespVersion.RESP3;
+        Reader reader = session.reader();
+        long writer = reader == null ? 0 : reader.writer();
         Client client = user != null
                         && (choosesKeys(call.request())
                                 || operation.commands().stream().anyMatch(GroupSender::choosesKeys))
-                ? new Client(session.database(), isResp3, user.name(), user.text())
-                : new Client(session.database(), isResp3, "", "");
+                ? new Client(session.database(), isResp3, user.name(), user.text(), writer)
+                : new Client(session.database(), isResp3, "", "", writer);
         return new GroupRequest(0, session.id(), client, false, operation);
     }
 

@@ -9,10 +9,12 @@ import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.data.DataSupplies;
 import io.murmur.server.redis.data.FailureReplies;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
+import io.murmur.tracking.Tracking;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,7 @@ public final class KeyspaceCommands {
 
     private final DataSupplies supplies;
     private final ShownClusterCache cluster;
+    private final Tracking tracking;
     private final @Nullable Groups groups;
 
     /// The way to the keys of `raft` namespaces.
@@ -30,7 +33,9 @@ public final class KeyspaceCommands {
     public record Groups(Supplier<GroupPlan> plan, ClientCommands commands, int timeoutMillis) {}
 
     /// @param groups null if there can be no `raft` namespaces
-    public KeyspaceCommands(DataSupplies supplies, ShownClusterCache cluster, @Nullable Groups groups) {
+    public KeyspaceCommands(
+            DataSupplies supplies, ShownClusterCache cluster, Tracking tracking, @Nullable Groups groups) {
+        this.tracking = tracking;
         this.groups = groups;
         this.supplies = supplies;
         this.cluster = cluster;
@@ -58,7 +63,12 @@ public final class KeyspaceCommands {
 
     private void flush(Call call, int firstDatabase, int lastDatabase) {
         ShownCluster shown = slotsOf(call);
-        Flush flush = new Flush(call, supplies, shown, firstDatabase, lastDatabase);
+        Call announced = new InnerCall(call, call.request(), call.request(), (reply, _) -> {
+            // Replicas report each deleted key anyway. Clients of Redis also expect one message for all keys.
+            tracking.flushed();
+            return reply;
+        });
+        Flush flush = new Flush(announced, supplies, shown, firstDatabase, lastDatabase);
         if (groups == null) {
             flush.begin();
             return;

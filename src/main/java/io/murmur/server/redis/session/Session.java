@@ -12,6 +12,10 @@ import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.causal.CausalSession;
 import io.murmur.server.redis.causal.ConnectionWrites;
 import io.murmur.server.redis.cluster.MapReader;
+import io.murmur.tracking.Invalidations;
+import io.murmur.tracking.Reader;
+import io.murmur.tracking.Tracking;
+import io.murmur.tracking.TrackingOptions;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +50,9 @@ public final class Session {
     private boolean isIntroduced;
     private volatile boolean findsNodes;
     private volatile @Nullable Subscriber subscriber;
+    private volatile @Nullable Reader reader;
+    private volatile @Nullable Invalidations invalidations;
+    private boolean isCachingMarked;
     private boolean isLeaving;
     private @Nullable Runnable leavingHook;
     private volatile @Nullable CausalSession causal;
@@ -83,6 +90,7 @@ public final class Session {
         endTransaction(false);
         watch(WatchedKeys.NONE);
         database = 0;
+        stopTracking();
         Subscriber known = subscriber;
         if (known != null) {
             known.reset();
@@ -154,6 +162,11 @@ public final class Session {
         become(NOBODY, null);
         isClosed = true;
         mapReader.close();
+        stopTracking();
+        Invalidations waiting = invalidations;
+        if (waiting != null) {
+            waiting.close();
+        }
     }
 
     /// Sets what runs, once, when the client closes its side, or the connection is cut or drained. If that has
@@ -396,6 +409,71 @@ public final class Session {
         return known;
     }
 
+    /// The state of `CLIENT TRACKING`; null while it is off.
+    public @Nullable Reader reader() {
+        return reader;
+    }
+
+    /// Turns tracking on, or changes its options.
+    ///
+    /// @param target gets the invalidations
+    public void track(Tracking tracking, TrackingOptions options, Session target) {
+        var outlet = new Reader.Outlet(
+                invalidationsAt(tracking), target.invalidationsAt(tracking), name -> user.mayRead(name.bytes()));
+        if (!isClosed) {
+            reader = tracking.start(reader, options, outlet);
+        }
+    }
+
+    public void stopTracking() {
+        Reader known = reader;
+        reader = null;
+        isCachingMarked = false;
+        if (known != null) {
+            known.stop();
+        }
+    }
+
+    /// Whether `CLIENT CACHING` applies to the next command.
+    public boolean isCachingMarked() {
+        return isCachingMarked;
+    }
+
+    public void markCaching(boolean isMarked) {
+        isCachingMarked = isMarked;
+    }
+
+    /// What waits to be written to this connection; null if no tracking connection has ever named it.
+    public @Nullable Invalidations invalidations() {
+        return invalidations;
+    }
+
+    private synchronized Invalidations invalidationsAt(Tracking tracking) {
+        Invalidations known = invalidations;
+        if (known == null) {
+            known = tracking.invalidations(link::wake);
+            invalidations = known;
+        }
+        if (isClosed) {
+            known.close();
+        }
+        return known;
+    }
+
+    /// The id of the connection that gets its invalidations; 0 for itself, and -1 if it does not track.
+    public long redirect() {
+        Reader known = reader;
+        return known == null ? -1 : known.options().redirect();
+    }
+
+    private String trackingFlags() {
+        Reader known = reader;
+        return known == null
+                ? ""
+                : "t" + (known.isRedirectBroken() ? "R" : "")
+                        + (known.options().mode() == TrackingOptions.Mode.BCAST ? "B" : "");
+    }
+
     public boolean isSubscribed() {
         Subscriber known = subscriber;
         return known != null && known.isSubscribed();
@@ -448,7 +526,8 @@ public final class Session {
     /// The line of `CLIENT LIST`, without its line end. Java does not reveal file descriptors, so `fd` is -1.
     public String describe(long nowMillis) {
         Transaction open = transaction;
-        String flags = (isSubscribed() ? "P" : "") + (open == null ? "" : "x") + (isBlocked ? "b" : "");
+        String flags =
+                (isSubscribed() ? "P" : "") + (open == null ? "" : "x") + (isBlocked ? "b" : "") + trackingFlags();
         return "id=" + id + " addr=" + remote + " laddr=" + local + " fd=-1 name=" + name + " age="
                 + (nowMillis - createdMillis) / 1000 + " idle=" + (nowMillis - lastMillis) / 1000
                 + " flags=" + (flags.isEmpty() ? "N" : flags) + " db=" + database + " sub="
@@ -456,7 +535,8 @@ public final class Session {
                 + subscriptions(Topic.Kind.SHARD_CHANNEL) + " multi="
                 + (open == null ? -1 : open.queued()) + " watch="
                 + watched.keys().size() + " " + buffers.describe() + " cmd=" + lastCommand
-                + " user=" + user.name() + " redir=-1 resp=" + protocol.number() + " lib-name=" + libraryName
+                + " user=" + user.name() + " redir=" + redirect() + " resp=" + protocol.number() + " lib-name="
+                + libraryName
                 + " lib-ver=" + libraryVersion;
     }
 

@@ -50,6 +50,11 @@ public final class SessionDirectory {
                 : usages.computeIfAbsent(user, name -> new UserUsage(name, limits));
     }
 
+    /// The open session with this id; null if there is none.
+    public @Nullable Session find(long id) {
+        return sessions.get(id);
+    }
+
     public int size() {
         return sessions.size();
     }

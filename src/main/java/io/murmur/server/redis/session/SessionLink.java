@@ -12,6 +12,9 @@ public interface SessionLink {
     /// Reads no more commands, answers those received, then closes.
     void drain();
 
+    /// Makes the connection write its waiting invalidations soon. Never runs the connection on the caller's stack.
+    void wake();
+
     /// Hands the connection to a thread that serves subscribers, so that other clients do not wait for the sockets
     /// of thousands. Called on its event loop, when all earlier commands are answered.
     CompletionStage<?> moveToSubscribers();

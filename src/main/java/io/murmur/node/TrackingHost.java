@@ -1,0 +1,35 @@
+package io.murmur.node;
+
+import io.murmur.actor.NodeClock;
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.features.Feature;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.pubsub.Broker;
+import io.murmur.tracking.Tracking;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// Connects the tracking of this node with the other nodes, through the streams of the broker.
+record TrackingHost(Broker broker, CommonFeatures features, NodeClock clock) implements Tracking.Host {
+
+    @Override
+    public void send(NodeId to, byte[] message) {
+        broker.relay(to, message);
+    }
+
+    @Override
+    public boolean isSupportedByAll() {
+        return features.has(Feature.TRACKING);
+    }
+
+    @Override
+    public Now now() {
+        return clock.now();
+    }
+
+    @Override
+    public void schedule(Runnable task, long delayMillis) {
+        CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS).execute(task);
+    }
+}

@@ -1,0 +1,208 @@
+package io.murmur.server.redis.admin;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.data.Arguments;
+import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.session.SessionDirectory;
+import io.murmur.tracking.Reader;
+import io.murmur.tracking.Tracking;
+import io.murmur.tracking.TrackingOptions;
+import io.murmur.tracking.TrackingOptions.Mode;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// `CLIENT TRACKING` and the commands around it. The errors are those of Redis.
+public final class TrackingCommands {
+
+    /// The memory of the prefixes of one connection, each counted as its bytes and [#PREFIX_WEIGHT].
+    private static final int PREFIX_BYTES_MAX = 64 << 10;
+
+    private static final int PREFIX_WEIGHT = 200;
+
+    private static final String SWITCH_OFF_FIRST =
+            " before disabling tracking for this client, and then re-enabling it with a different mode.";
+
+    /// The arguments of `CLIENT TRACKING`, before they are checked against each other.
+    private static final class Asked {
+        private final Set<Mode> modes = EnumSet.noneOf(Mode.class);
+        private final List<Value> prefixes = new ArrayList<>();
+        private boolean skipsOwnWrites;
+        private @Nullable Session target;
+    }
+
+    private final Tracking tracking;
+    private final SessionDirectory sessions;
+
+    public TrackingCommands(Tracking tracking, SessionDirectory sessions) {
+        this.tracking = tracking;
+        this.sessions = sessions;
+    }
+
+    /// Registers them.
+    public void writeInto(CommandRegistry registry) {
+        registry.serveAfterEarlier("CLIENT TRACKING", this::tracking)
+                .serve("CLIENT CACHING", TrackingCommands::caching)
+                .serve("CLIENT TRACKINGINFO", TrackingCommands::info)
+                .serve(
+                        "CLIENT GETREDIR",
+                        call -> call.answer(Reply.number(call.session().redirect())));
+    }
+
+    private void tracking(Call call) {
+        Session session = call.session();
+        Asked asked = parse(call.request());
+        if (call.request().is(2, "ON")) {
+            Reader reader = session.reader();
+            TrackingOptions options = optionsOf(asked, reader == null ? null : reader.options());
+            call.await(tracking.prepare(), _ -> {
+                session.track(tracking, options, asked.target == null ? session : asked.target);
+                call.answer(Replies.OK);
+            });
+        } else if (call.request().is(2, "OFF")) {
+            session.stopTracking();
+            call.answer(Replies.OK);
+        } else {
+            throw Arguments.syntaxError();
+        }
+    }
+
+    private Asked parse(Request request) {
+        Asked asked = new Asked();
+        int at = 3;
+        while (at < request.size()) {
+            int option = at++;
+            if (request.is(option, "REDIRECT") && at < request.size()) {
+                require(asked.target == null, "A client can only redirect to a single other client");
+                asked.target = sessions.find(request.number(at++));
+                require(asked.target != null, "The client ID you want redirect to does not exist");
+            } else if (request.is(option, "PREFIX") && at < request.size()) {
+                asked.prefixes.add(Value.ofOwned(request.at(at++)));
+            } else if (request.is(option, "NOLOOP")) {
+                asked.skipsOwnWrites = true;
+            } else {
+                asked.modes.add(Stream.of(Mode.BCAST, Mode.OPTIN, Mode.OPTOUT)
+                        .filter(mode -> request.is(option, mode.name()))
+                        .findFirst()
+                        .orElseThrow(Arguments::syntaxError));
+            }
+        }
+        return asked;
+    }
+
+    /// @param before null if the connection does not track yet
+    private static TrackingOptions optionsOf(Asked asked, @Nullable TrackingOptions before) {
+        boolean isBroadcast = asked.modes.contains(Mode.BCAST);
+        require(isBroadcast || asked.prefixes.isEmpty(), "PREFIX option requires BCAST mode to be enabled");
+        require(
+                before == null || (before.mode() == Mode.BCAST) == isBroadcast,
+                "You can't switch BCAST mode on/off" + SWITCH_OFF_FIRST);
+        require(
+                asked.modes.size() <= 1,
+                isBroadcast
+                        ? "OPTIN and OPTOUT are not compatible with BCAST"
+                        : "You can't specify both OPTIN mode and OPTOUT mode");
+        Mode mode = asked.modes.stream().findFirst().orElse(Mode.DEFAULT);
+        require(
+                before == null || before.mode() == mode || before.mode() == Mode.DEFAULT || mode == Mode.DEFAULT,
+                "You can't switch OPTIN/OPTOUT mode" + SWITCH_OFF_FIRST);
+        List<Value> prefixes =
+                isBroadcast ? joined(before == null ? List.of() : before.prefixes(), asked.prefixes) : List.of();
+        return new TrackingOptions(mode, asked.target == null ? 0 : asked.target.id(), asked.skipsOwnWrites, prefixes);
+    }
+
+    private static List<Value> joined(List<Value> existing, List<Value> added) {
+        Set<Value> all = new TreeSet<>(existing);
+        all.addAll(added.isEmpty() ? List.of(Value.EMPTY) : added);
+        long bytes = Stream.concat(existing.stream(), added.stream())
+                .mapToLong(prefix -> PREFIX_WEIGHT + prefix.length())
+                .sum();
+        require(
+                bytes <= PREFIX_BYTES_MAX,
+                "the prefixes of a connection may take " + PREFIX_BYTES_MAX + " bytes, each counted as its length and "
+                        + PREFIX_WEIGHT);
+        for (int i = 0; i < added.size(); i++) {
+            requireApart(added.get(i), existing, "an existing");
+            requireApart(added.get(i), added.subList(i + 1, added.size()), "another provided");
+        }
+        return List.copyOf(all);
+    }
+
+    private static void requireApart(Value prefix, List<Value> others, String kind) {
+        for (Value other : others) {
+            if (TrackingOptions.startsWith(prefix, other) || TrackingOptions.startsWith(other, prefix)) {
+                throw new MalformedBytes("Prefix '" + prefix + "' overlaps with " + kind + " prefix '" + other
+                        + "'. Prefixes for a single client must not overlap.");
+            }
+        }
+    }
+
+    private static void caching(Call call) {
+        Reader reader = call.session().reader();
+        if (reader == null) {
+            throw new MalformedBytes("CLIENT CACHING can be called only when the client is in tracking mode with OPTIN"
+                    + " or OPTOUT mode enabled");
+        }
+        Mode mode = reader.options().mode();
+        if (call.request().is(2, "YES")) {
+            require(mode == Mode.OPTIN, "CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.");
+        } else if (call.request().is(2, "NO")) {
+            require(mode == Mode.OPTOUT, "CLIENT CACHING NO is only valid when tracking is enabled in OPTOUT mode.");
+        } else {
+            throw Arguments.syntaxError();
+        }
+        call.session().markCaching(true);
+        call.answer(Replies.OK);
+    }
+
+    private static void info(Call call) {
+        Session session = call.session();
+        Reader reader = session.reader();
+        List<String> flags = reader == null ? List.of("off") : flagsOf(reader, session.isCachingMarked());
+        List<Value> prefixes = reader == null ? List.of() : reader.options().prefixes();
+        call.answer(Reply.pairs(
+                Reply.bulk("flags"),
+                new Reply.Unordered(flags.stream().map(Reply::bulk).toList()),
+                Reply.bulk("redirect"),
+                Reply.number(session.redirect()),
+                Reply.bulk("prefixes"),
+                new Reply.Listing(prefixes.stream()
+                        .map(prefix -> Reply.bulk(prefix.bytes()))
+                        .toList())));
+    }
+
+    private static List<String> flagsOf(Reader reader, boolean isCachingMarked) {
+        List<String> flags = new ArrayList<>(List.of("on"));
+        Mode mode = reader.options().mode();
+        if (mode != Mode.DEFAULT) {
+            flags.add(mode.name().toLowerCase(Locale.ROOT));
+        }
+        if (isCachingMarked && mode != Mode.DEFAULT) {
+            flags.add(mode == Mode.OPTIN ? "caching-yes" : "caching-no");
+        }
+        if (reader.options().skipsOwnWrites()) {
+            flags.add("noloop");
+        }
+        if (reader.isRedirectBroken()) {
+            flags.add("broken_redirect");
+        }
+        return flags;
+    }
+
+    private static void require(boolean holds, String error) {
+        if (!holds) {
+            throw new MalformedBytes(error);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.murmur.tracking;
+
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+
+/// Sends the changes of this node to the nodes that have asked for them recently. Not thread-safe.
+final class Feeds {
+
+    /// A feed ends after so long without a probe.
+    private static final int LIFE_MILLIS = 5_000;
+
+    /// Each feed has its own range of numbers, so its first message looks like a loss to the receiver.
+    private static final long NUMBERS_PER_FEED = 1L << 40;
+
+    private static final class Feed {
+        private long next;
+        private long endNanos;
+
+        private Feed(long first) {
+            this.next = first;
+        }
+    }
+
+    private final Map<NodeId, Feed> feeds = new TreeMap<>();
+    private final Tracking.Host host;
+    private long lastFirst;
+
+    /// @param boot random for each process
+    Feeds(long boot, Tracking.Host host) {
+        this.lastFirst = boot;
+        this.host = host;
+    }
+
+    boolean isEmpty() {
+        return feeds.isEmpty();
+    }
+
+    void answer(NodeId from, TrackingMessage.Probe probe, Now now) {
+        Feed feed = feeds.computeIfAbsent(from, _ -> new Feed(lastFirst += NUMBERS_PER_FEED));
+        feed.endNanos = now.nanosAfterMillis(LIFE_MILLIS);
+        host.send(from, new TrackingMessage.Answer(feed.next++, probe.nanos()).encode());
+    }
+
+    /// @param message creates the message with a given number
+    void sendToAll(LongFunction<TrackingMessage.Numbered> message) {
+        feeds.forEach((node, feed) -> host.send(node, message.apply(feed.next++).encode()));
+    }
+
+    void endUnused(Now now) {
+        feeds.values().removeIf(feed -> now.hasReached(feed.endNanos));
+    }
+}

@@ -1,0 +1,136 @@
+package io.murmur.tracking;
+
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The invalidations that wait to be written to one connection. Thread-safe.
+///
+/// Their order does not matter, and a name waits at most once. If a client reads too slowly, its names are replaced by
+/// one message that invalidates everything.
+public final class Invalidations {
+
+    /// Estimated memory of a waiting name without its bytes. It is less than in the [WatchTable], so all keys of a full
+    /// table have room.
+    private static final int WEIGHT = 56;
+
+    /// A connection may always have so much, however much the others have.
+    private static final int OWN_BYTES = 16 << 10;
+
+    private static final int NAMES_PER_MESSAGE = 256;
+
+    /// What is sent to the client.
+    public sealed interface Message {
+        /// These keys may have changed.
+        record Keys(List<Value> names) implements Message {}
+
+        /// Any key may have changed.
+        record Everything() implements Message {}
+
+        /// The connection that should get the invalidations is closed.
+        record RedirectBroken(long id) implements Message {}
+    }
+
+    private final AtomicLong allBytes;
+    private final long allBytesMax;
+    private final Runnable wake;
+    private SequencedSet<Value> names = new LinkedHashSet<>();
+    private long bytes;
+    private boolean hasEverything;
+    private long brokenRedirect;
+    private boolean isClosed;
+    private volatile boolean isEmpty = true;
+
+    /// @param allBytes the memory of the names that wait for all connections
+    /// @param wake asks the connection to call [#take]
+    Invalidations(AtomicLong allBytes, long allBytesMax, Runnable wake) {
+        this.allBytes = allBytes;
+        this.allBytesMax = allBytesMax;
+        this.wake = wake;
+    }
+
+    public boolean isEmpty() {
+        return isEmpty;
+    }
+
+    synchronized boolean isClosed() {
+        return isClosed;
+    }
+
+    synchronized void add(Value name) {
+        if (!isClosed && names.add(name)) {
+            account(WEIGHT + name.length());
+            if (bytes > OWN_BYTES && allBytes.get() > allBytesMax) {
+                dropNames();
+                hasEverything = true;
+            }
+            added();
+        }
+    }
+
+    synchronized void addEverything() {
+        hasEverything = true;
+        added();
+    }
+
+    synchronized void addRedirectBroken(long id) {
+        brokenRedirect = id;
+        added();
+    }
+
+    private void added() {
+        if (isEmpty && !isClosed) {
+            isEmpty = false;
+            wake.run();
+        }
+    }
+
+    /// Removes the next message. There must be one.
+    public synchronized Message take() {
+        Message next;
+        if (brokenRedirect != 0) {
+            next = new Message.RedirectBroken(brokenRedirect);
+            brokenRedirect = 0;
+        } else if (hasEverything) {
+            next = new Message.Everything();
+            hasEverything = false;
+        } else {
+            next = takeNames();
+        }
+        isEmpty = !hasEverything && names.isEmpty();
+        return next;
+    }
+
+    private Message takeNames() {
+        List<Value> taken = new ArrayList<>();
+        while (!names.isEmpty() && taken.size() < NAMES_PER_MESSAGE) {
+            taken.add(names.removeFirst());
+            account(-WEIGHT - taken.getLast().length());
+        }
+        if (names.isEmpty()) {
+            // A set that was large would never shrink.
+            dropNames();
+        }
+        return new Message.Keys(taken);
+    }
+
+    /// The connection is gone.
+    public synchronized void close() {
+        isClosed = true;
+        isEmpty = true;
+        dropNames();
+    }
+
+    private void dropNames() {
+        names = new LinkedHashSet<>();
+        account(-bytes);
+    }
+
+    private void account(long more) {
+        bytes += more;
+        allBytes.addAndGet(more);
+    }
+}

@@ -1,0 +1,75 @@
+package io.murmur.tracking;
+
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Part;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Tells [Tracking] when leaderless keys change.
+public final class LeaderlessChanges {
+
+    private LeaderlessChanges() {}
+
+    /// The writer under which replicas report an operation.
+    public static long writerOf(OperationId operation) {
+        return operation.origin() + operation.sequence();
+    }
+
+    /// A replica has stored a row, for whatever reason.
+    public static void stored(RowChange row, Tracking tracking) {
+        // Purging a deleted key changes nothing for readers.
+        if (tracking.isActive()
+                && (row.before().isAlive() || !row.after().siblings().isEmpty())) {
+            tracking.changed(row.key(), writerOf(row));
+        }
+    }
+
+    /// 0 unless the client of one operation knows the result: nothing expires, and nothing competes with its values.
+    private static long writerOf(RowChange row) {
+        OperationId operation = null;
+        Set<@Nullable Element> written = new LinkedHashSet<>();
+        List<@Nullable Element> kept = new ArrayList<>();
+        for (Sibling sibling : row.after().siblings()) {
+            Part part = sibling.part();
+            Element element = part == null ? null : part.element();
+            if (sibling.expiry() != null) {
+                return 0;
+            } else if (row.before().holds(sibling.dot())) {
+                kept.add(element);
+            } else if (operation == null || operation.equals(sibling.operation())) {
+                operation = sibling.operation();
+                written.add(element);
+            } else {
+                return 0;
+            }
+        }
+        boolean competes =
+                written.contains(null) ? !kept.isEmpty() : kept.stream().anyMatch(written::contains);
+        return operation == null || competes ? 0 : writerOf(operation);
+    }
+
+    /// A client of this node has read an object. Call it before the reply is computed.
+    public static void read(Key key, StoredObject object, Tracking tracking) {
+        if (!tracking.isActive()) {
+            return;
+        }
+        long nowMillis = tracking.wallMillis();
+        long next = Expiry.NEVER;
+        for (Sibling sibling : object.siblings()) {
+            long end = sibling.isValue() ? object.endOf(sibling) : Expiry.NEVER;
+            next = end > nowMillis ? Math.min(next, end) : next;
+        }
+        if (next != Expiry.NEVER) {
+            tracking.expires(key, next);
+        }
+    }
+}

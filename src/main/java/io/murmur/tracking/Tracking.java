@@ -1,0 +1,334 @@
+package io.murmur.tracking;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Client tracking at one node. Thread-safe; no method blocks.
+///
+/// As a *source*, the node passes the changes of its replicas to the nodes that probe it ([Feeds]). While it has
+/// tracking clients, it probes all other members, and matches all changes with what its clients have read. It *resets*
+/// its clients, which then drop everything, when a feed has a gap, and once a second while a member does not answer.
+public final class Tracking {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Tracking.class);
+
+    static final int TICK_MILLIS = 100;
+    private static final int TICKS_PER_PROBE = 2;
+
+    /// A change that is older than this has arrived, or the clients were reset after it.
+    static final int STALE_MILLIS_MAX = 1_000;
+
+    /// How long the first client waits for the other members to answer.
+    private static final int START_MILLIS = 500;
+
+    /// Probing goes on for so long after [#prepare], even without a client.
+    private static final int LINGER_MILLIS = 5_000;
+
+    /// What tracking needs of its node. Called under the lock of [Tracking], on any thread.
+    public interface Host {
+        /// Sends a message, which may be lost.
+        void send(NodeId to, byte[] message);
+
+        /// Whether all members understand the messages.
+        boolean isSupportedByAll();
+
+        /// With the wall clock by which keys expire.
+        Now now();
+
+        /// Runs a task later, on a thread that no command keeps busy.
+        void schedule(Runnable task, long delayMillis);
+    }
+
+    /// The state of the tables, and how often the clients were reset for lack of certainty.
+    public record Figures(int clients, int keys, long items, int prefixes, long resets) {}
+
+    private final long bytesMax;
+    private final Host host;
+    private final Feeds feeds;
+    private final Coverage coverage = new Coverage();
+    private final Set<Reader> readers = new LinkedHashSet<>();
+    private final WatchTable watches = new WatchTable();
+    private final PrefixTable prefixes = new PrefixTable();
+    private final Expiries expiries;
+    private final AtomicLong waitingBytes = new AtomicLong();
+
+    /// Whether this node probes or has a feed. It ticks exactly then.
+    private volatile boolean isActive;
+
+    /// Completes when clients may begin; null while this node does not probe.
+    private @Nullable CompletableFuture<Boolean> started;
+
+    private long startNanos;
+    private long lingerNanos;
+
+    /// No client caches anything from before this moment.
+    private long resetNanos;
+
+    private long resets;
+    private long ticks;
+    private long lastReader;
+
+    /// @param bytesMax memory of the keys that clients have read
+    /// @param boot random for each process
+    public Tracking(long bytesMax, long boot, Host host) {
+        this.bytesMax = bytesMax;
+        this.host = host;
+        this.feeds = new Feeds(boot, host);
+        this.expiries = new Expiries(bytesMax / 2);
+        this.lastReader = boot;
+    }
+
+    public synchronized Figures figures() {
+        return new Figures(readers.size(), watches.keys(), watches.items(), prefixes.size(), resets);
+    }
+
+    /// Whether changes matter, because some node has tracking clients. Takes no lock.
+    boolean isActive() {
+        return isActive;
+    }
+
+    boolean isSupportedByAll() {
+        return host.isSupportedByAll();
+    }
+
+    long wallMillis() {
+        return host.now().wallMillis();
+    }
+
+    /// Sets the other members, at the start and for each epoch.
+    public synchronized void follow(List<NodeId> others) {
+        coverage.follow(others);
+        resetUnsure();
+    }
+
+    // Changes.
+
+    /// A replica of this node has changed a key. Call it when reads see the change, and before it is acknowledged.
+    ///
+    /// @param writer identifies the one connection or operation that caused the change, for `NOLOOP`; 0 if unknown
+    public void changed(Key key, long writer) {
+        if (isActive && key.database() < Key.DATABASES) {
+            announce(Value.ofOwned(key.name()), writer);
+        }
+    }
+
+    private synchronized void announce(Value name, long writer) {
+        feeds.sendToAll(number -> new TrackingMessage.Changed(number, name, writer));
+        invalidate(name, writer);
+    }
+
+    /// A client of this node has read a key that will change at this time although no replica stores anything.
+    synchronized void expires(Key key, long wallMillis) {
+        if (isActive) {
+            expiries.add(Value.ofOwned(key.name()), wallMillis);
+            announceExpired(wallMillis());
+        }
+    }
+
+    private void announceExpired(long wallMillis) {
+        expiries.takeDue(wallMillis, name -> announce(name, 0));
+    }
+
+    /// A client of this node has flushed a database.
+    public synchronized void flushed() {
+        feeds.sendToAll(TrackingMessage.Flushed::new);
+        reset();
+    }
+
+    /// Takes what another node has passed to [Host#send].
+    public synchronized void receive(NodeId from, byte[] bytes) {
+        TrackingMessage message;
+        try {
+            message = TrackingMessage.decode(bytes);
+        } catch (MalformedBytes fault) {
+            // The next message reveals the gap.
+            LOG.warn("Dropped an invalidation from node {}: {}", from, fault.getMessage());
+            return;
+        }
+        Now now = host.now();
+        if (message instanceof TrackingMessage.Numbered numbered && coverage.revealsLoss(from, numbered, now)) {
+            resetUnsure();
+        }
+        switch (message) {
+            case TrackingMessage.Probe probe -> {
+                activate();
+                feeds.answer(from, probe, now);
+            }
+            case TrackingMessage.Answer _ -> endStart(now);
+            case TrackingMessage.Changed changed -> invalidate(changed.name(), changed.writer());
+            case TrackingMessage.Flushed _ -> reset();
+        }
+    }
+
+    private void invalidate(Value name, long writer) {
+        invalidateReaders(name, writer);
+        prefixes.forEachReaderOf(name, reader -> {
+            if (!reader.skips(writer)) {
+                reader.invalidate(name);
+            }
+        });
+    }
+
+    private void invalidateReaders(Value name, long writer) {
+        for (Reader reader : watches.end(name)) {
+            if (reader.skips(writer)) {
+                // It was not told, so it still relies on hearing of the next change.
+                watches.endRead(watches.beginRead(name), reader);
+            } else {
+                reader.invalidate(name);
+            }
+        }
+    }
+
+    private void resetUnsure() {
+        resets += readers.isEmpty() ? 0 : 1;
+        reset();
+    }
+
+    /// Also names each key, because some libraries ignore the message for all keys.
+    private void reset() {
+        resetNanos = host.now().nanos();
+        readers.forEach(reader -> reader.invalidate(null));
+        while (watches.keys() > 0) {
+            invalidateReaders(watches.oldest(), 0);
+        }
+    }
+
+    // Clients.
+
+    /// Creates the queue of a connection.
+    ///
+    /// @param wake asks the connection to write from the queue. Called on any thread; must not block
+    public Invalidations invalidations(Runnable wake) {
+        return new Invalidations(waitingBytes, bytesMax, wake);
+    }
+
+    /// Asks the other members for their changes. Completes when they have answered, or after half a second. A client
+    /// that starts earlier is reset when they do.
+    public synchronized CompletionStage<?> prepare() {
+        Now now = host.now();
+        lingerNanos = now.nanosAfterMillis(LINGER_MILLIS);
+        CompletableFuture<Boolean> known = started;
+        if (known == null) {
+            known = new CompletableFuture<>();
+            started = known;
+            startNanos = now.nanos();
+            resetNanos = now.nanos();
+            activate();
+            probe(now);
+            endStart(now);
+        }
+        return known;
+    }
+
+    private void endStart(Now now) {
+        CompletableFuture<Boolean> known = started;
+        if (known != null
+                && !known.isDone()
+                && (coverage.reaches(startNanos) || startNanos - now.nanosAfterMillis(-START_MILLIS) <= 0)) {
+            // Clients continue on another thread, so that none runs under this lock.
+            host.schedule(() -> known.complete(true), 0);
+        }
+    }
+
+    /// Begins tracking for a connection, or changes its options.
+    ///
+    /// @param known null if the connection does not track yet
+    public synchronized Reader start(@Nullable Reader known, TrackingOptions options, Reader.Outlet outlet) {
+        prepare();
+        Reader reader = known == null ? new Reader(this, ++lastReader, options) : known;
+        prefixes.remove(reader);
+        reader.set(options, outlet);
+        prefixes.add(reader);
+        readers.add(reader);
+        return reader;
+    }
+
+    /// The keys of a reader stay in the table until they change or are evicted, or no client is left.
+    synchronized void stop(Reader reader) {
+        prefixes.remove(reader);
+        reader.set(reader.options(), null);
+        if (readers.remove(reader) && readers.isEmpty()) {
+            reset();
+        }
+    }
+
+    synchronized List<Watch> beginRead(List<Value> names) {
+        List<Watch> begun = new ArrayList<>(names.size());
+        for (Value name : names) {
+            begun.add(watches.beginRead(name));
+            evict();
+        }
+        return begun;
+    }
+
+    synchronized void endRead(Reader reader, List<Watch> begun) {
+        for (Watch watch : begun) {
+            if (watch.hasEnded) {
+                reader.invalidate(watch.name);
+            } else {
+                watches.endRead(watch, reader.isBroadcast() || reader.hasStopped() ? null : reader);
+            }
+        }
+        evict();
+    }
+
+    private void evict() {
+        while (watches.bytes() > bytesMax) {
+            invalidateReaders(watches.oldest(), 0);
+        }
+    }
+
+    // Time.
+
+    private void activate() {
+        if (!isActive) {
+            isActive = true;
+            host.schedule(this::tick, TICK_MILLIS);
+        }
+    }
+
+    private synchronized void tick() {
+        Now now = host.now();
+        feeds.endUnused(now);
+        if (readers.isEmpty() && now.hasReached(lingerNanos) && started != null && started.isDone()) {
+            started = null;
+        }
+        isActive = started != null || !feeds.isEmpty();
+        if (isActive) {
+            host.schedule(this::tick, TICK_MILLIS);
+        }
+        announceExpired(isActive ? now.wallMillis() : Long.MAX_VALUE);
+        if (started != null) {
+            endStart(now);
+            long staleNanos = now.nanosAfterMillis(-STALE_MILLIS_MAX);
+            if (resetNanos - staleNanos <= 0 && !coverage.reaches(staleNanos)) {
+                resetUnsure();
+            }
+            if (++ticks % TICKS_PER_PROBE == 0) {
+                probe(now);
+            }
+        }
+    }
+
+    /// A member with an older release gets no probe and gives no answer, so clients are reset once a second.
+    private void probe(Now now) {
+        if (host.isSupportedByAll()) {
+            byte[] probe = new TrackingMessage.Probe(now.nanos()).encode();
+            coverage.nodes().forEach(node -> host.send(node, probe));
+        }
+    }
+}

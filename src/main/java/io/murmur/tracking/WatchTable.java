@@ -1,0 +1,73 @@
+package io.murmur.tracking;
+
+import io.murmur.machine.Value;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The keys that clients of this node have read, least recently read first. Not thread-safe.
+final class WatchTable {
+
+    /// Estimated memory of a key without its name and readers.
+    private static final int KEY_WEIGHT = 220;
+
+    private static final int READER_WEIGHT = 56;
+
+    private final LinkedHashMap<Value, Watch> watches = new LinkedHashMap<>();
+    private long keyBytes;
+    private long items;
+
+    int keys() {
+        return watches.size();
+    }
+
+    /// The number of pairs of a key and a reader.
+    long items() {
+        return items;
+    }
+
+    long bytes() {
+        return keyBytes + items * READER_WEIGHT;
+    }
+
+    /// The name that was read longest ago. The table must not be empty.
+    Value oldest() {
+        return watches.firstEntry().getKey();
+    }
+
+    Watch beginRead(Value name) {
+        Watch watch = watches.get(name);
+        if (watch == null) {
+            watch = new Watch(name);
+            keyBytes += KEY_WEIGHT + name.length();
+        }
+        watches.putLast(watch.name, watch);
+        watch.openReads++;
+        return watch;
+    }
+
+    /// Ends a read whose watch has not ended.
+    ///
+    /// @param reader is told of the next change; null for none
+    void endRead(Watch watch, @Nullable Reader reader) {
+        watch.openReads--;
+        if (reader != null && watch.readers.add(reader)) {
+            items++;
+        }
+        if (watch.openReads == 0 && watch.readers.isEmpty()) {
+            end(watch.name);
+        }
+    }
+
+    /// Removes a key, and returns its readers.
+    Set<Reader> end(Value name) {
+        Watch watch = watches.remove(name);
+        if (watch == null) {
+            return Set.of();
+        }
+        watch.hasEnded = true;
+        keyBytes -= KEY_WEIGHT + name.length();
+        items -= watch.readers.size();
+        return watch.readers;
+    }
+}

@@ -1,0 +1,257 @@
+package io.murmur.node;
+
+import static io.murmur.node.Clients.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.TrackingArgs;
+import io.lettuce.core.support.caching.CacheAccessor;
+import io.lettuce.core.support.caching.CacheFrontend;
+import io.lettuce.core.support.caching.ClientSideCaching;
+import io.murmur.cli.proxy.FaultProxy;
+import io.murmur.load.target.Ports;
+import io.murmur.node.settings.NodePlace;
+import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.server.redis.fixture.TrackingClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Client-side caching on three nodes in this process, with every kind of namespace, and a proxy between the nodes.
+@Execution(ExecutionMode.CONCURRENT)
+final class TrackingPathTest {
+
+    private static final List<String> PREFIXES =
+            List.of("together:", "spread:", "two:", "three:", "paxos:", "active:", "passive:");
+
+    private static final String SETTINGS = """
+        murmur.ports { links = %d, behind-proxy { internal = %d, links = %d } }
+        murmur.namespaces {
+          two { protocol = raft, together = off, commit = two-phase }
+          three { protocol = raft, together = off, commit = three-phase }
+        }
+        """;
+
+    @AutoClose
+    private final OperatedNodes nodes;
+
+    @AutoClose
+    private final FaultProxy proxy;
+
+    private int names;
+
+    TrackingPathTest(@TempDir Path folder) throws Exception {
+        this.nodes = new OperatedNodes(folder);
+        List<FaultProxy.Route> routes = new ArrayList<>();
+        for (int node = 1; node <= 3; node++) {
+            List<Integer> ports = Ports.free(3);
+            nodes.configure(node, 3, SETTINGS.formatted(ports.get(0), ports.get(1), ports.get(2)));
+            routes.add(new FaultProxy.Route(
+                    nodes.port(node), ports.get(0), new NodePlace.BehindProxy(ports.get(1), ports.get(2))));
+        }
+        this.proxy = new FaultProxy(routes);
+    }
+
+    @Test
+    void invalidatesReadersAtEveryNode() throws Exception {
+        for (int node = 0; node < 3; node++) {
+            proxy.listen(node);
+        }
+        nodes.start(1, 2, 3);
+        nodes.awaitInTouch(1, 2, 3);
+        for (String prefix : PREFIXES) {
+            write(1, "SET", prefix + "first", "1");
+            withoutReset(() -> tellsOfWritesThroughAnyNode(prefix));
+            withoutReset(() -> skipsOwnWrites(prefix));
+        }
+        withoutReset(this::tellsOfTransactionsAcrossGroups);
+        withoutReset(this::tellsOfExpiry);
+        tellsOfAFlush();
+        keepsTheCacheOfLettuceCurrent();
+        resetsDuringAPartition();
+        tellsOfWritesUnderNewLeaders();
+        assertEquals(List.of(), nodes.stops);
+    }
+
+    /// A reset names all tracked keys, so a case proves nothing if there was one. A busy machine can cause that.
+    private void withoutReset(Callable<Boolean> attempt) throws Exception {
+        await("an attempt succeeds without a reset", () -> {
+            String before = resets();
+            return attempt.call() && resets().equals(before);
+        });
+    }
+
+    private String resets() throws IOException {
+        StringBuilder counts = new StringBuilder();
+        for (int node = 1; node <= 3; node++) {
+            counts.append(nodes.ask(node, "INFO", "stats").replaceFirst("(?s).*tracking_resets", ""));
+        }
+        return counts.toString();
+    }
+
+    private boolean tellsOfWritesThroughAnyNode(String prefix) throws Exception {
+        for (int node = 1; node <= 3; node++) {
+            try (TrackingClient reader = TrackingClient.on(connect(node), "");
+                    TrackingClient listener =
+                            TrackingClient.on(new RawClient(nodes.node(node).redisPort()), "BCAST PREFIX " + prefix)) {
+                for (int through = 1; through <= 3; through++) {
+                    String key = prefix + ++names;
+                    assertEquals("nil", reader.ask("GET " + key));
+                    write(through, "SET", key, "new");
+                    listener.await(key);
+                    readUntil(reader, key, "\"new\"");
+                }
+            }
+        }
+        return true;
+    }
+
+    /// Reads again after each invalidation. In a `passive` namespace a read can return the old value once more.
+    private static void readUntil(TrackingClient reader, String key, String value) throws IOException {
+        do {
+            reader.await(key);
+        } while (!reader.ask("GET " + key).equals(value));
+    }
+
+    /// A replica that has missed a version does not know the writer, so the case may have to be repeated.
+    private boolean skipsOwnWrites(String prefix) throws Exception {
+        String key = prefix + ++names;
+        try (TrackingClient writer = TrackingClient.on(connect(2), "BCAST NOLOOP PREFIX " + key);
+                TrackingClient other = TrackingClient.on(connect(2), "BCAST PREFIX " + key)) {
+            assertEquals("OK", writer.ask("SET " + key + " own"));
+            other.await(key);
+            boolean isSkipped = writer.takePushed().isEmpty();
+            write(3, "SET", key, "foreign");
+            writer.await(key);
+            return isSkipped;
+        }
+    }
+
+    private boolean tellsOfTransactionsAcrossGroups() throws Exception {
+        for (String prefix : List.of("two:", "three:")) {
+            List<String> keys = Stream.generate(() -> prefix + ++names).limit(8).toList();
+            try (TrackingClient reader = TrackingClient.on(connect(1), "")) {
+                reader.ask("MGET " + String.join(" ", keys));
+                write(2, ("MSET " + String.join(" 1 ", keys) + " 1").split(" ", -1));
+                awaitAll(reader, keys);
+            }
+        }
+        return true;
+    }
+
+    private boolean tellsOfExpiry() throws Exception {
+        List<String> keys = PREFIXES.stream().map(prefix -> prefix + ++names).toList();
+        Set<String> cached = new TreeSet<>();
+        try (TrackingClient reader = TrackingClient.on(connect(1), "")) {
+            for (String key : keys) {
+                write(1, "SET", key, "1", "PX", "700");
+                if (!reader.ask("GET " + key).equals("nil")) {
+                    cached.add(key);
+                }
+            }
+            boolean hasCachedAll = cached.size() == keys.size();
+            await("all have expired in the cache", () -> {
+                for (String key : reader.takePushed()) {
+                    if (cached.contains(key) && reader.ask("GET " + key).equals("nil")) {
+                        cached.remove(key);
+                    }
+                }
+                return cached.isEmpty();
+            });
+            return hasCachedAll;
+        }
+    }
+
+    private void tellsOfAFlush() throws Exception {
+        try (TrackingClient reader = TrackingClient.on(connect(1), "")) {
+            write(2, "FLUSHALL");
+            reader.await(TrackingClient.EVERYTHING);
+        }
+    }
+
+    private void keepsTheCacheOfLettuceCurrent() throws Exception {
+        RedisClient client =
+                RedisClient.create("redis://127.0.0.1:" + nodes.node(1).view().singlePort());
+        var connection = client.connect();
+        Map<String, String> cache = new ConcurrentHashMap<>();
+        try (CacheFrontend<String, String> frontend =
+                ClientSideCaching.enable(CacheAccessor.forMap(cache), connection, TrackingArgs.Builder.enabled())) {
+            for (String prefix : PREFIXES) {
+                String key = prefix + "lettuce";
+                write(1, "SET", key, "old");
+                // Lettuce can store a reply after the invalidation that follows it, so each attempt reads again.
+                await("a cached value is dropped", () -> {
+                    cache.remove(key);
+                    boolean isCached = frontend.get(key) != null && cache.containsKey(key);
+                    write(2, "SET", key, "new");
+                    connection.sync().get(prefix + "first");
+                    return isCached && !cache.containsKey(key);
+                });
+            }
+        } finally {
+            client.shutdown(Duration.ZERO, Duration.ofSeconds(10));
+        }
+    }
+
+    private void resetsDuringAPartition() throws Exception {
+        try (TrackingClient alone = TrackingClient.on(connect(3), "");
+                TrackingClient other = TrackingClient.on(connect(1), "")) {
+            write(3, "SET", "passive:cut", "old");
+            await("n3 has the value", () -> alone.ask("GET passive:cut").equals("\"old\""));
+            proxy.isolate(2, true);
+            for (int round = 0; round < 2; round++) {
+                alone.await(TrackingClient.EVERYTHING);
+                other.await(TrackingClient.EVERYTHING);
+            }
+            write(1, "SET", "passive:cut", "new");
+            assertEquals("\"old\"", alone.ask("GET passive:cut"));
+            proxy.isolate(2, false);
+            readUntil(alone, "passive:cut", "\"new\"");
+        }
+        nodes.awaitInTouch(1, 2, 3);
+    }
+
+    /// Each node leads some group. A reset names no keys in broadcast mode, so these names come from the new leaders.
+    private void tellsOfWritesUnderNewLeaders() throws Exception {
+        try (TrackingClient listener = TrackingClient.on(connect(2), "BCAST")) {
+            nodes.stop(1);
+            proxy.stopListening(0);
+            List<String> keys = PREFIXES.stream()
+                    .flatMap(prefix -> Stream.generate(() -> prefix + ++names).limit(4))
+                    .toList();
+            for (String key : keys) {
+                write(3, "SET", key, "1");
+            }
+            awaitAll(listener, keys);
+        }
+    }
+
+    private static void awaitAll(TrackingClient reader, List<String> keys) throws Exception {
+        Set<String> heard = new TreeSet<>();
+        await("all of " + keys + " are invalidated", () -> {
+            heard.addAll(reader.takePushed());
+            return heard.containsAll(keys);
+        });
+    }
+
+    private RawClient connect(int node) throws IOException {
+        return new RawClient(nodes.node(node).view().singlePort());
+    }
+
+    private void write(int node, String... words) throws Exception {
+        await(String.join(" ", words), () -> nodes.ask(node, words).equals("OK"));
+    }
+}

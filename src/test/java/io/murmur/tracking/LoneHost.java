@@ -1,0 +1,36 @@
+package io.murmur.tracking;
+
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// The node of a tracking that has no other nodes.
+public final class LoneHost implements Tracking.Host {
+
+    private LoneHost() {}
+
+    public static Tracking tracking() {
+        return new Tracking(32 << 20, 1, new LoneHost());
+    }
+
+    @Override
+    public void send(NodeId to, byte[] message) {
+        throw new AssertionError("there is no node " + to);
+    }
+
+    @Override
+    public boolean isSupportedByAll() {
+        return true;
+    }
+
+    @Override
+    public Now now() {
+        return new Now(System.nanoTime(), System.currentTimeMillis());
+    }
+
+    @Override
+    public void schedule(Runnable task, long delayMillis) {
+        CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS).execute(task);
+    }
+}
