@@ -38,9 +38,12 @@ final class ClientProcess implements AutoCloseable {
     /// @param addresses of the nodes
     /// @param data folder for what it writes to its standard error
     ClientProcess(String name, List<InetSocketAddress> addresses, Path data) throws IOException {
-        List<String> command = new ArrayList<>(List.of(script(name).toString(), prefix(name)));
-        addresses.forEach(address -> command.add("127.0.0.1:" + address.getPort()));
-        errorOutput = data.resolve(name + ".err");
+        this(commandOf(name, addresses), data.resolve(name + ".err"));
+    }
+
+    /// Starts any program.
+    ClientProcess(List<String> command, Path errorOutput) throws IOException {
+        this.errorOutput = errorOutput;
         process = new ProcessBuilder(command)
                 .redirectError(errorOutput.toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
@@ -48,6 +51,12 @@ final class ClientProcess implements AutoCloseable {
         hook = new Thread(this::kill, "kill " + process.pid());
         Runtime.getRuntime().addShutdownHook(hook);
         reader = Thread.ofVirtual().start(this::read);
+    }
+
+    private static List<String> commandOf(String name, List<InetSocketAddress> addresses) {
+        List<String> command = new ArrayList<>(List.of(script(name).toString(), prefix(name)));
+        addresses.forEach(address -> command.add("127.0.0.1:" + address.getPort()));
+        return command;
     }
 
     /// The prefix of its keys.

@@ -82,7 +82,7 @@ final class Stage {
     }
 
     /// Waits until every node lists all nodes to clients.
-    private void awaitAll() throws IOException {
+    void awaitAll() throws IOException {
         long limitNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
         for (int node = 0; node < fleet.size(); node++) {
             while (!ask(node, "CLUSTER", "INFO").contains("cluster_size:" + fleet.size())) {
@@ -95,7 +95,7 @@ final class Stage {
     }
 
     /// Empty if the node does not answer.
-    private String ask(int node, String... words) {
+    String ask(int node, String... words) {
         try (RespClient client = new RespClient(fleet.address(node), TIMEOUT_MILLIS)) {
             return String.valueOf(client.call(words));
         } catch (IOException e) {

@@ -27,6 +27,8 @@ sealed interface TrackingMessage {
     /// @param nanos from that probe
     record Answer(long number, long nanos) implements Numbered {}
 
+    /// A key has changed.
+    ///
     /// @param writer see [Tracking#changed]
     record Changed(long number, Value name, long writer) implements Numbered {}
 

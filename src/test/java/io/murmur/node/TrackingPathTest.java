@@ -37,14 +37,6 @@ final class TrackingPathTest {
     private static final List<String> PREFIXES =
             List.of("together:", "spread:", "two:", "three:", "paxos:", "active:", "passive:");
 
-    private static final String SETTINGS = """
-        murmur.ports { links = %d, behind-proxy { internal = %d, links = %d } }
-        murmur.namespaces {
-          two { protocol = raft, together = off, commit = two-phase }
-          three { protocol = raft, together = off, commit = three-phase }
-        }
-        """;
-
     @AutoClose
     private final OperatedNodes nodes;
 
@@ -58,7 +50,13 @@ final class TrackingPathTest {
         List<FaultProxy.Route> routes = new ArrayList<>();
         for (int node = 1; node <= 3; node++) {
             List<Integer> ports = Ports.free(3);
-            nodes.configure(node, 3, SETTINGS.formatted(ports.get(0), ports.get(1), ports.get(2)));
+            nodes.configure(node, 3, """
+                murmur.ports { links = %d, behind-proxy { internal = %d, links = %d } }
+                murmur.namespaces {
+                  two { protocol = raft, together = off, commit = two-phase }
+                  three { protocol = raft, together = off, commit = three-phase }
+                }
+                """.formatted(ports.get(0), ports.get(1), ports.get(2)));
             routes.add(new FaultProxy.Route(
                     nodes.port(node), ports.get(0), new NodePlace.BehindProxy(ports.get(1), ports.get(2))));
         }

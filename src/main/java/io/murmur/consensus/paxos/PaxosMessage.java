@@ -32,6 +32,8 @@ sealed interface PaxosMessage extends Message {
     /// @param known the ballot of the value that the proposer already has
     record Prepare(long question, long epoch, Key key, Ballot ballot, Ballot known) implements Ask {}
 
+    /// Asks an acceptor to store a proposal.
+    ///
     /// @param writer the `NOLOOP` connection whose commands alone lead to this version of the register, or 0
     record Accept(long question, long epoch, Key key, Proposal proposal, long writer) implements Ask {
         public Accept(long question, long epoch, Key key, Proposal proposal) {

@@ -62,11 +62,11 @@ final class ClientTrackingTest {
                 for (String command : line.substring(2).split(";", -1)) {
                     String reply = sender.ask(command.replace("$3", id));
                     heard.add(line + " " + (command.endsWith("GETREDIR") ? reply.replace(id, "$3") : reply));
-                    if (command.equals("MULTI")) {
-                        inTransaction.add(sender);
-                    } else if (command.matches("EXEC|DISCARD")) {
-                        inTransaction.remove(sender);
-                    }
+                }
+                if (line.endsWith("MULTI")) {
+                    inTransaction.add(sender);
+                } else if (line.endsWith("EXEC") || line.endsWith("DISCARD")) {
+                    inTransaction.remove(sender);
                 }
                 for (TrackingClient client : clients) {
                     heard.add(line + " " + (inTransaction.contains(client) ? "" : client.takePushed()));

@@ -1,0 +1,29 @@
+"""The reader of load-tests/caching, with the cache of redis-py. Arguments: a port, and the keys."""
+
+import sys
+import time
+
+import redis
+from redis.cache import CacheConfig
+from redis.connection import CacheProxyConnection
+
+# redis-py refuses to cache unless the server calls itself Redis 7.4, although it needs nothing of that version.
+CacheProxyConnection.DEFAULT_SERVER_NAME = "murmur"
+CacheProxyConnection.MIN_ALLOWED_VERSION = "7.2.0"
+
+port, *keys = sys.argv[1:]
+db = redis.Redis("127.0.0.1", int(port), protocol=3, cache_config=CacheConfig(), decode_responses=True)
+db.ping()
+
+values, served_millis, reads = {}, {}, 0
+print("ready", flush=True)
+while any(values.get(key) != "end" for key in keys):
+    for key in keys:
+        millis = int(time.time() * 1000)
+        value = db.get(key)
+        if values.get(key, value) != value:
+            print("served", key, values[key], served_millis[key], flush=True)
+        values[key], served_millis[key] = value, millis
+        reads += 1
+    time.sleep(0.001)
+print("reads", reads)

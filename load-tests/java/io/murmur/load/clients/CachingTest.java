@@ -1,0 +1,219 @@
+package io.murmur.load.clients;
+
+import io.murmur.load.drill.Folders;
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Pause;
+import io.murmur.load.target.Ports;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// The command line of the test of client-side caches. Exit code 0: every cache was used, and none served an old value
+/// for too long; 1: otherwise; 2: wrong options.
+///
+/// One node takes the writes, a reader is connected to the second, and the third is killed. The reader prints `ready`,
+/// then `served KEY VALUE MILLIS` for the last read that returned each value. It prints `reads COUNT` and ends when all
+/// keys have the value `end`.
+@Command(
+        name = "load-tests/caching",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Measures how long the caches of client libraries serve old values while a node is killed.")
+public final class CachingTest implements Callable<Integer> {
+
+    private static final int VICTIM = 0;
+    private static final int WRITER = 1;
+    private static final int READER = 2;
+    private static final int WRITE_PAUSE_MILLIS = 20;
+    private static final int START_SECONDS = 300;
+    private static final int END_SECONDS = 10;
+
+    /// The bound of the documentation, and a little time for the client.
+    private static final long STALE_MILLIS_MAX = 1_200;
+
+    private static final double HIT_SHARE_MIN = 0.5;
+    private static final Pattern GET_CALLS = Pattern.compile("cmdstat_get:calls=(\\d+)");
+
+    /// The spread keys have different leaders. A `passive` namespace is left out, since its reads can be old anyway.
+    private static final List<String> KEYS =
+            List.of("together", "spread:a", "spread:b", "spread:c", "spread:d", "paxos:a", "paxos:b", "active:a");
+
+    private static final String NAMESPACES = """
+        murmur.namespaces {
+          default.protocol = raft
+          spread { protocol = raft, together = off }
+          paxos.protocol = paxos
+          active.protocol = active
+        }
+        murmur.cluster.partitions = 16
+        """;
+
+    @Parameters(
+            paramLabel = "NAME",
+            description = "lettuce, node-redis and redis-py by default. lettuce-unguarded shows the race in Lettuce.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(names = "--seconds", description = "Of writing in each phase (default: ${DEFAULT-VALUE}).")
+    private int seconds = 5;
+
+    @Option(names = "--data", description = "Folder for the data of the nodes (default: ${DEFAULT-VALUE}).")
+    private Path data = Path.of("target/caching-data");
+
+    @Option(names = "--murmur", description = "Start script of Murmur (default: ${DEFAULT-VALUE}).")
+    private Path murmur = Path.of("bin/murmur");
+
+    private record Write(String phase, long acknowledgedMillis) {}
+
+    /// The acknowledged writes of each key. The value is the position in the list.
+    private final Map<String, List<Write>> writes = new TreeMap<>();
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new CachingTest()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        List<String> chosen = names.isEmpty() ? List.of("lettuce", "node-redis", "redis-py") : names;
+        chosen.forEach(CachingTest::programOf);
+        Folders.renew(data);
+        boolean allPassed = true;
+        try (MurmurFleet fleet =
+                new MurmurFleet(murmur.toAbsolutePath(), data.resolve("murmur"), Map.of(), NAMESPACES)) {
+            int port = Ports.free(1).getFirst();
+            for (int node = 0; node < fleet.size(); node++) {
+                fleet.configure(node, "murmur.ports.single = " + (node == READER ? port : 0) + "\n");
+            }
+            Stage stage = new Stage(fleet, new Stage.Pace(0, 0, 0), data);
+            stage.open();
+            for (String name : chosen) {
+                allPassed &= run(name, port, fleet, stage);
+            }
+        }
+        return allPassed ? 0 : 1;
+    }
+
+    private static List<String> programOf(String name) {
+        String folder = "STORY=load-tests/caching.d/";
+        return switch (name) {
+            case "lettuce", "lettuce-unguarded" ->
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Dunguarded=" + name.endsWith("unguarded"),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LettuceReader.class.getName());
+            case "node-redis" -> List.of("env", folder + "node-redis.mjs", "load-tests/clients.d/node-redis/start");
+            case "redis-py" -> List.of("env", folder + "redis_py.py", "load-tests/clients.d/redis-py/start");
+            default -> throw new IllegalArgumentException("there is no client " + name);
+        };
+    }
+
+    private boolean run(String name, int port, MurmurFleet fleet, Stage stage)
+            throws IOException, InterruptedException {
+        writes.clear();
+        writeAll(stage, "start");
+        long callsBefore = getCalls(stage);
+        List<String> command = new ArrayList<>(programOf(name));
+        command.add(Integer.toString(port));
+        command.addAll(KEYS);
+        try (ClientProcess reader = new ClientProcess(command, data.resolve(name + ".err"))) {
+            if (reader.awaitLine("ready", START_SECONDS)) {
+                writeFor(stage, "1 all nodes up");
+                fleet.kill(VICTIM);
+                writeFor(stage, "2 one node killed");
+                fleet.start(VICTIM);
+                writeFor(stage, "3 node restarting");
+                stage.awaitAll();
+                for (String key : KEYS) {
+                    write(stage, key, "end", "4 end");
+                }
+            }
+            if (reader.awaitEnd(END_SECONDS) != 0) {
+                System.out.println(name + ": FAILED, it has not read the last values\n" + reader.errorOutput());
+                return false;
+            }
+            return report(name, reader.lines(), getCalls(stage) - callsBefore);
+        }
+    }
+
+    private void writeFor(Stage stage, String phase) throws IOException {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (System.nanoTime() - endNanos < 0) {
+            writeAll(stage, phase);
+        }
+    }
+
+    private void writeAll(Stage stage, String phase) throws IOException {
+        for (String key : KEYS) {
+            write(
+                    stage,
+                    key,
+                    Integer.toString(writes.getOrDefault(key, List.of()).size()),
+                    phase);
+            Pause.millis(WRITE_PAUSE_MILLIS);
+        }
+    }
+
+    private void write(Stage stage, String key, String value, String phase) throws IOException {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_SECONDS);
+        while (!stage.ask(WRITER, "SET", key, value).equals("OK")) {
+            if (System.nanoTime() - endNanos > 0) {
+                throw new IOException("cannot write " + key);
+            }
+            Pause.millis(WRITE_PAUSE_MILLIS);
+        }
+        writes.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Write(phase, System.currentTimeMillis()));
+    }
+
+    private static long getCalls(Stage stage) {
+        Matcher calls = GET_CALLS.matcher(stage.ask(READER, "INFO", "commandstats"));
+        return calls.find() ? Long.parseLong(calls.group(1)) : 0;
+    }
+
+    private boolean report(String name, List<ClientProcess.Line> lines, long misses) {
+        Map<String, List<Long>> staleMillis = new TreeMap<>();
+        long reads = 0;
+        for (ClientProcess.Line line : lines) {
+            String[] words = line.text().split(" ", -1);
+            if (words[0].equals("reads")) {
+                reads = Long.parseLong(words[1]);
+            } else if (words[0].equals("served")) {
+                Write next = Objects.requireNonNull(writes.get(words[1])).get(Integer.parseInt(words[2]) + 1);
+                staleMillis
+                        .computeIfAbsent(next.phase(), _ -> new ArrayList<>())
+                        .add(Math.max(0, Long.parseLong(words[3]) - next.acknowledgedMillis()));
+            }
+        }
+        double hitShare = 1 - (double) misses / reads;
+        boolean hasPassed = hitShare >= HIT_SHARE_MIN
+                && staleMillis.values().stream().flatMap(List::stream).allMatch(millis -> millis <= STALE_MILLIS_MAX);
+        System.out.printf(
+                Locale.ROOT,
+                "%s: %s, %d reads, %.1f%% from the cache. An old value was served after the acknowledgement for:%n",
+                name,
+                hasPassed ? "passed" : "FAILED",
+                reads,
+                100 * hitShare);
+        staleMillis.forEach((phase, all) -> {
+            Collections.sort(all);
+            System.out.printf(
+                    "  %-18s %4d writes, median %d ms, 99%% %d ms, longest %d ms%n",
+                    phase, all.size(), all.get(all.size() / 2), all.get(all.size() * 99 / 100), all.getLast());
+        });
+        return hasPassed;
+    }
+}
