@@ -50,11 +50,11 @@ public final class CachingTest implements Callable<Integer> {
 
     /// The spread keys have different leaders. A `passive` namespace is left out, since its reads can be old anyway.
     private static final List<String> KEYS =
-            List.of("together", "spread:a", "spread:b", "spread:c", "spread:d", "paxos:a", "paxos:b", "active:a");
+            List.of("one:a", "spread:a", "spread:b", "spread:c", "spread:d", "paxos:a", "paxos:b", "active:a");
 
     private static final String NAMESPACES = """
         murmur.namespaces {
-          default.protocol = raft
+          one.protocol = raft
           spread { protocol = raft, together = off }
           paxos.protocol = paxos
           active.protocol = active
