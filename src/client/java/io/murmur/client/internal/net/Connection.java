@@ -1,0 +1,275 @@
+package io.murmur.client.internal.net;
+
+import io.murmur.client.internal.routing.Attempt;
+import io.murmur.client.internal.routing.Command;
+import io.murmur.client.internal.routing.Link;
+import io.murmur.client.reply.Reply;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.util.ReferenceCountUtil;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// One connection to a node. Used on the event loop, except for [#isTrustedAt].
+///
+/// - Opening -> Open: the handshake has succeeded. Attempts wait until then, so they are certainly unsent if it fails.
+/// - Opening, Open -> Closed: for any reason. All its attempts are reported as lost. It is never opened again.
+public final class Connection {
+
+    /// A connection without traffic sends a `PING` after this time.
+    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /// The near cache uses replies only while their connection was heard within this time.
+    private static final long TRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
+    /// A connection is broken if a `PING` takes this long, although other connections to its node may work.
+    private static final long PING_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+    private static final Command PING = Command.of("PING");
+    private static final Command TRACKING = Command.of("CLIENT", "TRACKING", "ON");
+
+    /// Receives what happens on a connection.
+    interface Listener {
+        void answered(Connection connection, Attempt attempt, List<Reply> replies);
+
+        void lost(Attempt attempt, boolean wasSent, String reason);
+
+        void pushed(Connection connection, List<Reply> message);
+
+        /// It has commands to send, so [Connection#flush] must be called soon.
+        void written(Connection connection);
+
+        void closed(Connection connection);
+    }
+
+    /// Commands that wait for their replies.
+    ///
+    /// @param attempt null for those of the connection itself
+    private record Pending(@Nullable Attempt attempt, int count, List<Reply> replies) {}
+
+    private final Link link;
+    private final Listener listener;
+    private final List<Command> handshake;
+    private final boolean asksTracking;
+    private final List<Attempt> waiting = new ArrayList<>();
+    private final Deque<Pending> pending = new ArrayDeque<>();
+    private @Nullable Channel channel;
+    private @Nullable ByteBuf unflushed;
+    private boolean isOpen;
+    private long usedNanos = System.nanoTime();
+    private long pingNanos;
+    private volatile boolean isTracking;
+    private volatile boolean isClosed;
+    private volatile long heardNanos = System.nanoTime();
+
+    Connection(Link link, ConnectionSettings settings, Listener listener) {
+        this.link = link;
+        this.listener = listener;
+        this.asksTracking = settings.tracks() && link.lane() >= 0 && !link.isExclusive();
+        this.handshake = new ArrayList<>(settings.handshake());
+        if (asksTracking) {
+            handshake.add(TRACKING);
+        }
+    }
+
+    public Link link() {
+        return link;
+    }
+
+    /// Whether the node would have reported a change of a key that was read here, up to a moment ago. Thread-safe.
+    public boolean isTrustedAt(long nowNanos) {
+        return isTracking && !isClosed && nowNanos - heardNanos < TRUST_NANOS;
+    }
+
+    boolean isOpen() {
+        return isOpen && !isClosed;
+    }
+
+    /// The socket has been created.
+    void attach(Channel created) {
+        channel = created;
+        created.pipeline().addLast(new Handler());
+        if (isClosed) {
+            closeChannel();
+        }
+    }
+
+    void send(Attempt attempt) {
+        usedNanos = System.nanoTime();
+        if (isOpen) {
+            write(attempt, attempt.commands());
+        } else {
+            waiting.add(attempt);
+        }
+    }
+
+    private void write(@Nullable Attempt attempt, List<List<byte[]>> commands) {
+        ByteBuf out = unflushed;
+        if (out == null) {
+            out = Objects.requireNonNull(channel).alloc().ioBuffer();
+            unflushed = out;
+            listener.written(this);
+        }
+        for (List<byte[]> words : commands) {
+            writeHeader('*', words.size(), out);
+            for (byte[] word : words) {
+                writeHeader('$', word.length, out)
+                        .writeBytes(word)
+                        .writeByte('\r')
+                        .writeByte('\n');
+            }
+        }
+        pending.add(new Pending(attempt, commands.size(), new ArrayList<>(commands.size())));
+    }
+
+    private static ByteBuf writeHeader(char type, int number, ByteBuf out) {
+        ByteBufUtil.writeAscii(out.writeByte(type), Integer.toString(number));
+        return out.writeByte('\r').writeByte('\n');
+    }
+
+    /// Sends all that was written since the last call, with one system call.
+    void flush() {
+        ByteBuf out = unflushed;
+        unflushed = null;
+        if (out != null && channel != null) {
+            ChannelFuture unused = channel.writeAndFlush(out, channel.voidPromise());
+        }
+    }
+
+    /// Checks a connection without traffic.
+    void tick(long nowNanos) {
+        Pending first = pending.peek();
+        if (first == null && isOpen && nowNanos - heardNanos > IDLE_NANOS && !link.isExclusive()) {
+            pingNanos = nowNanos;
+            write(null, List.of(PING.words()));
+        } else if (first != null && isOpen && first.attempt() == null && nowNanos - pingNanos > PING_NANOS_MAX) {
+            close("it has not answered a PING");
+        }
+    }
+
+    /// For how long no attempt has used it.
+    long unusedNanos(long nowNanos) {
+        return waiting.isEmpty() && pending.stream().allMatch(one -> one.attempt() == null) ? nowNanos - usedNanos : 0;
+    }
+
+    void close(String reason) {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        ReferenceCountUtil.release(unflushed);
+        unflushed = null;
+        closeChannel();
+        listener.closed(this);
+        pending.stream()
+                .map(Pending::attempt)
+                .filter(Objects::nonNull)
+                .forEach(attempt -> listener.lost(attempt, true, reason));
+        waiting.forEach(attempt -> listener.lost(attempt, false, reason));
+        pending.clear();
+        waiting.clear();
+    }
+
+    private void closeChannel() {
+        if (channel != null) {
+            ChannelFuture unused = channel.close();
+        }
+    }
+
+    private void receive(ReplyDecoder.Decoded decoded) {
+        // The reply to a subscription is a push, too.
+        if (decoded.isPush() && !isConfirmation(decoded.reply().asList())) {
+            listener.pushed(this, decoded.reply().asList());
+            return;
+        }
+        Pending first = pending.peek();
+        if (first == null) {
+            close(
+                    decoded.reply().type() == Reply.Type.ERROR
+                            ? decoded.reply().toString()
+                            : "it has sent a reply without a command");
+            return;
+        }
+        first.replies().add(decoded.reply());
+        if (!isOpen
+                && decoded.reply().type() == Reply.Type.ERROR
+                && !(asksTracking && first.replies().size() == first.count())) {
+            close(decoded.reply().toString());
+        } else if (first.replies().size() == first.count()) {
+            pending.remove();
+            if (first.attempt() != null) {
+                listener.answered(this, first.attempt(), first.replies());
+            } else if (!isOpen) {
+                opened(decoded.reply());
+            }
+        }
+    }
+
+    private static boolean isConfirmation(List<Reply> push) {
+        return !push.isEmpty() && push.get(0).toString().endsWith("subscribe");
+    }
+
+    /// If the node refuses tracking, the connection works without it, and nothing that it reads is cached.
+    private void opened(Reply last) {
+        isOpen = true;
+        isTracking = asksTracking && last.type() != Reply.Type.ERROR;
+        waiting.forEach(attempt -> write(attempt, attempt.commands()));
+        waiting.clear();
+    }
+
+    private final class Handler extends ByteToMessageDecoder {
+
+        private final ReplyDecoder decoder = new ReplyDecoder();
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            if (!isClosed) {
+                write(null, handshake.stream().map(Command::words).toList());
+            }
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+            // A reply vouches only for the pushes before it, so the time counts after they were handled.
+            long nowNanos = System.nanoTime();
+            for (ReplyDecoder.Decoded next = decoder.next(in); next != null && !isClosed; next = decoder.next(in)) {
+                receive(next);
+            }
+            heardNanos = nowNanos;
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) throws Exception {
+            super.channelInactive(context);
+            close(
+                    isOpen
+                            ? "the connection was closed"
+                            : "it closed the connection at once; check whether it needs TLS");
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            close(reasonOf(cause));
+        }
+    }
+
+    static String reasonOf(Throwable failure) {
+        Throwable cause =
+                failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof NotSslRecordException
+                ? "it does not speak TLS"
+                : Objects.requireNonNullElse(
+                        cause.getMessage(), cause.getClass().getSimpleName());
+    }
+}

@@ -1,0 +1,86 @@
+package io.murmur.client.internal.net;
+
+import io.murmur.client.internal.routing.Address;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/// Opens sockets. It resolves the name of a node each time, since a restarted node may have another address.
+final class Connector {
+
+    private final EventLoop loop;
+    private final ConnectionSettings settings;
+
+    /// The name service blocks, so it is asked on other threads.
+    private final ExecutorService lookups =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("murmur-client-lookup", true));
+
+    Connector(EventLoop loop, ConnectionSettings settings) {
+        this.loop = loop;
+        this.settings = settings;
+    }
+
+    /// Returns at once. The connection is closed if this fails.
+    void open(Connection connection) {
+        Address address = connection.link().address();
+        CompletableFuture<?> unused = CompletableFuture.supplyAsync(() -> resolve(address.host()), lookups)
+                .thenAcceptAsync(found -> connect(connection, found), loop);
+    }
+
+    /// One of its addresses, chosen at random; null if the name is unknown.
+    private static @Nullable InetAddress resolve(String host) {
+        try {
+            InetAddress[] all = InetAddress.getAllByName(host);
+            return all[ThreadLocalRandom.current().nextInt(all.length)];
+        } catch (UnknownHostException unknown) {
+            return null;
+        }
+    }
+
+    private void connect(Connection connection, @Nullable InetAddress found) {
+        if (found == null) {
+            connection.close("the name cannot be resolved");
+            return;
+        }
+        Address address = connection.link().address();
+        new Bootstrap()
+                .group(loop)
+                .channel(NioSocketChannel.class)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_KEEPALIVE, true)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, settings.connectMillis())
+                .handler(new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        if (settings.tls() != null) {
+                            channel.pipeline()
+                                    .addLast(new SslHandler(settings.tls().apply(address)));
+                        }
+                        connection.attach(channel);
+                    }
+                })
+                .connect(new InetSocketAddress(found, address.port()))
+                .addListener(done -> {
+                    if (!done.isSuccess()) {
+                        connection.close(Connection.reasonOf(done.cause()));
+                    }
+                });
+    }
+
+    void close() {
+        lookups.shutdownNow();
+    }
+}

@@ -1,0 +1,271 @@
+package io.murmur.client.internal.net;
+
+import io.murmur.client.internal.routing.Address;
+import io.murmur.client.internal.routing.Attempt;
+import io.murmur.client.internal.routing.Call;
+import io.murmur.client.internal.routing.Dispatcher;
+import io.murmur.client.internal.routing.Link;
+import io.murmur.client.internal.routing.RoutingSettings;
+import io.murmur.client.internal.routing.Topology;
+import io.murmur.client.internal.routing.Transport;
+import io.murmur.client.reply.Reply;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/// Runs a [Dispatcher] over sockets, on one thread. Thread-safe.
+public final class EventLoopClient {
+
+    private static final long BUSY_TICK_MILLIS = 10;
+    private static final int IDLE_TICKS = 5;
+    private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
+    /// So many calls are taken at a time. Then the sockets have their turn.
+    private static final int BATCH_MAX = 1_024;
+
+    /// What nodes send by themselves. Called on the event loop.
+    public interface Pushes {
+
+        /// A message has arrived. Its first element says what it is.
+        void pushed(Link link, List<Reply> message);
+
+        /// A connection has ended, so later messages are missed.
+        void closed(Link link);
+    }
+
+    private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("murmur-client", true), NioIoHandler.newFactory());
+    private final EventLoop loop = group.next();
+    private final ConnectionSettings settings;
+    private final Pushes pushes;
+    private final Connector connector;
+    private final Dispatcher dispatcher;
+    private final Sockets sockets = new Sockets();
+    private final Queue<Call> submitted = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isDrainDue = new AtomicBoolean();
+    private final CompletableFuture<Topology> first = new CompletableFuture<>();
+    private volatile @Nullable Topology topology;
+    private volatile String trouble = "";
+    private volatile boolean isClosed;
+    private @Nullable Connection answering;
+    private int ticks;
+
+    /// Begins to contact the seeds.
+    public EventLoopClient(RoutingSettings routing, ConnectionSettings settings, Pushes pushes) {
+        this.settings = settings;
+        this.pushes = pushes;
+        this.connector = new Connector(loop, settings);
+        this.dispatcher =
+                new Dispatcher(routing, sockets, new SecureRandom(), System::currentTimeMillis, System.nanoTime());
+        Future<?> unused =
+                loop.scheduleWithFixedDelay(() -> loop.execute(this::tick), 0, BUSY_TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /// Completes when a node has described the cluster.
+    public CompletableFuture<Topology> firstTopology() {
+        return first;
+    }
+
+    /// The latest topology. There must be one.
+    public Topology topology() {
+        return Objects.requireNonNull(topology);
+    }
+
+    /// Why the last attempt to reach a node has failed.
+    public String trouble() {
+        return trouble;
+    }
+
+    /// The connection whose reply is being handled; null outside the completion of such a call.
+    public @Nullable Connection answering() {
+        return loop.inEventLoop() ? answering : null;
+    }
+
+    /// Hands a call to the dispatcher. Its completion runs on the event loop, or here if the client is closed.
+    public void submit(Call call) {
+        submitted.add(call);
+        if (isClosed) {
+            refuseSubmitted();
+        } else if (isDrainDue.compareAndSet(false, true)) {
+            execute(this::drain);
+        }
+    }
+
+    /// Runs a short task on the event loop, unless the client is closed.
+    public void execute(Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException closed) {
+            refuseSubmitted();
+        }
+    }
+
+    /// The same after a delay.
+    public void schedule(Runnable task, long delayNanos) {
+        try {
+            Future<?> unused = loop.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException closed) {
+            refuseSubmitted();
+        }
+    }
+
+    /// Closes a connection, which drops its watches.
+    public void disconnect(Link link) {
+        execute(() -> sockets.close(link, "the client has closed the connection"));
+    }
+
+    private void drain() {
+        isDrainDue.set(false);
+        long nowNanos = System.nanoTime();
+        for (int i = 0; i < BATCH_MAX && !isClosed; i++) {
+            Call call = submitted.poll();
+            if (call == null) {
+                break;
+            }
+            dispatcher.submit(call, nowNanos);
+        }
+        sockets.flush();
+        if (!submitted.isEmpty() && !isClosed && isDrainDue.compareAndSet(false, true)) {
+            schedule(this::drain, 0);
+        }
+    }
+
+    private void refuseSubmitted() {
+        for (Call call = submitted.poll(); call != null; call = submitted.poll()) {
+            call.refuse("the client is closed");
+        }
+    }
+
+    private void tick() {
+        boolean isRegular = ticks++ % IDLE_TICKS == 0;
+        if (isClosed || (!isRegular && dispatcher.isIdle() && topology != null)) {
+            return;
+        }
+        long nowNanos = System.nanoTime();
+        dispatcher.tick(nowNanos);
+        if (isRegular) {
+            sockets.tick(nowNanos);
+        }
+        trouble = dispatcher.trouble();
+        topology = dispatcher.topology();
+        if (topology != null) {
+            first.complete(topology);
+        }
+    }
+
+    /// Ends all calls, and closes all connections.
+    public void close() {
+        isClosed = true;
+        refuseSubmitted();
+        execute(() -> {
+            dispatcher.close();
+            List.copyOf(sockets.all.values()).forEach(connection -> connection.close("the client was closed"));
+        });
+        group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        connector.close();
+    }
+
+    /// The connections, between the dispatcher and Netty.
+    private final class Sockets implements Transport, Connection.Listener {
+
+        private final Map<Link, Connection> all = new HashMap<>();
+        private final List<Connection> unflushed = new ArrayList<>();
+
+        @Override
+        public void send(Attempt attempt) {
+            Connection connection = all.get(attempt.link());
+            if (attempt.needsOpenConnection() && (connection == null || !connection.isOpen())) {
+                lost(attempt, false, "the connection with the watched keys was closed");
+                return;
+            }
+            if (connection == null) {
+                connection = new Connection(attempt.link(), settings, this);
+                all.put(attempt.link(), connection);
+                connector.open(connection);
+            }
+            connection.send(attempt);
+        }
+
+        @Override
+        public void close(Link link, String reason) {
+            Connection connection = all.get(link);
+            if (connection != null) {
+                connection.close(reason);
+            }
+        }
+
+        @Override
+        public void closeAll(Address address, String reason) {
+            List.copyOf(all.keySet()).stream()
+                    .filter(link -> link.address().equals(address))
+                    .forEach(link -> close(link, reason));
+        }
+
+        void tick(long nowNanos) {
+            for (Connection connection : List.copyOf(all.values())) {
+                Link link = connection.link();
+                boolean isSpare = link.isExclusive() || !dispatcher.uses(link.address());
+                if (isSpare && connection.unusedNanos(nowNanos) > UNUSED_NANOS_MAX) {
+                    connection.close("it is no longer needed");
+                } else {
+                    connection.tick(nowNanos);
+                }
+            }
+        }
+
+        @Override
+        public void written(Connection connection) {
+            unflushed.add(connection);
+            if (unflushed.size() == 1) {
+                execute(this::flush);
+            }
+        }
+
+        void flush() {
+            for (int i = 0; i < unflushed.size(); i++) {
+                unflushed.get(i).flush();
+            }
+            unflushed.clear();
+        }
+
+        @Override
+        public void answered(Connection connection, Attempt attempt, List<Reply> replies) {
+            answering = connection;
+            dispatcher.answered(attempt, replies, System.nanoTime());
+            answering = null;
+        }
+
+        /// The dispatcher may be the one that has closed the connection, so it is told later.
+        @Override
+        public void lost(Attempt attempt, boolean wasSent, String reason) {
+            execute(() -> dispatcher.lost(attempt, wasSent, reason, System.nanoTime()));
+        }
+
+        @Override
+        public void pushed(Connection connection, List<Reply> message) {
+            pushes.pushed(connection.link(), message);
+        }
+
+        @Override
+        public void closed(Connection connection) {
+            all.remove(connection.link(), connection);
+            pushes.closed(connection.link());
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.murmur.client.internal.net;
+
+import io.murmur.client.reply.Reply;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.DecoderException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Decodes RESP3 from bytes that arrive in any pieces. Not thread-safe.
+final class ReplyDecoder {
+
+    /// A reply, or a message that the server has sent by itself.
+    record Decoded(Reply reply, boolean isPush) {}
+
+    private static final int LINE_BYTES_MAX = 1 << 20;
+    private static final int STRING_BYTES_MAX = (512 << 20) + 1024;
+    private static final int DEPTH_MAX = 32;
+
+    /// The format of a verbatim string, such as `txt:`.
+    private static final int FORMAT_BYTES = 4;
+
+    /// An aggregate whose elements have not all arrived.
+    private record Open(byte type, long size, List<Reply> elements) {}
+
+    private final Deque<Open> open = new ArrayDeque<>();
+
+    /// Consumes complete elements. Returns null if more bytes are needed.
+    ///
+    /// @throws DecoderException if the bytes are not RESP
+    @Nullable
+    Decoded next(ByteBuf in) {
+        while (in.isReadable()) {
+            int start = in.readerIndex();
+            byte type = in.getByte(start);
+            int end = in.indexOf(start, in.writerIndex(), (byte) '\n');
+            if (end < 0) {
+                require(in.readableBytes() <= LINE_BYTES_MAX);
+                return null;
+            }
+            require(end >= start + 2);
+            in.readerIndex(end + 1);
+            Reply reply = element(type, in, start + 1, end - 1);
+            if (in.readerIndex() == start) {
+                return null;
+            }
+            Decoded whole = reply == null ? null : add(reply, type);
+            if (whole != null) {
+                return whole;
+            }
+        }
+        return null;
+    }
+
+    /// Returns null if it has opened an aggregate, or has moved back because a string is incomplete.
+    private @Nullable Reply element(byte type, ByteBuf in, int from, int to) {
+        return switch (type) {
+            case '+', ',', '(' -> Reply.string(ByteBufUtil.getBytes(in, from, to - from));
+            case '-' -> Reply.error(in.toString(from, to - from, StandardCharsets.UTF_8));
+            case ':' -> Reply.integer(number(in, from, to));
+            case '#' -> Reply.integer(in.getByte(from) == 't' ? 1 : 0);
+            case '_' -> Reply.NULL;
+            case '$', '=', '!' -> string(type, number(in, from, to), in, from - 1);
+            case '*', '~', '>', '%' -> aggregate(type, number(in, from, to));
+            default -> throw foreign();
+        };
+    }
+
+    private static @Nullable Reply string(byte type, long length, ByteBuf in, int start) {
+        if (length == -1) {
+            return Reply.NULL;
+        }
+        require(length >= (type == '=' ? FORMAT_BYTES : 0) && length <= STRING_BYTES_MAX);
+        if (in.readableBytes() < length + 2) {
+            in.readerIndex(start);
+            return null;
+        }
+        int skipped = type == '=' ? FORMAT_BYTES : 0;
+        byte[] bytes = new byte[(int) length - skipped];
+        in.skipBytes(skipped).readBytes(bytes).skipBytes(2);
+        return type == '!' ? Reply.error(new String(bytes, StandardCharsets.UTF_8)) : Reply.string(bytes);
+    }
+
+    private @Nullable Reply aggregate(byte type, long count) {
+        require(count >= -1 && count <= Integer.MAX_VALUE && open.size() < DEPTH_MAX);
+        if (count <= 0) {
+            return count < 0 ? Reply.NULL : replyOf(type, List.of());
+        }
+        open.push(new Open(type, type == '%' ? 2 * count : count, new ArrayList<>()));
+        return null;
+    }
+
+    private static Reply replyOf(byte type, List<Reply> elements) {
+        return type == '%' ? Reply.map(elements) : Reply.list(elements);
+    }
+
+    private @Nullable Decoded add(Reply element, byte elementType) {
+        Reply reply = element;
+        byte type = elementType;
+        while (!open.isEmpty()) {
+            Open inner = open.element();
+            inner.elements().add(reply);
+            if (inner.elements().size() < inner.size()) {
+                return null;
+            }
+            open.pop();
+            type = inner.type();
+            reply = replyOf(type, inner.elements());
+        }
+        return new Decoded(reply, type == '>');
+    }
+
+    private static long number(ByteBuf in, int from, int to) {
+        boolean isNegative = in.getByte(from) == '-';
+        long negated = 0;
+        for (int at = isNegative ? from + 1 : from; at < to; at++) {
+            int digit = in.getByte(at) - '0';
+            require(digit >= 0 && digit <= 9);
+            negated = 10 * negated - digit;
+        }
+        return isNegative ? negated : -negated;
+    }
+
+    private static void require(boolean isValid) {
+        if (!isValid) {
+            throw foreign();
+        }
+    }
+
+    private static DecoderException foreign() {
+        return new DecoderException("it does not speak the Redis protocol; check the port, and whether it needs TLS");
+    }
+}

@@ -1,0 +1,130 @@
+package io.murmur.client.internal.routing;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The flags and key positions of all commands, from the same file that the server uses.
+final class CommandTable {
+
+    private static final String RESOURCE = "/io/murmur/resp/commands.txt";
+    private static final Pattern KEYS =
+            Pattern.compile("(?:(\\d+) (-?\\d+) (\\d+))? ?(?:(counted|declared|streams) (\\d+))?.*");
+    private static final Map<String, Facts> BY_NAME = read();
+
+    /// One row of the table.
+    ///
+    /// @param last negative positions count from the end
+    /// @param rule how further keys are found from `ruleAt` on; null if there are none
+    record Facts(
+            String name,
+            Command.Effect effect,
+            boolean isBlocking,
+            int first,
+            int last,
+            int step,
+            @Nullable String rule,
+            int ruleAt) {
+
+        /// The server reports a malformed command, so this finds what it can.
+        List<byte[]> keysIn(List<byte[]> words) {
+            List<byte[]> keys = new ArrayList<>(1);
+            int to = last >= 0 ? Math.min(last, words.size() - 1) : words.size() + last;
+            for (int at = first; at > 0 && at <= to; at += step) {
+                keys.add(words.get(at));
+            }
+            if ("streams".equals(rule)) {
+                int from = indexOf("STREAMS", words) + 1;
+                keys.addAll(words.subList(from, from == 0 ? 0 : from + (words.size() - from) / 2));
+            } else if (rule != null
+                    && ruleAt < words.size()
+                    && Command.upper(words.get(ruleAt)).matches("[0-9]{1,9}")) {
+                int count = Integer.parseInt(Command.upper(words.get(ruleAt)));
+                keys.addAll(words.subList(ruleAt + 1, Math.min(words.size(), ruleAt + 1 + count)));
+            }
+            return keys;
+        }
+
+        boolean mayBlock(List<byte[]> words) {
+            return isBlocking && (!"streams".equals(rule) || indexOf("BLOCK", words) >= 0);
+        }
+
+        private static int indexOf(String option, List<byte[]> words) {
+            for (int at = 1;
+                    at < words.size();
+                    at += Command.upper(words.get(at)).equals("GROUP") ? 3 : 1) {
+                if (Command.upper(words.get(at)).equals(option)) {
+                    return at;
+                }
+            }
+            return -1;
+        }
+    }
+
+    private CommandTable() {}
+
+    /// A command that the table lacks is taken to be a write without keys, so it is never repeated.
+    static Facts factsOf(List<byte[]> words) {
+        String name = Command.upper(words.get(0));
+        Facts facts = BY_NAME.get(name);
+        if (facts != null && facts.first() == 0 && facts.rule() == null && words.size() > 1) {
+            return BY_NAME.getOrDefault(name + " " + Command.upper(words.get(1)), facts);
+        }
+        return facts != null ? facts : new Facts(name, Command.Effect.WRITES, false, 0, 0, 0, null, 0);
+    }
+
+    private static Map<String, Facts> read() {
+        try (InputStream in = Objects.requireNonNull(CommandTable.class.getResourceAsStream(RESOURCE), RESOURCE)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(line -> factsOf(line.split(" \\| ", -1)))
+                    .collect(Collectors.toUnmodifiableMap(Facts::name, facts -> facts));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static Facts factsOf(String[] fields) {
+        List<String> flags = List.of(fields[2].split(" ", -1));
+        Matcher keys = KEYS.matcher(fields[3]);
+        if (!keys.matches()) {
+            throw new IllegalStateException("the keys of " + fields[0] + " are " + fields[3]);
+        }
+        // The names of shard channels stand where keys do.
+        boolean hasKeys = !fields[4].equals("pubsub");
+        return new Facts(
+                fields[0],
+                effectOf(fields[0], flags),
+                flags.contains("blocking"),
+                hasKeys ? numberOf(keys.group(1)) : 0,
+                numberOf(keys.group(2)),
+                numberOf(keys.group(3)),
+                keys.group(4),
+                numberOf(keys.group(5)));
+    }
+
+    private static Command.Effect effectOf(String name, List<String> flags) {
+        if (name.equals("EVAL") || name.equals("EVALSHA")) {
+            return Command.Effect.SCRIPT;
+        }
+        boolean changes = flags.contains("write")
+                || flags.contains("admin")
+                || name.endsWith("PUBLISH")
+                || name.equals("SCRIPT FLUSH");
+        return changes ? Command.Effect.WRITES : Command.Effect.READS;
+    }
+
+    private static int numberOf(@Nullable String digits) {
+        return digits == null ? 0 : Integer.parseInt(digits);
+    }
+}

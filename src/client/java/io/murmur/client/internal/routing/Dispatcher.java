@@ -1,0 +1,273 @@
+package io.murmur.client.internal.routing;
+
+import io.murmur.client.reply.Reply;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Sends each call to a node, and repeats it until it has a final reply or its deadline has passed. Not thread-safe.
+///
+/// - A write is repeated after an unknown outcome only under its [Identity], so it takes effect at most once.
+/// - A call ends as not executed only if no attempt can have taken effect.
+/// - A write has one attempt in flight at a time.
+/// - Every call ends, if [#tick] is called.
+public final class Dispatcher {
+
+    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int DOUBLINGS_MAX = 4;
+    private static final long AVOID_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// A leaderless write stays unknown while replicas that may have it are down, which can last.
+    private static final int LEADERLESS_UNKNOWN_MAX = 3;
+
+    private final Transport transport;
+    private final RandomGenerator random;
+    private final LongSupplier wallMillis;
+    private final Monitor monitor;
+    private final Router router;
+    private final Identities identities;
+    private final Hedging hedging;
+    private final Set<Call> calls = new LinkedHashSet<>();
+
+    /// Creates a dispatcher. The first [#tick] contacts the seeds.
+    ///
+    /// @param random makes the operation ids, so it must differ between clients
+    /// @param wallMillis the time of day, which is part of the ids of leaderless writes
+    public Dispatcher(
+            RoutingSettings settings,
+            Transport transport,
+            RandomGenerator random,
+            LongSupplier wallMillis,
+            long nowNanos) {
+        this.transport = transport;
+        this.random = random;
+        this.wallMillis = wallMillis;
+        this.monitor = new Monitor(settings, transport, nowNanos);
+        this.router = new Router(settings, monitor);
+        this.identities = new Identities(random);
+        this.hedging = new Hedging(settings.hedgeNanos());
+    }
+
+    /// Null until a node has told it.
+    public @Nullable Topology topology() {
+        return monitor.topology();
+    }
+
+    /// Why the last attempt to reach a node has failed.
+    public String trouble() {
+        return monitor.trouble();
+    }
+
+    /// Whether calls may go to this address.
+    public boolean uses(Address address) {
+        return monitor.peer(address) != null;
+    }
+
+    public boolean isIdle() {
+        return calls.isEmpty();
+    }
+
+    public void submit(Call call, long nowNanos) {
+        calls.add(call);
+        call.dueNanos = nowNanos;
+        advance(call, nowNanos);
+    }
+
+    /// Time has passed. While there are calls, this should happen about every 10 ms.
+    public void tick(long nowNanos) {
+        monitor.tick(nowNanos);
+        for (Call call : List.copyOf(calls)) {
+            advance(call, nowNanos);
+        }
+    }
+
+    private void advance(Call call, long nowNanos) {
+        if (nowNanos - call.deadlineNanos >= 0) {
+            giveUp(call, "the timeout has passed");
+        } else if (call.open.isEmpty() && nowNanos - call.dueNanos >= 0) {
+            if (!attempt(call, nowNanos) && !call.tried.isEmpty()) {
+                long pause = PAUSE_NANOS_MIN << Math.min(call.pauses++, DOUBLINGS_MAX);
+                call.dueNanos = nowNanos + pause + random.nextLong(pause);
+                call.tried.clear();
+            }
+        } else if (hedging.isDue(call, nowNanos) && attempt(call, nowNanos)) {
+            hedging.spend();
+        }
+    }
+
+    /// Returns false if there is no node to try now.
+    private boolean attempt(Call call, long nowNanos) {
+        Topology topology = monitor.topology();
+        if (topology == null) {
+            return false;
+        }
+        Link link = call.isPinned() ? call.request().watchedAt() : router.choose(call, topology, nowNanos);
+        if (link == null) {
+            return false;
+        }
+        if (call.identity == null) {
+            call.identity = identities.assign(call.request(), topology, wallMillis.getAsLong());
+        }
+        Attempt attempt = new Attempt(link, Wire.commandsOf(call), call.isPinned(), call, nowNanos);
+        call.open.add(attempt);
+        call.tried.add(link.address());
+        call.attempts++;
+        call.lastLink = link;
+        transport.send(attempt);
+        return true;
+    }
+
+    /// An attempt has got a reply to each of its commands.
+    public void answered(Attempt attempt, List<Reply> replies, long nowNanos) {
+        monitor.answered(attempt, replies.get(0), nowNanos);
+        Call call = attempt.call;
+        if (call == null || call.isEnded) {
+            return;
+        }
+        call.open.remove(attempt);
+        call.lastLink = attempt.link();
+        Wire.Answer answer = Wire.answerOf(call, replies);
+        if (answer.reply().type() == Reply.Type.ERROR) {
+            refused(call, attempt, answer.reply(), nowNanos);
+            return;
+        }
+        if (call.request().isRead() && call.request().lane() == Request.ANY_LANE) {
+            hedging.answered(nowNanos - attempt.sentNanos);
+            call.open.stream()
+                    .filter(other -> other.sentNanos - attempt.sentNanos < 0)
+                    .forEach(slow -> avoid(slow, nowNanos));
+        }
+        end(call, Outcome.Kind.ANSWERED, answer, "");
+    }
+
+    private void refused(Call call, Attempt attempt, Reply error, long nowNanos) {
+        String code = error.errorCode();
+        call.lastError = error;
+        call.lastTrouble = attempt.link().address() + " replied " + error;
+        if (call.request().isTransaction()) {
+            // The node may still be queueing commands.
+            transport.close(attempt.link(), "its transaction has failed");
+        }
+        if (code.equals(Errors.UNKNOWN) || Errors.TEMPORARY.contains(code)) {
+            // A locked key says nothing about the node.
+            if (!code.equals("TRYAGAIN")) {
+                avoid(attempt, nowNanos);
+            }
+            monitor.doubt(nowNanos);
+            call.unknownReplies += code.equals(Errors.UNKNOWN) ? 1 : 0;
+            retry(call, code.equals(Errors.UNKNOWN), nowNanos);
+        } else if (call.mayHaveRun
+                && (call.identity().kind() != Identity.Kind.SEQUENCED || Errors.BEFORE_LOOKUP.contains(code))) {
+            giveUp(call, "an earlier attempt got no reply");
+        } else {
+            boolean mayBePartial = !call.request().isTransaction()
+                    && call.request().command().effect() == Command.Effect.SCRIPT
+                    && !Errors.BEFORE_SCRIPT.contains(code);
+            String reason = mayBePartial
+                    ? "the script has failed, and keeps the changes that it made before: " + error
+                    : error.toString();
+            end(
+                    call,
+                    mayBePartial ? Outcome.Kind.UNKNOWN : Outcome.Kind.NOT_EXECUTED,
+                    new Wire.Answer(error, null, null),
+                    reason);
+        }
+    }
+
+    private void avoid(Attempt attempt, long nowNanos) {
+        Peer peer = monitor.peer(attempt.link().address());
+        if (peer != null) {
+            peer.avoidedUntilNanos = nowNanos + AVOID_NANOS;
+        }
+    }
+
+    /// The connection of an attempt has ended, or could not be opened.
+    ///
+    /// @param wasSent false if the node certainly has not received it
+    public void lost(Attempt attempt, boolean wasSent, String reason, long nowNanos) {
+        monitor.lost(attempt, reason, nowNanos);
+        Call call = attempt.call;
+        if (call != null && !call.isEnded) {
+            call.open.remove(attempt);
+            call.lastTrouble = attempt.link().address() + ": " + reason;
+            retry(call, wasSent, nowNanos);
+        }
+    }
+
+    private void retry(Call call, boolean mayHaveRun, long nowNanos) {
+        call.mayHaveRun |= mayHaveRun && !call.request().isRead();
+        Identity.Kind kind = call.identity().kind();
+        if (call.isPinned()) {
+            // The watches are gone, which to the caller is the same as a changed key.
+            end(call, Outcome.Kind.ANSWERED, new Wire.Answer(Reply.NULL, null, null), "");
+        } else if (call.mayHaveRun && kind == Identity.Kind.NONE) {
+            giveUp(call, "this command cannot be retried safely");
+        } else if (kind == Identity.Kind.LEADERLESS && call.unknownReplies >= LEADERLESS_UNKNOWN_MAX) {
+            giveUp(call, "too few replicas can tell");
+        } else {
+            advance(call, nowNanos);
+        }
+    }
+
+    /// Ends a call without a final reply.
+    private void giveUp(Call call, String why) {
+        call.mayHaveRun |= !call.open.isEmpty() && !call.request().isRead();
+        for (Attempt attempt : call.open) {
+            if (attempt.link().isExclusive()) {
+                transport.close(attempt.link(), why);
+            }
+        }
+        String last = !call.open.isEmpty()
+                ? call.open.get(0).link().address() + " has not replied"
+                : call.lastTrouble.isEmpty() ? monitor.trouble() : call.lastTrouble;
+        boolean mayRetry = call.mayHaveRun && call.identity().kind() != Identity.Kind.NONE;
+        if (!call.mayHaveRun) {
+            identities.release(call.identity());
+        }
+        complete(
+                call,
+                new Outcome(
+                        call.mayHaveRun ? Outcome.Kind.UNKNOWN : Outcome.Kind.NOT_EXECUTED,
+                        call.lastError,
+                        why + "; " + last,
+                        call.lastLink,
+                        call.attempts,
+                        null,
+                        null,
+                        mayRetry ? call.identity() : null));
+    }
+
+    /// Ends a call with a final reply.
+    private void end(Call call, Outcome.Kind kind, Wire.Answer answer, String reason) {
+        // The user may repeat a call that was continued, so its id must keep its reply.
+        if (!call.isContinued) {
+            identities.release(call.identity());
+        }
+        complete(
+                call,
+                new Outcome(
+                        kind,
+                        answer.reply(),
+                        reason,
+                        call.lastLink,
+                        call.attempts,
+                        answer.trace(),
+                        answer.session(),
+                        null));
+    }
+
+    private void complete(Call call, Outcome outcome) {
+        call.isEnded = true;
+        calls.remove(call);
+        call.completion.accept(outcome);
+    }
+
+    /// Ends all calls.
+    public void close() {
+        List.copyOf(calls).forEach(call -> giveUp(call, "the client was closed"));
+    }
+}

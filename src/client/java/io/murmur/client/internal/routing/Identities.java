@@ -1,0 +1,94 @@
+package io.murmur.client.internal.routing;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/// Gives each write its [Identity].
+///
+/// The server keeps one row for each id of the sequenced form, so the client has only as many ids as it has writes in
+/// flight. An id is used again only when its write has ended for certain.
+final class Identities {
+
+    private static final String FEATURE = "sequenced-once";
+    private static final int COUNTER_BITS = 20;
+    private static final Set<String> EXPIRY_OPTIONS = Set.of("EX", "PX");
+
+    private final long origin;
+    private final String prefix;
+    private final Deque<String> free = new ArrayDeque<>();
+    private long ids;
+    private long lastNumber;
+    private long lastLeaderless;
+
+    Identities(RandomGenerator random) {
+        this.origin = random.nextLong();
+        this.prefix = Long.toUnsignedString(origin, Character.MAX_RADIX)
+                + Integer.toString(random.nextInt(1 << 30), Character.MAX_RADIX) + ".";
+    }
+
+    Identity assign(Request request, Topology topology, long wallMillis) {
+        List<byte[]> keys = request.keys();
+        if (request.isRead()
+                || keys.isEmpty()
+                || (!request.isTransaction() && request.command().mayBlock())) {
+            return Identity.NONE;
+        }
+        Topology.Namespace namespace = topology.namespaceOf(keys.get(0));
+        boolean spansMore = keys.size() > 1
+                && (namespace.isPaxos()
+                        || keys.stream()
+                                .anyMatch(
+                                        key -> !topology.namespaceOf(key).name().equals(namespace.name())));
+        if (spansMore) {
+            return Identity.NONE;
+        } else if (namespace.isLeaderless()) {
+            return !request.isTransaction() && takesOperationId(request.command())
+                    ? leaderless(wallMillis)
+                    : Identity.NONE;
+        } else if (topology.features().contains(FEATURE)) {
+            return new Identity(Identity.Kind.SEQUENCED, free.isEmpty() ? nextId() : free.pop(), ++lastNumber);
+        }
+        return request.isTransaction() ? Identity.NONE : new Identity(Identity.Kind.ONCE, nextId(), 0);
+    }
+
+    private String nextId() {
+        return prefix + Long.toString(ids++, Character.MAX_RADIX);
+    }
+
+    /// A plain `SET` is sent as `KV.SET`. A user who gives an id manages the retries.
+    private static boolean takesOperationId(Command command) {
+        List<byte[]> words = command.words();
+        return !command.isFenced()
+                && switch (command.name()) {
+                    case "SET" ->
+                        words.size() == 3
+                                || (words.size() == 5 && EXPIRY_OPTIONS.contains(Command.upper(words.get(3))));
+                    case "KV.SET" -> words.size() >= 3 && lacksId(words.subList(3, words.size()));
+                    case "KV.DEL" -> lacksId(words.subList(2, words.size()));
+                    default -> false;
+                };
+    }
+
+    private static boolean lacksId(List<byte[]> options) {
+        return options.stream().noneMatch(option -> Command.upper(option).equals("ID"));
+    }
+
+    private Identity leaderless(long wallMillis) {
+        lastLeaderless = Math.max(lastLeaderless + 1, wallMillis << COUNTER_BITS);
+        return new Identity(
+                Identity.Kind.LEADERLESS,
+                HexFormat.of().toHexDigits(origin) + HexFormat.of().toHexDigits(lastLeaderless),
+                0);
+    }
+
+    /// No attempt of this write can take effect any more.
+    void release(Identity identity) {
+        if (identity.kind() == Identity.Kind.SEQUENCED) {
+            free.push(identity.id());
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.murmur.client.internal.routing;
+
+import io.murmur.client.reply.Reply;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Knows the topology, and which nodes answer. It checks each node four times a second, in a lane of its own.
+///
+/// It also checks the seeds while no member is up, because all members may have new addresses, or addresses that this
+/// client cannot reach.
+final class Monitor {
+
+    private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long TOPOLOGY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /// With a topology of this age, any other one is accepted: the cluster may have been restored or replaced.
+    private static final long OUTDATED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int SMOOTHING = 16;
+
+    private final RoutingSettings settings;
+    private final Transport transport;
+    private final Map<Address, Peer> peers = new LinkedHashMap<>();
+    private @Nullable Topology topology;
+    private long acceptedNanos;
+    private long topologyDueNanos;
+    private long tickNanos;
+    private int turn;
+    private String trouble = "no node has answered yet";
+
+    Monitor(RoutingSettings settings, Transport transport, long nowNanos) {
+        this.settings = settings;
+        this.transport = transport;
+        this.topologyDueNanos = nowNanos;
+        this.tickNanos = nowNanos;
+    }
+
+    @Nullable
+    Topology topology() {
+        return topology;
+    }
+
+    /// Null for an address that is not checked.
+    @Nullable
+    Peer peer(Address address) {
+        return peers.get(address);
+    }
+
+    Collection<Peer> peers() {
+        return peers.values();
+    }
+
+    /// Why the last check has failed.
+    String trouble() {
+        return trouble;
+    }
+
+    void tick(long nowNanos) {
+        // After a pause of this process, the replies may only be waiting to be read.
+        boolean wasPaused = nowNanos - tickNanos > settings.silenceNanos() / 2;
+        tickNanos = nowNanos;
+        followAddresses(nowNanos);
+        Peer asked = nowNanos - topologyDueNanos >= 0 ? nextToAsk() : null;
+        for (Peer peer : peers.values()) {
+            peer.heardNanos = wasPaused ? nowNanos : peer.heardNanos;
+            if (peer.probe != null) {
+                requireLife(peer, peer.probe, nowNanos);
+            } else if (peer.equals(asked) || nowNanos - peer.probeNanos >= 0) {
+                probe(peer, topology == null || peer.equals(asked), nowNanos);
+            }
+        }
+    }
+
+    private void followAddresses(long nowNanos) {
+        Set<Address> wanted = new LinkedHashSet<>();
+        if (topology != null) {
+            topology.nodes().stream()
+                    .map(Topology.Node::address)
+                    .filter(address -> address.port() != 0)
+                    .forEach(wanted::add);
+        }
+        if (wanted.stream().map(peers::get).noneMatch(peer -> peer != null && peer.isUp)) {
+            wanted.addAll(settings.seeds());
+        }
+        peers.keySet().retainAll(wanted);
+        wanted.forEach(address -> peers.computeIfAbsent(address, fresh -> new Peer(fresh, nowNanos)));
+    }
+
+    private @Nullable Peer nextToAsk() {
+        List<Peer> idle = peers.values().stream()
+                .filter(peer -> peer.isUp && peer.probe == null)
+                .toList();
+        return idle.isEmpty() ? null : idle.get(Math.floorMod(turn++, idle.size()));
+    }
+
+    private void probe(Peer peer, boolean asksTopology, long nowNanos) {
+        List<List<byte[]>> commands = List.of(Wire.words(asksTopology ? "KV.TOPOLOGY" : "PING"));
+        peer.probe = new Attempt(new Link(peer.address, Link.MONITOR), commands, false, null, nowNanos);
+        peer.isAskedForTopology = asksTopology;
+        peer.probeNanos = nowNanos + PROBE_NANOS;
+        topologyDueNanos = asksTopology ? nowNanos + TOPOLOGY_NANOS : topologyDueNanos;
+        transport.send(peer.probe);
+    }
+
+    private void requireLife(Peer peer, Attempt probe, long nowNanos) {
+        long patience = peer.isUp ? settings.silenceNanos() : settings.connectNanos();
+        if (nowNanos - probe.sentNanos > patience && nowNanos - peer.heardNanos > patience) {
+            peer.isUp = false;
+            peer.heardNanos = nowNanos;
+            transport.closeAll(
+                    peer.address, "it has not answered for " + TimeUnit.NANOSECONDS.toMillis(patience) + " ms");
+        }
+    }
+
+    /// Something suggests that the topology has changed.
+    void doubt(long nowNanos) {
+        topologyDueNanos = nowNanos + Math.min(topologyDueNanos - nowNanos, PROBE_NANOS);
+    }
+
+    void answered(Attempt attempt, Reply reply, long nowNanos) {
+        Peer peer = peers.get(attempt.link().address());
+        if (peer == null) {
+            return;
+        }
+        peer.heardNanos = nowNanos;
+        if (attempt.equals(peer.probe)) {
+            long sample = nowNanos - attempt.sentNanos;
+            peer.roundTripNanos = peer.isUp && sample > peer.roundTripNanos
+                    ? peer.roundTripNanos + (sample - peer.roundTripNanos) / SMOOTHING
+                    : sample;
+            peer.probe = null;
+            peer.isUp = true;
+            if (peer.isAskedForTopology) {
+                consider(reply, peer.address, nowNanos);
+            }
+        }
+    }
+
+    private void consider(Reply reply, Address from, long nowNanos) {
+        Topology next;
+        try {
+            next = Topology.of(reply);
+        } catch (IllegalStateException | NumberFormatException unusable) {
+            trouble = from
+                    + " does not answer KV.TOPOLOGY. It must be a node of a current Murmur, and the user must be"
+                    + " allowed that command: " + (reply.type() == Reply.Type.ERROR ? reply : unusable.getMessage());
+            return;
+        }
+        Topology known = topology;
+        if (known != null
+                && nowNanos - acceptedNanos < OUTDATED_NANOS
+                && !(next.cluster().equals(known.cluster()) && next.epoch() >= known.epoch() && next.isOfMajority())) {
+            doubt(nowNanos);
+            return;
+        }
+        topology = next;
+        acceptedNanos = nowNanos;
+        for (Topology.Node node : next.nodes()) {
+            if (!node.isReachable() && next.isOfMajority()) {
+                // Its subscribers would silently miss the messages of the other nodes.
+                transport.close(new Link(node.address(), Link.SUBSCRIPTIONS), "the other nodes do not reach it");
+            }
+        }
+    }
+
+    /// A node whose connection has failed counts as down until it answers a check.
+    void lost(Attempt attempt, String reason, long nowNanos) {
+        Peer peer = peers.get(attempt.link().address());
+        boolean isOwnDoing = attempt.link().isExclusive() && attempt.call != null && attempt.call.isEnded;
+        if (peer == null || isOwnDoing) {
+            return;
+        }
+        trouble = peer.address + ": " + reason;
+        if (peer.isUp) {
+            doubt(nowNanos);
+        }
+        peer.isUp = false;
+        peer.probe = attempt.equals(peer.probe) ? null : peer.probe;
+    }
+}

@@ -1,0 +1,111 @@
+package io.murmur.client.internal.routing;
+
+import io.murmur.client.reply.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// The cluster as one node has described it in `KV.TOPOLOGY`. Immutable.
+///
+/// @param replicas for each partition, the indexes of its nodes in the order in which they are contacted
+/// @param namespaces the default one first
+public record Topology(
+        String cluster,
+        long epoch,
+        Set<String> features,
+        List<Node> nodes,
+        List<List<Integer>> replicas,
+        List<Namespace> namespaces) {
+
+    /// A member.
+    ///
+    /// @param address with the port 0 if that is not known
+    /// @param isReachable from the node that has answered
+    public record Node(String name, Address address, String zone, boolean isReachable) {}
+
+    /// The settings of a namespace.
+    ///
+    /// @param leaders indexes of nodes, or -1: one for all keys, one for each partition, or none
+    public record Namespace(String name, String protocol, boolean keepsSiblings, List<Integer> leaders) {
+
+        public boolean isLeaderless() {
+            return protocol.equals("active") || protocol.equals("passive");
+        }
+
+        boolean isPaxos() {
+            return protocol.equals("paxos");
+        }
+    }
+
+    /// Reads the reply to `KV.TOPOLOGY`.
+    ///
+    /// @throws IllegalStateException if it is something else
+    public static Topology of(Reply reply) {
+        Map<String, Reply> fields = reply.asMap();
+        Function<String, Reply> field = name -> fields.getOrDefault(name, Reply.NULL);
+        Topology topology = new Topology(
+                field.apply("cluster").toString(),
+                field.apply("epoch").asLong(),
+                field.apply("features").asList().stream().map(Reply::toString).collect(Collectors.toUnmodifiableSet()),
+                field.apply("nodes").asList().stream().map(Topology::nodeOf).toList(),
+                field.apply("replicas").asList().stream()
+                        .map(Topology::indexesOf)
+                        .toList(),
+                field.apply("namespaces").asList().stream()
+                        .map(Topology::namespaceOf)
+                        .toList());
+        if (topology.namespaces().isEmpty() || topology.replicas().isEmpty()) {
+            throw new IllegalStateException("the topology has no namespaces or no partitions");
+        }
+        return topology;
+    }
+
+    private static Node nodeOf(Reply node) {
+        return new Node(
+                node.get("name").toString(),
+                new Address(node.get("host").toString(), (int) node.get("port").asLong()),
+                node.get("zone").toString(),
+                node.get("reachable").asLong() != 0);
+    }
+
+    private static Namespace namespaceOf(Reply namespace) {
+        return new Namespace(
+                namespace.get("name").toString(),
+                namespace.get("protocol").toString(),
+                namespace.get("conflict").toString().equals("siblings"),
+                indexesOf(namespace.get("leaders")));
+    }
+
+    private static List<Integer> indexesOf(Reply list) {
+        return list.asList().stream().map(index -> (int) index.asLong()).toList();
+    }
+
+    /// The part of a key before the first colon selects its namespace.
+    public Namespace namespaceOf(byte[] key) {
+        int colon = 0;
+        while (colon < key.length && key[colon] != ':') {
+            colon++;
+        }
+        if (colon < key.length && namespaces.size() > 1) {
+            String name = new String(key, 0, colon, StandardCharsets.UTF_8);
+            for (Namespace namespace : namespaces) {
+                if (namespace.name().equals(name)) {
+                    return namespace;
+                }
+            }
+        }
+        return namespaces.get(0);
+    }
+
+    int partitionOf(byte[] key) {
+        return Slots.of(key) * replicas.size() / Slots.COUNT;
+    }
+
+    /// Whether the node that has answered reaches most nodes. Otherwise it may be the one that is cut off.
+    boolean isOfMajority() {
+        return 2 * nodes.stream().filter(Node::isReachable).count() > nodes.size();
+    }
+}

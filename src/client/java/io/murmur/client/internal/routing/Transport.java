@@ -1,0 +1,15 @@
+package io.murmur.client.internal.routing;
+
+/// The connections of a [Dispatcher]. No method may call the dispatcher before it has returned.
+public interface Transport {
+
+    /// Sends the commands of an attempt, and opens its connection if necessary. Each attempt ends with exactly one call
+    /// of [Dispatcher#answered] or [Dispatcher#lost].
+    void send(Attempt attempt);
+
+    /// Closes a connection, if it is open.
+    void close(Link link, String reason);
+
+    /// Closes all connections to a node.
+    void closeAll(Address address, String reason);
+}

@@ -1,0 +1,118 @@
+package io.murmur.client.internal.routing;
+
+import io.murmur.client.reply.Reply;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Turns a call into the commands of an attempt, and their replies into one.
+final class Wire {
+
+    private static final byte[] ONCE = Command.bytes("KV.ONCE");
+    private static final byte[] SEQ = Command.bytes("SEQ");
+    private static final Reply OK = Reply.string("OK");
+
+    /// The parts of the replies to an attempt.
+    ///
+    /// @param trace the `operations` of `KV.DELAYS`; null if there are none
+    /// @param session the new token; null if there is none
+    record Answer(
+            Reply reply, @Nullable Reply trace, @Nullable String session) {}
+
+    private Wire() {}
+
+    static List<byte[]> words(String... texts) {
+        return Stream.of(texts).map(Command::bytes).toList();
+    }
+
+    static List<List<byte[]>> commandsOf(Call call) {
+        Request request = call.request();
+        String session = request.session();
+        if (request.isTransaction()) {
+            return transaction(call);
+        } else if (session == null) {
+            return List.of(identified(call, request.command().words()));
+        }
+        // The connection is shared, so the session lasts for this command only.
+        return List.of(
+                session.isEmpty() ? words("KV.SESSION", "BEGIN") : words("KV.SESSION", "BEGIN", session),
+                identified(call, request.command().words()),
+                words("KV.SESSION", "TOKEN"),
+                words("KV.SESSION", "END"));
+    }
+
+    /// Watches are lost with their connection. So a retry only asks for the outcome, and rules out a later commit.
+    private static List<List<byte[]>> transaction(Call call) {
+        List<List<byte[]>> all = new ArrayList<>();
+        all.add(words("MULTI"));
+        call.request().commands().forEach(command -> all.add(command.words()));
+        all.add(identified(call, words(call.isSettling() ? "DISCARD" : "EXEC")));
+        return all;
+    }
+
+    private static List<byte[]> identified(Call call, List<byte[]> command) {
+        Identity identity = call.identity();
+        boolean isTraced = call.request().isTraced() && !call.request().isTransaction();
+        if (identity.kind() == Identity.Kind.NONE && !isTraced) {
+            return command;
+        }
+        List<byte[]> words = new ArrayList<>(command.size() + 5);
+        if (isTraced) {
+            words.add(Command.bytes("KV.DELAYS"));
+        }
+        switch (identity.kind()) {
+            case SEQUENCED ->
+                Collections.addAll(
+                        words,
+                        ONCE,
+                        Command.bytes(identity.id()),
+                        SEQ,
+                        Command.bytes(Long.toString(identity.number())));
+            case ONCE -> Collections.addAll(words, ONCE, Command.bytes(identity.id()));
+            case LEADERLESS, NONE -> {}
+        }
+        int name = words.size();
+        words.addAll(command);
+        if (identity.kind() == Identity.Kind.LEADERLESS) {
+            words.set(name, isRenamed(call) ? Command.bytes("KV.SET") : command.get(0));
+            // With FIRST, the node need not look for an earlier attempt.
+            words.addAll(call.mayHaveRun ? words("ID", identity.id()) : words("ID", identity.id(), "FIRST"));
+        }
+        return words;
+    }
+
+    private static boolean isRenamed(Call call) {
+        return call.identity().kind() == Identity.Kind.LEADERLESS
+                && call.request().command().name().equals("SET");
+    }
+
+    static Answer answerOf(Call call, List<Reply> replies) {
+        Request request = call.request();
+        if (request.isTransaction()) {
+            return new Answer(ofTransaction(replies), null, null);
+        }
+        boolean hasSession = request.session() != null;
+        Reply outer = replies.get(hasSession ? 1 : 0);
+        boolean hasTrace = request.isTraced() && outer.type() == Reply.Type.MAP;
+        Reply reply = hasTrace ? outer.get("reply") : outer;
+        return new Answer(
+                isRenamed(call) && reply.type() == Reply.Type.STRING ? OK : reply,
+                hasTrace ? outer.get("operations") : null,
+                hasSession && replies.get(2).type() == Reply.Type.STRING
+                        ? replies.get(2).toString()
+                        : null);
+    }
+
+    /// If a command was refused when it was queued, its error says more than that of `EXEC`.
+    private static Reply ofTransaction(List<Reply> replies) {
+        Reply last = replies.get(replies.size() - 1);
+        return last.errorCode().equals("EXECABORT")
+                ? replies.stream()
+                        .filter(reply -> reply.type() == Reply.Type.ERROR)
+                        .findFirst()
+                        .orElse(last)
+                : last;
+    }
+}

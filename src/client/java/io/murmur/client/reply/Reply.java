@@ -1,0 +1,188 @@
+package io.murmur.client.reply;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The reply to a command. Immutable.
+///
+/// Each `as` method converts the reply, and throws an [IllegalStateException] if it has another form.
+public final class Reply {
+
+    /// The forms of a reply.
+    public enum Type {
+        /// A missing value.
+        NULL,
+
+        /// A string of bytes, a status such as `OK`, or a floating-point number.
+        STRING,
+
+        /// A whole number, or a truth value as 1 or 0.
+        INTEGER,
+
+        /// An array or a set.
+        LIST,
+
+        /// Names and values. As a list, they alternate.
+        MAP,
+
+        /// The error of one command within a transaction. Other errors become exceptions.
+        ERROR
+    }
+
+    /// The missing value.
+    public static final Reply NULL = new Reply(Type.NULL, new byte[0], 0, List.of());
+
+    private final Type type;
+    private final byte[] bytes;
+    private final long number;
+    private final List<Reply> elements;
+
+    private Reply(Type type, byte[] bytes, long number, List<Reply> elements) {
+        this.type = type;
+        this.bytes = bytes;
+        this.number = number;
+        this.elements = elements;
+    }
+
+    /// Creates a string. The caller must not change the array afterwards.
+    public static Reply string(byte[] bytes) {
+        return new Reply(Type.STRING, bytes, 0, List.of());
+    }
+
+    /// Creates a string in UTF-8.
+    public static Reply string(String text) {
+        return string(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Creates a whole number.
+    public static Reply integer(long number) {
+        return new Reply(Type.INTEGER, NULL.bytes, number, List.of());
+    }
+
+    /// Creates a list.
+    public static Reply list(List<Reply> elements) {
+        return new Reply(Type.LIST, NULL.bytes, 0, List.copyOf(elements));
+    }
+
+    /// Creates a map from alternating names and values.
+    public static Reply map(List<Reply> namesAndValues) {
+        return new Reply(Type.MAP, NULL.bytes, 0, List.copyOf(namesAndValues));
+    }
+
+    /// Creates an error, whose first word is its code.
+    public static Reply error(String message) {
+        return new Reply(Type.ERROR, message.getBytes(StandardCharsets.UTF_8), 0, List.of());
+    }
+
+    /// Its form.
+    public Type type() {
+        return type;
+    }
+
+    /// Whether it is the missing value.
+    public boolean isNull() {
+        return type == Type.NULL;
+    }
+
+    /// The first word of an error, such as `WRONGTYPE`; empty if this is no error.
+    public String errorCode() {
+        return type == Type.ERROR ? toString().split(" ", 2)[0] : "";
+    }
+
+    /// A string or a number as text, in UTF-8; null for the missing value.
+    public @Nullable String asText() {
+        if (type == Type.NULL) {
+            return null;
+        }
+        require(type == Type.STRING || type == Type.INTEGER, "text");
+        return toString();
+    }
+
+    /// A copy of the bytes of a string; null for the missing value.
+    public byte @Nullable [] asBytes() {
+        if (type == Type.NULL) {
+            return null;
+        }
+        require(type == Type.STRING, "string");
+        return bytes.clone();
+    }
+
+    /// A whole number, or a string that holds one.
+    public long asLong() {
+        require(type == Type.INTEGER || (type == Type.STRING && toString().matches("-?[0-9]+")), "whole number");
+        return type == Type.INTEGER ? number : Long.parseLong(toString());
+    }
+
+    /// A number, such as the score of a member.
+    public double asDouble() {
+        require(type == Type.INTEGER || type == Type.STRING, "number");
+        return Double.parseDouble(toString().replace("inf", "Infinity").replace("nan", "NaN"));
+    }
+
+    /// The elements of a list or a map; none for the missing value.
+    public List<Reply> asList() {
+        require(type == Type.LIST || type == Type.MAP || type == Type.NULL, "list");
+        return elements;
+    }
+
+    /// The values of a map by their names, in the order of the reply.
+    public Map<String, Reply> asMap() {
+        require(type == Type.MAP || type == Type.NULL || (type == Type.LIST && elements.size() % 2 == 0), "map");
+        Map<String, Reply> map = new LinkedHashMap<>();
+        for (int i = 0; i + 1 < elements.size(); i += 2) {
+            map.put(elements.get(i).toString(), elements.get(i + 1));
+        }
+        return map;
+    }
+
+    /// The value with a name in a map; the missing value if there is none.
+    public Reply get(String name) {
+        return asMap().getOrDefault(name, NULL);
+    }
+
+    /// About how many bytes of memory it takes.
+    public long weight() {
+        long weight = 48L + bytes.length;
+        for (Reply element : elements) {
+            weight += element.weight();
+        }
+        return weight;
+    }
+
+    private void require(boolean fits, String wanted) {
+        if (!fits) {
+            throw new IllegalStateException("the reply is no " + wanted + ", but "
+                    + (type == Type.ERROR ? "the error " + this : "of type " + type));
+        }
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Reply that
+                && type == that.type
+                && number == that.number
+                && Arrays.equals(bytes, that.bytes)
+                && elements.equals(that.elements);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(type, number, Arrays.hashCode(bytes), elements);
+    }
+
+    @Override
+    public String toString() {
+        return switch (type) {
+            case NULL -> "(nil)";
+            case STRING, ERROR -> new String(bytes, StandardCharsets.UTF_8);
+            case INTEGER -> Long.toString(number);
+            case LIST -> elements.toString();
+            case MAP -> asMap().toString();
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/// The replies of the server, as values.
+@NullMarked
+package io.murmur.client.reply;
+
+import org.jspecify.annotations.NullMarked;
