@@ -125,9 +125,23 @@ public final class EventLoopClient {
         }
     }
 
-    /// Closes a connection, which drops its watches.
-    public void disconnect(Link link) {
-        execute(() -> sockets.close(link, "the client has closed the connection"));
+    /// Closes a connection, which drops its watches, and then runs a short task.
+    public void disconnect(Link link, Runnable then) {
+        execute(() -> {
+            sockets.close(link, "the client has closed the connection");
+            then.run();
+        });
+    }
+
+    /// Ends a call now, unless it has ended.
+    public void cancel(Call call, String reason) {
+        execute(() -> {
+            if (submitted.remove(call)) {
+                call.refuse(reason);
+            } else {
+                dispatcher.cancel(call, reason);
+            }
+        });
     }
 
     private void drain() {

@@ -266,6 +266,13 @@ public final class Dispatcher {
         call.completion.accept(outcome);
     }
 
+    /// Ends a call now, unless it has ended.
+    public void cancel(Call call, String reason) {
+        if (calls.contains(call)) {
+            giveUp(call, reason);
+        }
+    }
+
     /// Ends all calls.
     public void close() {
         List.copyOf(calls).forEach(call -> giveUp(call, "the client was closed"));

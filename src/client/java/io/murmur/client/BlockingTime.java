@@ -1,0 +1,27 @@
+package io.murmur.client;
+
+import io.murmur.client.internal.routing.Command;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+
+/// How long a blocking command, such as `BLPOP`, asks the node to wait. The client's timeout comes on top of that.
+final class BlockingTime {
+    /// Far away, but without overflow when it is added to a time.
+    static final long FOREVER_NANOS = Long.MAX_VALUE / 4;
+
+    private BlockingTime() {}
+
+    /// 0 for a malformed command, which the node refuses at once.
+    static long nanosOf(Command command) {
+        List<String> words = command.words().stream().map(word -> new String(word, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT)).toList();
+        String name = command.name();
+        boolean isStream = name.startsWith("XREAD");
+        int at = isStream ? words.indexOf("BLOCK") + 1 : name.endsWith("MPOP") ? 1 : words.size() - 1;
+        if (at >= words.size() || !words.get(at).matches("[0-9]*\\.?[0-9]+(E-?[0-9]+)?")) {
+            return 0;
+        }
+        double nanos = Double.parseDouble(words.get(at)) * (isStream || name.startsWith("WAIT") ? 1e6 : 1e9);
+        return nanos == 0 ? FOREVER_NANOS : Math.min((long) nanos, FOREVER_NANOS);
+    }
+}

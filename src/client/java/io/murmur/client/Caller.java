@@ -1,0 +1,229 @@
+package io.murmur.client;
+
+import io.murmur.client.internal.net.EventLoopClient;
+import io.murmur.client.internal.routing.Call;
+import io.murmur.client.internal.routing.Command;
+import io.murmur.client.internal.routing.Identity;
+import io.murmur.client.internal.routing.Link;
+import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.Request;
+import io.murmur.client.reply.Reply;
+import java.util.BitSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Starts calls within the client's limits, and turns their outcomes into replies or exceptions. Thread-safe.
+///
+/// A `CompletableFuture<Outcome>` never fails. It completes on the network thread, so users must not get one.
+final class Caller {
+    /// Each needs a connection, so their number is limited.
+    private static final int EXCLUSIVE_LANES_MAX = 256;
+
+    private final EventLoopClient loop;
+    private final NearCache cache;
+    private final Meters meters;
+    private final long timeoutNanos;
+    private final Semaphore room;
+    private final Semaphore laneRoom = new Semaphore(EXCLUSIVE_LANES_MAX);
+    private final BitSet lanes = new BitSet();
+    /// It is never shut down, because failing calls may still add tasks. Its threads are daemons, and end when idle.
+    private final ForkJoinPool callbacks = new ForkJoinPool(
+            Math.max(2, Runtime.getRuntime().availableProcessors()), ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, true);
+
+    Caller(EventLoopClient loop, NearCache cache, Meters meters, ClientSettings settings) {
+        this.loop = loop;
+        this.cache = cache;
+        this.meters = meters;
+        this.timeoutNanos = settings.timeout.toNanos();
+        this.room = new Semaphore(settings.maxInFlight);
+    }
+
+    EventLoopClient loop() {
+        return loop;
+    }
+
+    long timeoutNanos() {
+        return timeoutNanos;
+    }
+
+    /// Of a call that begins now.
+    long deadline() {
+        return System.nanoTime() + timeoutNanos;
+    }
+
+    /// Executes a command of the user, from the near cache if possible.
+    Reply call(Command command, long timeoutNanos) {
+        Reply cached = cached(command);
+        Request request = Request.of(command);
+        return cached != null ? cached : replyOf(request, await(request, System.nanoTime() + timeoutNanos));
+    }
+
+    CompletableFuture<Reply> callAsync(Command command, long timeoutNanos) {
+        Reply cached = cached(command);
+        if (cached != null) {
+            return CompletableFuture.completedFuture(cached);
+        }
+        Request request = Request.of(command);
+        CompletableFuture<Reply> result = new CompletableFuture<>();
+        start(request, System.nanoTime() + timeoutNanos, null, outcome -> deliver(request, outcome, result));
+        return result;
+    }
+
+    private @Nullable Reply cached(Command command) {
+        if (!cache.covers(command)) {
+            return null;
+        }
+        Reply reply = cache.find(command, System.nanoTime());
+        meters.lookedUp(reply != null);
+        return reply;
+    }
+
+    Outcome await(Request request, long deadlineNanos) {
+        return await(request, deadlineNanos, null);
+    }
+
+    private Outcome await(Request request, long deadlineNanos, @Nullable Identity earlier) {
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        Call call = start(request, deadlineNanos, earlier, outcome::complete);
+        try {
+            return outcome.get();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            loop.cancel(call, "the thread was interrupted");
+            return outcome.join();
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /// Waits until there is room, so it must not run on the network thread.
+    private Call start(Request request, long deadlineNanos, @Nullable Identity earlier, Consumer<Outcome> completion) {
+        boolean blocks = !request.isTransaction() && request.command().mayBlock();
+        boolean needsLane = request.lane() == Request.ANY_LANE && (blocks || request.isTransaction());
+        int lane = needsLane ? takeLane(deadlineNanos) : request.lane();
+        // The number of exclusive lanes already limits their calls.
+        boolean hasRoom = needsLane ? lane != Request.ANY_LANE : reserve(deadlineNanos);
+        Call call = callOf(request.inLane(lane), deadlineNanos + (blocks ? BlockingTime.nanosOf(request.command()) : 0), outcome -> {
+            if (hasRoom && needsLane) {
+                releaseLane(lane);
+            } else if (hasRoom) {
+                release();
+            }
+            completion.accept(outcome);
+        });
+        if (earlier != null) {
+            call.continuing(earlier);
+        }
+        if (hasRoom) {
+            loop.submit(call);
+        } else {
+            call.refuse(noRoom());
+        }
+        return call;
+    }
+
+    static String noRoom() {
+        return Thread.currentThread().isInterrupted() ? "the thread was interrupted" : "the client has too many calls in flight";
+    }
+
+    /// Sends a request without waiting for room. Any thread may call this.
+    void send(Request request, long deadlineNanos, Consumer<Outcome> completion) {
+        loop.submit(callOf(request, deadlineNanos, completion));
+    }
+
+    private Call callOf(Request request, long deadlineNanos, Consumer<Outcome> completion) {
+        long startNanos = System.nanoTime();
+        Object ticket = cache.before(request);
+        return new Call(request, deadlineNanos, outcome -> {
+            cache.after(request, ticket, outcome, loop.answering());
+            meters.ended(outcome, System.nanoTime() - startNanos);
+            completion.accept(outcome);
+        });
+    }
+
+    /// Takes room for one call, which [#release] returns. False at the deadline, or after an interrupt.
+    boolean reserve(long deadlineNanos) {
+        return acquire(room, deadlineNanos);
+    }
+
+    void release() {
+        room.release();
+    }
+
+    /// Takes the lowest free exclusive lane, whose connections are most likely open; [Request#ANY_LANE] if it cannot.
+    int takeLane(long deadlineNanos) {
+        if (!acquire(laneRoom, deadlineNanos)) {
+            return Request.ANY_LANE;
+        }
+        synchronized (lanes) {
+            int free = lanes.nextClearBit(0);
+            lanes.set(free);
+            return Link.EXCLUSIVE_FIRST + free;
+        }
+    }
+
+    void releaseLane(int lane) {
+        synchronized (lanes) {
+            lanes.clear(lane - Link.EXCLUSIVE_FIRST);
+        }
+        laneRoom.release();
+    }
+
+    private static boolean acquire(Semaphore semaphore, long deadlineNanos) {
+        try {
+            return semaphore.tryAcquire() || semaphore.tryAcquire(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /// Waits before the next round of a contended operation. False at the deadline, or after an interrupt.
+    static boolean pause(int round, long deadlineNanos) {
+        long longest = TimeUnit.MILLISECONDS.toNanos(1L << Math.min(round, 7));
+        LockSupport.parkNanos(Math.min(ThreadLocalRandom.current().nextLong(longest), deadlineNanos - System.nanoTime()));
+        return deadlineNanos - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted();
+    }
+
+    Reply replyOf(Request request, Outcome outcome) {
+        if (outcome.kind() != Outcome.Kind.ANSWERED) {
+            throw failureOf(request, outcome);
+        }
+        return outcome.reply();
+    }
+
+    /// Completes the future of a user, on a thread that may run its callbacks.
+    void deliver(Request request, Outcome outcome, CompletableFuture<Reply> result) {
+        runCallback(outcome.kind() == Outcome.Kind.ANSWERED
+                ? () -> result.complete(outcome.reply())
+                : () -> result.completeExceptionally(failureOf(request, outcome)));
+    }
+
+    void runCallback(Runnable task) {
+        callbacks.execute(task);
+    }
+
+    private MurmurException failureOf(Request request, Outcome outcome) {
+        String what = request.isTransaction() ? "the transaction" : request.command().name();
+        String code = outcome.reply().errorCode();
+        if (outcome.kind() == Outcome.Kind.NOT_EXECUTED) {
+            return new NotExecutedException(what, outcome.reason(), code);
+        }
+        Identity identity = outcome.retry();
+        Request again = request.inLane(Request.ANY_LANE);
+        return new OutcomeUnknownException(
+                what, outcome.reason(), code, identity == null ? null : () -> replyOf(again, await(again, deadline(), identity)));
+    }
+
+    void close() {
+        loop.close();
+        cache.clear();
+    }
+}

@@ -1,0 +1,268 @@
+package io.murmur.client;
+
+import com.typesafe.config.Config;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.murmur.client.internal.net.ConnectionSettings;
+import io.murmur.client.internal.routing.Address;
+import io.murmur.client.internal.routing.Command;
+import io.murmur.client.internal.routing.RoutingSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/// The settings of a [MurmurClient]. Immutable.
+///
+/// ```java
+/// ClientSettings.builder().url("murmurs://app@db1,db2,db3").password(secret).nearCache(64 << 20).build()
+/// ```
+public final class ClientSettings {
+    private static final int CONNECTIONS_MAX = 256;
+    private static final Duration TIME_MAX = Duration.ofDays(365);
+
+    final List<Address> seeds;
+    final String name;
+    final Duration timeout;
+    final Duration connectTimeout;
+    final int maxInFlight;
+    final long cacheBytes;
+    final Duration cacheAge;
+    /// Not typed, because Micrometer may be absent.
+    final @Nullable Object registry;
+
+    private final RoutingSettings routing;
+    private final ConnectionSettings connections;
+
+    private ClientSettings(Builder from) {
+        seeds = from.seeds;
+        name = from.name;
+        timeout = from.timeout;
+        connectTimeout = from.connectTimeout;
+        maxInFlight = from.maxInFlight;
+        cacheBytes = from.cacheBytes;
+        cacheAge = from.cacheAge;
+        registry = from.registry;
+        routing = new RoutingSettings(seeds, from.zone, from.connections, from.silence.toNanos(), connectTimeout.toNanos(), from.hedgeAfter.toNanos());
+        Command hello = from.password == null
+                ? Command.of("HELLO", 3, "SETNAME", name)
+                : Command.of("HELLO", 3, "AUTH", from.user, from.password, "SETNAME", name);
+        connections = new ConnectionSettings(
+                from.database == 0 ? List.of(hello) : List.of(hello, Command.of("SELECT", from.database)),
+                cacheBytes > 0,
+                !from.usesTls ? null : from.sslContext != null ? Tls.of(from.sslContext) : Tls.of(from.ca, from.certificate, from.key),
+                (int) Math.min(connectTimeout.toMillis(), Integer.MAX_VALUE));
+    }
+
+    /// Begins with the defaults.
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    RoutingSettings routing() {
+        return routing;
+    }
+
+    ConnectionSettings connections() {
+        return connections;
+    }
+
+    static Duration positive(String name, Duration time) {
+        if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(TIME_MAX) > 0) {
+            throw new IllegalArgumentException(name + " must be between 1 ms and 365 days, not " + time);
+        }
+        return time;
+    }
+
+    private static int within(String name, int number, int least, int most) {
+        if (number < least || number > most) {
+            throw new IllegalArgumentException(name + " must be " + (number < least ? "at least " + least : "at most " + most) + ", not " + number);
+        }
+        return number;
+    }
+
+    /// Collects settings. A later call overrides an earlier one. A wrong value gets an [IllegalArgumentException].
+    public static final class Builder {
+        private List<Address> seeds = List.of();
+        private String user = "default";
+        private @Nullable String password;
+        private int database;
+        private String name = "murmur-client";
+        private String zone = "";
+        private Duration timeout = Duration.ofSeconds(15);
+        private Duration connectTimeout = Duration.ofSeconds(5);
+        private Duration silence = Duration.ofSeconds(1);
+        private Duration hedgeAfter = Duration.ofMillis(20);
+        private int connections = 8;
+        private int maxInFlight = 4_096;
+        private long cacheBytes;
+        private Duration cacheAge = Duration.ofMinutes(5);
+        private boolean usesTls;
+        private @Nullable Path ca;
+        private @Nullable Path certificate;
+        private @Nullable Path key;
+        private @Nullable SSLContext sslContext;
+        private @Nullable Object registry;
+
+        private Builder() {}
+
+        /// Applies a URL: `murmur[s]://[user[:password]@]host[:port][,host[:port]...][/database][?name=value&...]`.
+        ///
+        /// `murmurs` means TLS. The names are those of [#config].
+        public Builder url(String url) {
+            SettingsText.applyUrl(url, this);
+            return this;
+        }
+
+        /// Applies the keys of a HOCON object, such as `config.getConfig("db")`. An unknown key is an error.
+        ///
+        /// The keys are `url`, and the names of the other methods with hyphens, such as `connect-timeout`.
+        public Builder config(Config config) {
+            SettingsText.applyConfig(config, this);
+            return this;
+        }
+
+        /// Sets the nodes that are asked first, as `host` or `host:port`. The default port is 7379.
+        public Builder seeds(String... addresses) {
+            seeds = Stream.of(addresses).map(SettingsText::addressOf).toList();
+            return this;
+        }
+
+        /// Sets the user. The default is `default`.
+        public Builder user(String name) {
+            user = name;
+            return this;
+        }
+
+        /// Sets the password. By default, the client does not log in.
+        public Builder password(String secret) {
+            password = secret;
+            return this;
+        }
+
+        /// Selects a database other than 0.
+        public Builder database(int number) {
+            database = within("database", number, 0, Integer.MAX_VALUE);
+            return this;
+        }
+
+        /// Names the client in `CLIENT LIST` and in its metrics.
+        public Builder name(String text) {
+            if (!text.matches("[!-~]+")) {
+ throw new IllegalArgumentException("the name of a client must be printable ASCII without spaces");
+ }
+ name = text;
+            return this;
+        }
+
+        /// Sets the zone of the client. It prefers replicas there.
+        public Builder zone(String name) {
+            zone = name;
+            return this;
+        }
+
+        /// Sets how long a call may take, with all its retries. The default is 15 s.
+        public Builder timeout(Duration time) {
+            timeout = positive("timeout", time);
+            return this;
+        }
+
+        /// Sets how long connecting to a node may take. The default is 5 s.
+        public Builder connectTimeout(Duration time) {
+            connectTimeout = positive("connect-timeout", time);
+            return this;
+        }
+
+        /// Sets after how long a silent node counts as down. The default is 1 s. Keep it well above the round trip.
+        public Builder silence(Duration time) {
+            silence = positive("silence", time);
+            return this;
+        }
+
+        /// Sets the least time after which a read also goes to a second node; zero for never. The default is 20 ms.
+        public Builder hedgeAfter(Duration time) {
+            hedgeAfter = time.isZero() ? time : positive("hedge-after", time);
+            return this;
+        }
+
+        /// Sets the most shared connections to a node for `raft` and `paxos` keys. The default is 8.
+        public Builder connections(int count) {
+            connections = within("connections", count, 1, CONNECTIONS_MAX);
+            return this;
+        }
+
+        /// Sets how many calls can be in flight. Further ones wait. The default is 4,096.
+        public Builder maxInFlight(int count) {
+            maxInFlight = within("max-in-flight", count, 1, Integer.MAX_VALUE);
+            return this;
+        }
+
+        /// Turns the near cache on, with about this many bytes of heap. The default is 0, for none.
+        public Builder nearCache(long bytes) {
+            if (bytes < 0) {
+ throw new IllegalArgumentException("near-cache must not be negative");
+ }
+ cacheBytes = bytes;
+            return this;
+        }
+
+        /// Sets how long the near cache keeps a reply at most. The default is 5 minutes.
+        public Builder nearCacheMaxAge(Duration time) {
+            cacheAge = positive("near-cache-max-age", time);
+            return this;
+        }
+
+        /// Turns TLS on or off. The certificate of a node must name the host under which it is reached.
+        public Builder tls(boolean isOn) {
+            usesTls = isOn;
+            return this;
+        }
+
+        /// Turns TLS on, and trusts the authorities in a PEM file instead of those of the JVM.
+        public Builder tlsCa(Path file) {
+            usesTls = true;
+ ca = file;
+            return this;
+        }
+
+        /// Turns TLS on, and presents the certificate in a PEM file. It needs [#tlsKey].
+        public Builder tlsCertificate(Path file) {
+            usesTls = true;
+ certificate = file;
+            return this;
+        }
+
+        /// Sets the PEM file with the private key of the certificate, in PKCS #8 without encryption.
+        public Builder tlsKey(Path file) {
+            usesTls = true;
+ key = file;
+            return this;
+        }
+
+        /// Turns TLS on with your own context, instead of files.
+        public Builder sslContext(SSLContext context) {
+            usesTls = true;
+ sslContext = context;
+            return this;
+        }
+
+        /// Sends the metrics to this registry, instead of the global one of Micrometer.
+        public Builder meterRegistry(MeterRegistry meters) {
+            registry = meters;
+            return this;
+        }
+
+        /// Checks the settings, and reads the files for TLS.
+        public ClientSettings build() {
+            if (seeds.isEmpty()) {
+                throw new IllegalArgumentException("the client needs the address of a node; set url or seeds");
+            } else if (password == null && !user.equals("default")) {
+                throw new IllegalArgumentException("the user " + user + " needs a password; it may be empty");
+            } else if ((certificate == null) != (key == null)) {
+                throw new IllegalArgumentException("tls-certificate and tls-key must be set together");
+            }
+            return new ClientSettings(this);
+        }
+    }
+}

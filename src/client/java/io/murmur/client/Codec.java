@@ -1,0 +1,48 @@
+package io.murmur.client;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+
+/// Converts values to bytes and back.
+///
+/// @param <T> the type of the values
+public interface Codec<T> {
+    /// Returns the bytes to store.
+    byte[] encode(T value);
+
+    /// Returns the value that was stored.
+    ///
+    /// @throws IllegalArgumentException if the bytes are no such value
+    T decode(byte[] bytes);
+
+    /// JSON through Jackson. Unknown properties are an error, because an update would silently drop them.
+    static <T> Codec<T> json(Class<T> type) {
+        JsonMapper mapper = JsonMapper.builder().findAndAddModules().build();
+        return json(mapper, mapper.constructType(type));
+    }
+
+    /// JSON through your own mapper, also for generic types.
+    static <T> Codec<T> json(ObjectMapper mapper, JavaType type) {
+        return new Codec<>() {
+            @Override
+            public byte[] encode(T value) {
+                try {
+                    return mapper.writerFor(type).writeValueAsBytes(value);
+                } catch (IOException e) {
+                    throw new IllegalArgumentException("the value cannot be written as JSON: " + e.getMessage(), e);
+                }
+            }
+
+            @Override
+            public T decode(byte[] bytes) {
+                try {
+                    return mapper.readValue(bytes, type);
+                } catch (IOException e) {
+                    throw new IllegalArgumentException("the stored value is no " + type.toCanonical() + ": " + e.getMessage(), e);
+                }
+            }
+        };
+    }
+}

@@ -1,0 +1,97 @@
+package io.murmur.client;
+
+import io.murmur.client.internal.routing.Command;
+import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.Request;
+import io.murmur.client.internal.routing.Topology;
+import io.murmur.client.reply.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Typed values in the keys with one prefix. Thread-safe.
+///
+/// @param <T> the type of the values
+public final class Keys<T> {
+    private final Caller caller;
+    private final String prefix;
+    private final Codec<T> codec;
+    private final @Nullable BinaryOperator<T> merge;
+
+    Keys(Caller caller, String prefix, Codec<T> codec, @Nullable BinaryOperator<T> merge) {
+        this.caller = caller;
+        this.prefix = prefix;
+        this.codec = codec;
+        this.merge = merge;
+        hasSiblings(prefix);
+    }
+
+    /// Checked at each call too, because the namespace can change.
+    private boolean hasSiblings(String key) {
+        Topology.Namespace namespace = caller.loop().topology().namespaceOf(key.getBytes(StandardCharsets.UTF_8));
+        boolean hasSiblings = namespace.isLeaderless() && namespace.keepsSiblings();
+        if (hasSiblings && merge == null) {
+            throw new IllegalArgumentException("keys in the " + namespace.protocol() + " namespace " + namespace.name()
+                    + " can have concurrent values, so keys() needs a function that merges two of them");
+        }
+        return hasSiblings;
+    }
+
+    /// Returns the value, with concurrent values merged; null if it is missing.
+    public @Nullable T get(String id) {
+        if (hasSiblings(prefix + id)) {
+            return merged(call("KV.GET", prefix + id));
+        }
+        byte[] bytes = call("GET", prefix + id).asBytes();
+        return bytes == null ? null : codec.decode(bytes);
+    }
+
+    /// Replaces the value, whatever it is. Use [#update] if the new value depends on the old one.
+    public void put(String id, T value) {
+        call("SET", prefix + id, codec.encode(value));
+    }
+
+    /// Deletes the value.
+    public void delete(String id) {
+        call("KV.DEL", prefix + id);
+    }
+
+    /// Reads the value, changes it and writes it back, without overwriting a concurrent change. Returns the new value.
+    ///
+    /// In `raft` and `paxos` namespaces, `change` runs again if the key has changed meanwhile. In leaderless ones, both
+    /// values are kept, and the next read merges them. The key loses its expiry time.
+    ///
+    /// @param change gets null for a missing value, and returns null to delete it
+    public @Nullable T update(String id, Function<@Nullable T, @Nullable T> change) {
+        String key = prefix + id;
+        hasSiblings(key);
+        long deadlineNanos = caller.deadline();
+        for (int round = 0; ; round++) {
+            Reply read = call("KV.GET", key);
+            byte[] context = Objects.requireNonNull(read.get("context").asBytes());
+            T next = change.apply(merged(read));
+            Request write = Request.of(next == null
+                    ? Command.of("KV.DEL", key, "CONTEXT", context)
+                    : Command.of("KV.SET", key, codec.encode(next), "CONTEXT", context));
+            Outcome outcome = caller.await(write, deadlineNanos);
+            boolean hasChanged = outcome.kind() == Outcome.Kind.NOT_EXECUTED && outcome.reply().errorCode().equals("CONFLICT");
+            if (!hasChanged || !Caller.pause(round, deadlineNanos)) {
+                caller.replyOf(write, outcome);
+                return next;
+            }
+        }
+    }
+
+    private @Nullable T merged(Reply read) {
+        return read.get("values").asList().stream()
+                .map(value -> codec.decode(Objects.requireNonNull(value.asBytes())))
+                .reduce((one, other) -> Objects.requireNonNull(merge, "the key has concurrent values, but no merge function").apply(one, other))
+                .orElse(null);
+    }
+
+    private Reply call(Object... words) {
+        return caller.call(Command.of(words), caller.timeoutNanos());
+    }
+}

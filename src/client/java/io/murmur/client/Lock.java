@@ -1,0 +1,132 @@
+package io.murmur.client;
+
+import io.murmur.client.internal.routing.Command;
+import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.Request;
+import io.murmur.client.reply.Reply;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/// A lock with a fencing token, which the client renews until it is closed. Thread-safe, and not reentrant.
+///
+/// A holder can lose the lock without noticing in time, for example during a long pause of its process. So use the
+/// protected keys only through [#fenced], and pass [#fencingToken] to other systems.
+public final class Lock implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Lock.class.getName());
+    private static final Duration LEASE_MIN = Duration.ofMillis(100);
+    private static final int RENEWALS_PER_LEASE = 3;
+
+    private final Caller caller;
+    private final String key;
+    private final long token;
+    private final Duration lease;
+    private final Set<Lock> held;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final CompletableFuture<Reply> lost = new CompletableFuture<>();
+    /// Counted from before the last successful request was sent, so it is not later than at the node.
+    private volatile long expiresNanos;
+
+    private Lock(Caller caller, String key, long token, Duration lease, Set<Lock> held) {
+        this.caller = caller;
+        this.key = key;
+        this.token = token;
+        this.lease = lease;
+        this.held = held;
+    }
+
+    /// Returns null if the lock has not become free in time.
+    ///
+    /// @param held contains the lock until it is closed
+    static @Nullable Lock acquire(Caller caller, String key, Duration lease, long waitNanos, Set<Lock> held) {
+        if (lease.compareTo(LEASE_MIN) < 0) {
+            throw new IllegalArgumentException("the lease of a lock must be at least 100 ms, not " + lease);
+        }
+        Command command = Command.of("KV.LOCK", key, UUID.randomUUID().toString(), lease.toMillis());
+        long deadlineNanos = System.nanoTime() + waitNanos;
+        int round = 0;
+        boolean wasSlow = false;
+        while (true) {
+            long sentNanos = System.nanoTime();
+            Reply reply = caller.call(command, caller.timeoutNanos());
+            if (!reply.isNull() && (wasSlow || System.nanoTime() - sentNanos < lease.toNanos() / 2)) {
+                Lock lock = new Lock(caller, key, reply.asLong(), lease, held);
+                held.add(lock);
+                lock.renewed(sentNanos);
+                return lock;
+            }
+            // After a slow reply, little of the lease may be left. The same command renews it.
+            wasSlow = !reply.isNull();
+            if (!wasSlow && !Caller.pause(2 + round++, deadlineNanos)) {
+                return null;
+            }
+        }
+    }
+
+    private void renewed(long sentNanos) {
+        expiresNanos = sentNanos + lease.toNanos();
+        caller.loop().schedule(this::renew, sentNanos + lease.toNanos() / RENEWALS_PER_LEASE - System.nanoTime());
+    }
+
+    private void renew() {
+        if (isClosed.get()) {
+            return;
+        }
+        long sentNanos = System.nanoTime();
+        caller.send(Request.of(Command.of("KV.RENEW", key, token, lease.toMillis())), expiresNanos, outcome -> {
+            if (outcome.kind() == Outcome.Kind.ANSWERED && outcome.reply().asLong() == 1) {
+                renewed(sentNanos);
+            } else if (!isClosed.get()) {
+                expiresNanos = sentNanos;
+                held.remove(this);
+                caller.runCallback(() -> lost.complete(Reply.NULL));
+            }
+        });
+    }
+
+    /// A number that is higher than that of every earlier holder.
+    public long fencingToken() {
+        return token;
+    }
+
+    /// Whether the lock is open and its lease has not run out, as far as this process can tell.
+    public boolean isHeld() {
+        return !isClosed.get() && System.nanoTime() - expiresNanos < 0;
+    }
+
+    /// Completes if the lock is lost before it is closed: it was deleted, or could not be renewed in time.
+    public CompletableFuture<Void> lost() {
+        return lost.thenAccept(reply -> {});
+    }
+
+    /// Commands that fail with the code `FENCED` once a later holder has used their keys in the same way.
+    public Commands fenced() {
+        return words -> caller.call(Command.of(words).requireStateless().fenced(token), caller.timeoutNanos());
+    }
+
+    /// Releases the lock. If the cluster cannot be reached, the lock stays taken until its lease ends.
+    @Override
+    public void close() {
+        if (isClosed.getAndSet(true)) {
+            return;
+        }
+        held.remove(this);
+        // An interrupt must not keep the lock taken, so this does not use the blocking call.
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        long patienceNanos = Math.min(caller.timeoutNanos(), lease.toNanos());
+        caller.send(Request.of(Command.of("KV.UNLOCK", key, token)), System.nanoTime() + patienceNanos, outcome::complete);
+        if (outcome.join().kind() != Outcome.Kind.ANSWERED) {
+            LOG.log(System.Logger.Level.WARNING, "A lock stays taken until its lease ends: {0}", outcome.join().reason());
+        }
+    }
+
+    /// The client is being closed, while the holder may still be working. So the lock is not released.
+    void abandon() {
+        if (!isClosed.getAndSet(true)) {
+            lost.complete(Reply.NULL);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.murmur.client;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import io.murmur.client.internal.routing.Outcome;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/// Reports to Micrometer. It is loaded only if that is on the class path.
+final class MicrometerMeters extends Meters {
+    private final Map<Outcome.Kind, Timer> calls = new EnumMap<>(Outcome.Kind.class);
+    private final Counter retries;
+    private final Counter hits;
+    private final Counter misses;
+
+    private MicrometerMeters(MeterRegistry registry, Tags tags) {
+        for (Outcome.Kind kind : Outcome.Kind.values()) {
+            calls.put(kind, registry.timer("murmur.client.calls", tags.and("outcome", kind.name().toLowerCase(Locale.ROOT))));
+        }
+        retries = registry.counter("murmur.client.retries", tags);
+        hits = registry.counter("murmur.client.cache", tags.and("result", "hit"));
+        misses = registry.counter("murmur.client.cache", tags.and("result", "miss"));
+    }
+
+    static Meters create(ClientSettings settings) {
+        MeterRegistry registry = settings.registry instanceof MeterRegistry own ? own : Metrics.globalRegistry;
+        return new MicrometerMeters(registry, Tags.of("client", settings.name));
+    }
+
+    @Override
+    void ended(Outcome outcome, long nanos) {
+        Objects.requireNonNull(calls.get(outcome.kind())).record(nanos, TimeUnit.NANOSECONDS);
+        if (outcome.attempts() > 1) {
+            retries.increment(outcome.attempts() - 1.0);
+        }
+    }
+
+    @Override
+    void lookedUp(boolean isHit) {
+        (isHit ? hits : misses).increment();
+    }
+}

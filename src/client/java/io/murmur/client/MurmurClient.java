@@ -1,0 +1,194 @@
+package io.murmur.client;
+
+import io.murmur.client.internal.net.EventLoopClient;
+import io.murmur.client.internal.routing.Command;
+import io.murmur.client.internal.routing.Link;
+import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.Request;
+import io.murmur.client.reply.Reply;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A client of a Murmur cluster. It is thread-safe, so a program needs only one.
+///
+/// ```java
+/// try (MurmurClient db = MurmurClient.connect("murmur://db1,db2,db3")) {
+///     db.set("session:1", "ann", Duration.ofMinutes(30));
+///     long paid = db.increment("orders:paid", 100);
+/// }
+/// ```
+///
+/// It sends each command to the node that executes it, and retries at other nodes until the timeout. A write takes
+/// effect at most once. A failed call throws a [NotExecutedException] or an [OutcomeUnknownException].
+public final class MurmurClient implements Commands, AutoCloseable {
+    private static final long CONNECT_POLL_MILLIS = 50;
+
+    private final NearCache cache;
+    private final Caller caller;
+    private final Subscriptions subscriptions;
+    private final Set<Lock> locks = ConcurrentHashMap.newKeySet();
+
+    private MurmurClient(ClientSettings settings) {
+        cache = new NearCache(settings.cacheBytes, settings.cacheAge.toNanos());
+        EventLoopClient loop = new EventLoopClient(settings.routing(), settings.connections(), new Pushes());
+        caller = new Caller(loop, cache, Meters.of(settings), settings);
+        subscriptions = new Subscriptions(caller);
+    }
+
+    /// Connects with the settings in a [URL][ClientSettings.Builder#url], such as `murmur://db1,db2,db3`.
+    public static MurmurClient connect(String url) {
+        return connect(ClientSettings.builder().url(url).build());
+    }
+
+    /// Returns when one of the seeds has described the cluster.
+    ///
+    /// @throws NotExecutedException if none does within the connect timeout, or the login is refused
+    public static MurmurClient connect(ClientSettings settings) {
+        MurmurClient client = new MurmurClient(settings);
+        EventLoopClient loop = client.caller.loop();
+        // A little longer than the connections wait, so that their reason is known.
+        long deadlineNanos = System.nanoTime() + settings.connectTimeout.plusSeconds(1).toNanos();
+        while (!loop.firstTopology().thenApply(topology -> true).completeOnTimeout(false, CONNECT_POLL_MILLIS, TimeUnit.MILLISECONDS).join()) {
+            String trouble = loop.trouble();
+            String code = Stream.of("WRONGPASS", "NOAUTH", "NOPERM").filter(trouble::contains).findFirst().orElse("");
+            if (!code.isEmpty() || System.nanoTime() - deadlineNanos > 0 || Thread.currentThread().isInterrupted()) {
+                client.close();
+                throw new NotExecutedException("cannot connect to " + settings.seeds + ": " + trouble, code);
+            }
+        }
+        return client;
+    }
+
+    @Override
+    public Reply call(Object... words) {
+        return caller.call(Command.of(words).requireStateless(), caller.timeoutNanos());
+    }
+
+    /// The same commands with another timeout.
+    public Commands withTimeout(Duration timeout) {
+        long nanos = ClientSettings.positive("timeout", timeout).toNanos();
+        return words -> caller.call(Command.of(words).requireStateless(), nanos);
+    }
+
+    /// Commands that do not wait. Those that are in flight together can take effect in any order.
+    public AsyncCommands async() {
+        return words -> caller.callAsync(Command.of(words).requireStateless(), caller.timeoutNanos());
+    }
+
+    /// Commands that do not wait, and that take effect in order on each key, even across retries.
+    ///
+    /// Commands on different keys travel together. Those on one key take a round trip each. The near cache is not used.
+    public AsyncCommands pipeline() {
+        return new Pipeline(caller);
+    }
+
+    /// Commands that report where their time went, before they return. The near cache is not used.
+    public Commands traced(Consumer<Delays> receiver) {
+        return words -> {
+            Command command = Command.of(words).requireStateless();
+            Request request = new Request(List.of(command), false, Request.ANY_LANE, null, null, true);
+            long startNanos = System.nanoTime();
+            Outcome outcome = caller.await(request, caller.deadline());
+            Reply reply = caller.replyOf(request, outcome);
+            receiver.accept(Delays.of(command.name(), outcome, System.nanoTime() - startNanos));
+            return reply;
+        };
+    }
+
+    /// Executes the writes of `body` together and once, in one `raft` namespace. Returns their replies.
+    ///
+    /// If a key that the body has read changes before the commit, the body runs again, until the timeout. So it must
+    /// have no other effects. If it throws, nothing is written. As in Redis, a command that fails does not undo the
+    /// others: its reply has the type [Reply.Type#ERROR].
+    public List<Reply> transaction(Consumer<Transaction> body) {
+        return Transaction.run(caller, body);
+    }
+
+    /// Takes a lock in a `raft` or `paxos` namespace, and waits for as long as another holder has it.
+    ///
+    /// @param lease for how long the lock outlives a holder that has died. It must be longer than a failover, so use
+    ///     at least ten seconds
+    public Lock lock(String key, Duration lease) {
+        Lock lock = Lock.acquire(caller, key, lease, BlockingTime.FOREVER_NANOS, locks);
+        if (lock == null) {
+            throw new NotExecutedException("KV.LOCK", "the thread was interrupted", "");
+        }
+        return lock;
+    }
+
+    /// Like [#lock], but returns null if the lock is not free within `wait`.
+    public @Nullable Lock tryLock(String key, Duration lease, Duration wait) {
+        return Lock.acquire(caller, key, lease, Math.min(TimeUnit.NANOSECONDS.convert(wait), BlockingTime.FOREVER_NANOS), locks);
+    }
+
+    /// Begins a session.
+    public Session session() {
+        return new Session(caller, "");
+    }
+
+    /// Continues the session that has returned this [token][Session#token].
+    public Session session(String token) {
+        return new Session(caller, token);
+    }
+
+    /// Subscribes to a channel. Messages that are published after this has returned arrive, unless a node fails.
+    public Subscription subscribe(String channel, Subscriber subscriber) {
+        return subscriptions.subscribe(channel, false, subscriber);
+    }
+
+    /// Subscribes to all channels that match a pattern, such as `news.*`.
+    public Subscription subscribePattern(String pattern, Subscriber subscriber) {
+        return subscriptions.subscribe(pattern, true, subscriber);
+    }
+
+    /// Typed values in a namespace without concurrent values.
+    ///
+    /// @param prefix of the keys, such as `users:`
+    /// @throws IllegalArgumentException if the namespace keeps concurrent values
+    public <T> Keys<T> keys(String prefix, Codec<T> codec) {
+        return new Keys<>(caller, prefix, codec, null);
+    }
+
+    /// Typed values in any namespace.
+    ///
+    /// @param prefix of the keys, such as `carts:`
+    /// @param merge combines two concurrent values. Order, grouping and repetition must not change its result
+    public <T> Keys<T> keys(String prefix, Codec<T> codec, BinaryOperator<T> merge) {
+        return new Keys<>(caller, prefix, codec, Objects.requireNonNull(merge));
+    }
+
+    /// Closes all connections. Calls in flight fail, and open locks are lost and expire with their leases.
+    @Override
+    public void close() {
+        subscriptions.close();
+        caller.close();
+        locks.forEach(Lock::abandon);
+    }
+
+    private final class Pushes implements EventLoopClient.Pushes {
+        @Override
+        public void pushed(Link link, List<Reply> message) {
+            String kind = message.isEmpty() ? "" : message.get(0).toString();
+            if (kind.equals("invalidate")) {
+                cache.invalidate(message.get(1));
+            } else if (kind.equals("message") || kind.equals("pmessage")) {
+                subscriptions.pushed(link, message);
+            }
+        }
+
+        @Override
+        public void closed(Link link) {
+            if (link.lane() == Link.SUBSCRIPTIONS) {
+                subscriptions.closed(link);
+            }
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.murmur.client;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.murmur.client.internal.net.Connection;
+import io.murmur.client.internal.routing.Command;
+import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.Request;
+import io.murmur.client.reply.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Replies to reads, kept until a node reports that their key has changed. Thread-safe.
+///
+/// - A read first makes sure that its key has an entry, and takes the entry's ticket. An invalidation removes the entry.
+///   So a reply that an invalidation has overtaken finds no entry with its ticket, and is not stored.
+/// - A reply is used only while the connection that brought it is known to be alive.
+/// - The client's own writes invalidate before they are sent and before they return, so it reads its writes.
+final class NearCache {
+    /// Reads of one key whose reply changes only when the key does.
+    private static final Set<String> READS = Set.of(
+            "GET", "GETRANGE", "STRLEN", "GETBIT", "BITCOUNT", "EXISTS", "TYPE", "HGET", "HMGET", "HGETALL", "HEXISTS", "HKEYS", "HVALS", "HLEN",
+            "SMEMBERS", "SISMEMBER", "SMISMEMBER", "SCARD", "LINDEX", "LRANGE", "LLEN", "ZSCORE", "ZRANK", "ZREVRANK", "ZRANGE", "ZCOUNT", "ZCARD");
+
+    private static final Set<String> OF_ALL_KEYS = Set.of("FLUSHDB", "FLUSHALL", "SWAPDB");
+    private static final int REPLIES_PER_KEY_MAX = 64;
+    /// Of the objects around a key or a reply.
+    private static final int OVERHEAD_BYTES = 200;
+
+    private record Stored(Reply reply, Connection source, long storedNanos) {}
+
+    /// The replies for one key, by the words of their commands.
+    private record Entry(Object ticket, Map<List<String>, Stored> replies) {}
+
+    private final boolean isOn;
+    private final long ageNanosMax;
+    private final Cache<String, Entry> entries;
+
+    NearCache(long bytesMax, long ageNanosMax) {
+        this.isOn = bytesMax > 0;
+        this.ageNanosMax = ageNanosMax;
+        this.entries = Caffeine.newBuilder().maximumWeight(bytesMax).weigher(NearCache::weightOf).executor(Runnable::run).build();
+    }
+
+    private static int weightOf(String key, Entry entry) {
+        long bytes = OVERHEAD_BYTES + (long) key.length();
+        for (Map.Entry<List<String>, Stored> one : entry.replies().entrySet()) {
+            bytes += OVERHEAD_BYTES + one.getValue().reply().weight() + one.getKey().stream().mapToLong(String::length).sum();
+        }
+        return (int) Math.min(bytes, Integer.MAX_VALUE);
+    }
+
+    boolean covers(Command command) {
+        return isOn && command.effect() == Command.Effect.READS && command.keys().size() == 1 && READS.contains(command.name());
+    }
+
+    @Nullable Reply find(Command command, long nowNanos) {
+        Entry entry = entries.getIfPresent(textOf(command.keys().get(0)));
+        Stored stored = entry == null ? null : entry.replies().get(queryOf(command));
+        return stored != null && nowNanos - stored.storedNanos() < ageNanosMax && stored.source().isTrustedAt(nowNanos) ? stored.reply() : null;
+    }
+
+    /// A request is about to be sent. Returns the ticket for [#after]; null if its reply is not to be stored.
+    @Nullable Object before(Request request) {
+        if (request.isRead() && request.session() == null && covers(request.command())) {
+            return entries.get(textOf(request.keys().get(0)), key -> new Entry(new Object(), Map.of())).ticket();
+        }
+        invalidateWritten(request);
+        return null;
+    }
+
+    /// A request has ended.
+    ///
+    /// @param source the connection that has just brought its reply; null if there is none
+    void after(Request request, @Nullable Object ticket, Outcome outcome, @Nullable Connection source) {
+        invalidateWritten(request);
+        if (ticket == null || source == null || outcome.kind() != Outcome.Kind.ANSWERED) {
+            return;
+        }
+        Stored stored = new Stored(outcome.reply(), source, System.nanoTime());
+        entries.asMap().computeIfPresent(
+                textOf(request.keys().get(0)),
+                (key, entry) -> entry.ticket().equals(ticket) ? with(entry, queryOf(request.command()), stored) : entry);
+    }
+
+    private static Entry with(Entry entry, List<String> query, Stored stored) {
+        Map<List<String>, Stored> replies = new HashMap<>(entry.replies().size() < REPLIES_PER_KEY_MAX ? entry.replies() : Map.of());
+        replies.put(query, stored);
+        return new Entry(entry.ticket(), Map.copyOf(replies));
+    }
+
+    private void invalidateWritten(Request request) {
+        if (!isOn || request.isRead()) {
+            return;
+        }
+        request.keys().forEach(key -> entries.invalidate(textOf(key)));
+        if (request.commands().stream().anyMatch(command -> OF_ALL_KEYS.contains(command.name()))) {
+            clear();
+        }
+    }
+
+    /// A node has sent an invalidation. The missing value stands for all keys.
+    void invalidate(Reply keys) {
+        if (keys.isNull()) {
+            clear();
+        }
+        keys.asList().forEach(key -> entries.invalidate(textOf(Objects.requireNonNull(key.asBytes()))));
+    }
+
+    void clear() {
+        entries.invalidateAll();
+    }
+
+    private static List<String> queryOf(Command command) {
+        List<byte[]> words = command.words();
+        if (words.size() == 2) {
+            return List.of(command.name());
+        }
+        return words.stream().map(NearCache::textOf).toList();
+    }
+
+    /// One character for each byte.
+    private static String textOf(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,14 @@
+package io.murmur.client;
+
+/// The call has not taken effect, and never will. It is safe to make it again.
+public final class NotExecutedException extends MurmurException {
+    private static final long serialVersionUID = 1;
+
+    NotExecutedException(String what, String reason, String errorCode) {
+        this(what + " was not executed: " + reason, errorCode);
+    }
+
+    NotExecutedException(String message, String errorCode) {
+        super(message, errorCode);
+    }
+}

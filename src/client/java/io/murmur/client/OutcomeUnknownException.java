@@ -1,0 +1,35 @@
+package io.murmur.client;
+
+import io.murmur.client.reply.Reply;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The call may have taken effect, or may still take effect. Making it again could apply it twice.
+public final class OutcomeUnknownException extends MurmurException {
+    private static final long serialVersionUID = 1;
+
+    private final transient @Nullable Supplier<Reply> retry;
+
+    OutcomeUnknownException(String what, String reason, String errorCode, @Nullable Supplier<Reply> retry) {
+        super("the outcome of " + what + " is unknown: " + reason, errorCode);
+        this.retry = retry;
+    }
+
+    /// Whether the write has an operation id, so that [#retry] is possible.
+    public boolean canRetry() {
+        return retry != null;
+    }
+
+    /// Sends the write again under its operation id, and waits for the reply. It takes effect once in total.
+    ///
+    /// For a transaction that has read keys, the missing value means that it was not executed.
+    ///
+    /// @throws OutcomeUnknownException if the outcome is still unknown
+    /// @throws IllegalStateException if the write has no operation id
+    public Reply retry() {
+        if (retry == null) {
+            throw new IllegalStateException("this command has no operation id, so a retry could apply it twice", this);
+        }
+        return retry.get();
+    }
+}

@@ -1,0 +1,47 @@
+package io.murmur.client;
+
+import io.murmur.client.internal.routing.Command;
+import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.Request;
+import io.murmur.client.reply.Reply;
+import java.util.List;
+import java.util.Objects;
+
+/// Commands that never read older data than this session has read or written, even in a `passive` namespace.
+///
+/// Thread-safe, but it executes one command at a time. It uses no near cache, and holds no connection.
+public final class Session implements Commands {
+    private final Caller caller;
+    private volatile String token;
+
+    Session(Caller caller, String token) {
+        this.caller = caller;
+        this.token = token;
+        if (!token.isEmpty()) {
+            // A node that refuses the token would execute the command outside the session.
+            Request check = requestOf(Command.of("PING"));
+            Outcome outcome = caller.await(check, caller.deadline());
+            caller.replyOf(check, outcome);
+            if (outcome.session() == null) {
+                throw new IllegalArgumentException("this is not the token of a session of this cluster");
+            }
+        }
+    }
+
+    private Request requestOf(Command command) {
+        return new Request(List.of(command), false, Request.ANY_LANE, null, token, false);
+    }
+
+    @Override
+    public synchronized Reply call(Object... words) {
+        Request request = requestOf(Command.of(words).requireStateless());
+        Outcome outcome = caller.await(request, caller.deadline());
+        token = Objects.requireNonNullElse(outcome.session(), token);
+        return caller.replyOf(request, outcome);
+    }
+
+    /// What the session has seen. Another program can [continue][MurmurClient#session(String)] with it.
+    public String token() {
+        return token;
+    }
+}

@@ -1,0 +1,126 @@
+package io.murmur.client;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigValueFactory;
+import com.typesafe.config.ConfigValueType;
+import io.murmur.client.internal.routing.Address;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Reads settings from URLs and HOCON. No message repeats a URL, because it may hold a password.
+final class SettingsText {
+    private static final int DEFAULT_PORT = 7379;
+    private static final int PORT_MAX = 65_535;
+    private static final Pattern URL = Pattern.compile("(?i:murmur|redis)(?<tls>[sS]?)://(?:(?<user>[^:@/?]*)(?::(?<password>[^/?]*))?@)?"
+            + "(?<hosts>[^@/?]+)(?:/(?<database>[0-9]{1,9})?)?(?:\\?(?<query>.*))?");
+    private static final Pattern ADDRESS = Pattern.compile("(?:\\[(?<six>[0-9a-fA-F:.]+)]|(?<host>[\\w.-]+))(?::(?<port>[0-9]{1,5}))?");
+
+    private interface Option {
+        void apply(ClientSettings.Builder builder, Config config, String key);
+    }
+
+    private static final Map<String, Option> OPTIONS = Map.ofEntries(
+            Map.entry("url", (to, from, key) -> to.url(from.getString(key))),
+            Map.entry("seeds", (to, from, key) -> to.seeds(from.getValue(key).valueType() == ConfigValueType.LIST
+                    ? from.getStringList(key).toArray(String[]::new) : from.getString(key).split(",", -1))),
+            Map.entry("user", (to, from, key) -> to.user(from.getString(key))),
+            Map.entry("password", (to, from, key) -> to.password(from.getString(key))),
+            Map.entry("database", (to, from, key) -> to.database(from.getInt(key))),
+            Map.entry("name", (to, from, key) -> to.name(from.getString(key))),
+            Map.entry("zone", (to, from, key) -> to.zone(from.getString(key))),
+            Map.entry("timeout", (to, from, key) -> to.timeout(timeOf(from, key))),
+            Map.entry("connect-timeout", (to, from, key) -> to.connectTimeout(timeOf(from, key))),
+            Map.entry("silence", (to, from, key) -> to.silence(timeOf(from, key))),
+            Map.entry("hedge-after", (to, from, key) -> to.hedgeAfter(timeOf(from, key))),
+            Map.entry("connections", (to, from, key) -> to.connections(from.getInt(key))),
+            Map.entry("max-in-flight", (to, from, key) -> to.maxInFlight(from.getInt(key))),
+            Map.entry("near-cache", (to, from, key) -> to.nearCache(from.getBytes(key))),
+            Map.entry("near-cache-max-age", (to, from, key) -> to.nearCacheMaxAge(timeOf(from, key))),
+            Map.entry("tls", (to, from, key) -> to.tls(from.getBoolean(key))),
+            Map.entry("tls-ca", (to, from, key) -> to.tlsCa(Path.of(from.getString(key)))),
+            Map.entry("tls-certificate", (to, from, key) -> to.tlsCertificate(Path.of(from.getString(key)))),
+            Map.entry("tls-key", (to, from, key) -> to.tlsKey(Path.of(from.getString(key)))));
+
+    private SettingsText() {}
+
+    static void applyUrl(String text, ClientSettings.Builder builder) {
+        Matcher url = URL.matcher(text.strip());
+        if (!url.matches()) {
+            throw new IllegalArgumentException("a URL must look like murmur://user:password@host:port,host:port/0?zone=a, or begin with"
+                    + " murmurs:// for TLS. In a password, write / as %2F, ? as %3F and % as %25");
+        }
+        builder.seeds(url.group("hosts").split(",", -1));
+        if (!url.group("tls").isEmpty()) {
+            builder.tls(true);
+        }
+        if (url.group("user") != null && !url.group("user").isEmpty()) {
+            builder.user(decoded(url.group("user")));
+        }
+        if (url.group("password") != null) {
+            builder.password(decoded(url.group("password")));
+        }
+        if (url.group("database") != null) {
+            builder.database(Integer.parseInt(url.group("database")));
+        }
+        for (String option : Objects.requireNonNullElse(url.group("query"), "").split("&", -1)) {
+            String[] parts = option.split("=", 2);
+            if (!option.isEmpty()) {
+                String value = parts.length == 2 ? decoded(parts[1]) : "";
+                apply(parts[0], ConfigValueFactory.fromMap(Map.of(parts[0], value), "the URL").toConfig(), builder);
+            }
+        }
+    }
+
+    private static String decoded(String text) {
+        try {
+            return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException malformed) {
+            throw new IllegalArgumentException("in a URL, write % as %25");
+        }
+    }
+
+    /// The URL comes first, so that other keys override it.
+    static void applyConfig(Config config, ClientSettings.Builder builder) {
+        config.root().keySet().stream()
+                .sorted(Comparator.comparing((String key) -> !key.equals("url")).thenComparing(Comparator.naturalOrder()))
+                .forEach(key -> apply(key, config, builder));
+    }
+
+    private static void apply(String key, Config config, ClientSettings.Builder builder) {
+        Option option = OPTIONS.get(key);
+        if (option == null) {
+            throw new IllegalArgumentException("the client has no setting \"" + key + "\". Its settings are " + new TreeSet<>(OPTIONS.keySet()));
+        }
+        try {
+            option.apply(builder, config, key);
+        } catch (ConfigException wrong) {
+            throw new IllegalArgumentException(wrong.getMessage(), wrong);
+        }
+    }
+
+    /// HOCON would take a bare number as milliseconds, where most people mean seconds.
+    private static Duration timeOf(Config config, String key) {
+        if (config.getString(key).strip().matches("[0-9.]*[1-9][0-9.]*")) {
+            throw new IllegalArgumentException(key + " needs a unit, as in 5s or 200ms");
+        }
+        return config.getDuration(key);
+    }
+
+    static Address addressOf(String text) {
+        Matcher address = ADDRESS.matcher(text.strip());
+        int port = !address.matches() ? 0 : address.group("port") == null ? DEFAULT_PORT : Integer.parseInt(address.group("port"));
+        if (port < 1 || port > PORT_MAX) {
+            throw new IllegalArgumentException("the address of a node must look like host, host:7379 or [::1]:7379");
+        }
+        return new Address(Objects.requireNonNullElse(address.group("six"), address.group("host")), port);
+    }
+}

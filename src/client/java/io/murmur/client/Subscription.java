@@ -1,0 +1,74 @@
+package io.murmur.client;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/// A subscription that moves to another node when its own fails. Thread-safe.
+public final class Subscription implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Subscription.class.getName());
+    private static final long QUEUED_BYTES_MAX = 32L << 20;
+    /// Of the objects around a queued message.
+    private static final int OVERHEAD_BYTES = 300;
+
+    private final Subscriber subscriber;
+    private final Executor threads;
+    private final Consumer<Subscription> ending;
+    private final AtomicLong queuedBytes = new AtomicLong();
+    private final AtomicBoolean isGapQueued = new AtomicBoolean();
+    private volatile boolean isClosed;
+    /// The last queued delivery. Used on the network thread.
+    private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
+
+    Subscription(Subscriber subscriber, Executor threads, Consumer<Subscription> ending) {
+        this.subscriber = subscriber;
+        this.threads = threads;
+        this.ending = ending;
+    }
+
+    void deliver(Message message) {
+        long bytes = OVERHEAD_BYTES + message.content().weight();
+        if (queuedBytes.get() > QUEUED_BYTES_MAX) {
+            gap();
+            return;
+        }
+        queuedBytes.addAndGet(bytes);
+        enqueue(() -> {
+            queuedBytes.addAndGet(-bytes);
+            subscriber.onMessage(message);
+        });
+    }
+
+    /// A notice that has not been delivered yet also covers this gap.
+    void gap() {
+        if (!isGapQueued.getAndSet(true)) {
+            enqueue(() -> {
+                isGapQueued.set(false);
+                subscriber.onGap();
+            });
+        }
+    }
+
+    private void enqueue(Runnable delivery) {
+        Runnable unlessClosed = () -> {
+            if (!isClosed) {
+                delivery.run();
+            }
+        };
+        last = last.thenRunAsync(unlessClosed, threads).handle((done, failure) -> {
+            if (failure != null && !isClosed) {
+                LOG.log(System.Logger.Level.WARNING, "A subscriber has failed, and gets the next message", failure);
+            }
+            return true;
+        });
+    }
+
+    /// Ends the subscription. A delivery that has begun may still be running.
+    @Override
+    public void close() {
+        isClosed = true;
+        ending.accept(this);
+    }
+}

@@ -1,0 +1,124 @@
+package io.murmur.client;
+
+import io.murmur.client.internal.routing.Command;
+import io.murmur.client.internal.routing.Link;
+import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.Request;
+import io.murmur.client.reply.Reply;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps each channel or pattern subscribed at one node, for all its [Subscription]s. Thread-safe.
+final class Subscriptions {
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private record Name(String text, boolean isPattern) {
+        Command command(String verb) {
+            return Command.of(isPattern ? "P" + verb : verb, text);
+        }
+    }
+
+    private static final class Topic {
+        private final List<Subscription> subscriptions = new ArrayList<>();
+        /// The outcome of the first attempt.
+        private final CompletableFuture<Outcome> first = new CompletableFuture<>();
+        /// Null while it is being subscribed.
+        private @Nullable Link link;
+    }
+
+    private final Map<Name, Topic> topics = new HashMap<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool(new DefaultThreadFactory("murmur-client-subscriber", true));
+    private final Caller caller;
+
+    Subscriptions(Caller caller) {
+        this.caller = caller;
+    }
+
+    /// Returns when a node has confirmed it.
+    Subscription subscribe(String text, boolean isPattern, Subscriber subscriber) {
+        Name name = new Name(text, isPattern);
+        Subscription subscription = new Subscription(subscriber, threads, ended -> remove(name, ended));
+        Outcome outcome = add(name, subscription).join();
+        if (outcome.kind() != Outcome.Kind.ANSWERED) {
+            subscription.close();
+            throw new NotExecutedException("the subscription", outcome.reason(), outcome.reply().errorCode());
+        }
+        return subscription;
+    }
+
+    private synchronized CompletableFuture<Outcome> add(Name name, Subscription subscription) {
+        Topic known = topics.get(name);
+        Topic topic = known != null ? known : new Topic();
+        topic.subscriptions.add(subscription);
+        if (known == null) {
+            topics.put(name, topic);
+            request(name, topic);
+        }
+        return topic.first;
+    }
+
+    private void request(Name name, Topic topic) {
+        caller.send(Request.of(name.command("SUBSCRIBE")).inLane(Link.SUBSCRIPTIONS), caller.deadline(), outcome -> answered(name, topic, outcome));
+    }
+
+    private synchronized void answered(Name name, Topic topic, Outcome outcome) {
+        boolean isFirst = topic.first.complete(outcome);
+        boolean isSubscribed = outcome.kind() == Outcome.Kind.ANSWERED;
+        topic.link = isSubscribed ? outcome.link() : null;
+        if (topic.subscriptions.isEmpty() || (isFirst && !isSubscribed)) {
+            drop(name, topic);
+        } else if (!isSubscribed) {
+            caller.loop().schedule(() -> request(name, topic), RETRY_NANOS);
+        } else if (!isFirst) {
+            topic.subscriptions.forEach(Subscription::gap);
+        }
+    }
+
+    private synchronized void remove(Name name, Subscription subscription) {
+        Topic topic = topics.get(name);
+        if (topic != null && topic.subscriptions.remove(subscription) && topic.subscriptions.isEmpty() && topic.link != null) {
+            drop(name, topic);
+        }
+    }
+
+    private void drop(Name name, Topic topic) {
+        topics.remove(name, topic);
+        if (topic.link != null) {
+            Request request = new Request(List.of(name.command("UNSUBSCRIBE")), false, Link.SUBSCRIPTIONS, topic.link, null, false);
+            caller.send(request, caller.deadline(), outcome -> {});
+        }
+    }
+
+    /// Takes `message channel content` or `pmessage pattern channel content`.
+    synchronized void pushed(Link link, List<Reply> push) {
+        Topic topic = topics.get(new Name(push.get(1).toString(), push.size() == 4));
+        if (topic != null && link.equals(topic.link)) {
+            Message message = new Message(push.get(push.size() - 2).toString(), push.get(push.size() - 1));
+            topic.subscriptions.forEach(subscription -> subscription.deliver(message));
+        }
+    }
+
+    synchronized void closed(Link link) {
+        for (Map.Entry<Name, Topic> entry : List.copyOf(topics.entrySet())) {
+            if (link.equals(entry.getValue().link)) {
+                entry.getValue().link = null;
+                request(entry.getKey(), entry.getValue());
+            }
+        }
+    }
+
+    synchronized void close() {
+        List<Topic> all = List.copyOf(topics.values());
+        topics.clear();
+        all.forEach(topic -> topic.subscriptions.forEach(Subscription::close));
+        threads.shutdown();
+    }
+}

@@ -1,0 +1,132 @@
+package io.murmur.client;
+
+import io.murmur.client.internal.routing.Command;
+import io.murmur.client.internal.routing.Link;
+import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.Request;
+import io.murmur.client.reply.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One run of the body of a [transaction][MurmurClient#transaction]. Not thread-safe.
+///
+/// Reads are executed at once. Writes are collected, and executed together after the body has returned. So a read does
+/// not see the writes of its own transaction.
+public final class Transaction {
+    private final Caller caller;
+    private final int lane;
+    private final long deadlineNanos;
+    private final List<Command> writes = new ArrayList<>();
+    /// The connection that watches the keys that were read; null if there is none.
+    private @Nullable Link watchedAt;
+    private byte @Nullable [] watchedKey;
+    private boolean hasLostWatches;
+    private boolean isOver;
+
+    private Transaction(Caller caller, int lane, long deadlineNanos) {
+        this.caller = caller;
+        this.lane = lane;
+        this.deadlineNanos = deadlineNanos;
+    }
+
+    static List<Reply> run(Caller caller, Consumer<Transaction> body) {
+        long deadlineNanos = caller.deadline();
+        int round = 0;
+        do {
+            int lane = caller.takeLane(deadlineNanos);
+            if (lane == Request.ANY_LANE) {
+                throw new NotExecutedException("the transaction", Caller.noRoom(), "");
+            }
+            Transaction transaction = new Transaction(caller, lane, deadlineNanos);
+            try {
+                body.accept(transaction);
+                Reply replies = transaction.commit();
+                if (!replies.isNull()) {
+                    return replies.asList().subList(0, transaction.writes.size());
+                }
+            } finally {
+                transaction.end();
+            }
+        } while (Caller.pause(round++, deadlineNanos));
+        throw new NotExecutedException("the transaction", "the keys that it reads have changed in each of " + round + " runs", "CONFLICT");
+    }
+
+    /// Returns the value of a key; null if it is missing. The transaction commits only if the key stays unchanged.
+    public @Nullable String get(String key) {
+        return read("GET", key).asText();
+    }
+
+    /// Executes any command that reads keys. The transaction commits only if they stay unchanged.
+    public Reply read(Object... words) {
+        Command command = accept(words);
+        if (command.effect() != Command.Effect.READS || command.keys().isEmpty() || command.mayBlock()) {
+            throw new IllegalArgumentException(command.name() + " does not just read keys. Use add() for writes");
+        }
+        Command watch = Command.of(Stream.<Object>concat(Stream.of("WATCH"), command.keys().stream()).toArray());
+        Request watching = new Request(List.of(watch), false, lane, watchedAt, null, false);
+        Outcome outcome = caller.await(watching, deadlineNanos);
+        hasLostWatches |= caller.replyOf(watching, outcome).isNull();
+        watchedAt = outcome.link();
+        watchedKey = command.keys().get(0);
+        Request reading = Request.of(command);
+        return caller.replyOf(reading, caller.await(reading, deadlineNanos));
+    }
+
+    /// Adds any command to those that are executed together.
+    public void add(Object... words) {
+        writes.add(accept(words));
+    }
+
+    /// Adds a command that sets a key to a string, a byte array or a number.
+    public void set(String key, Object value) {
+        add("SET", key, value);
+    }
+
+    /// Adds a command that adds to a counter.
+    public void increment(String key, long by) {
+        add("INCRBY", key, by);
+    }
+
+    /// Adds a command that deletes a key.
+    public void delete(String key) {
+        add("DEL", key);
+    }
+
+    private Command accept(Object... words) {
+        if (isOver) {
+            throw new IllegalStateException("the body of this transaction has already returned");
+        }
+        return Command.of(words).requireStateless();
+    }
+
+    /// Returns the missing value if the body must run again.
+    private Reply commit() {
+        List<Command> commands = new ArrayList<>(writes);
+        if (watchedKey != null && commands.stream().allMatch(command -> command.keys().isEmpty())) {
+            // The operation id is stored with the keys of the commands, so there must be one.
+            commands.add(Command.of("EXISTS", watchedKey));
+        }
+        if (hasLostWatches || commands.isEmpty()) {
+            return hasLostWatches ? Reply.NULL : Reply.list(List.of());
+        }
+        Request request = new Request(commands, true, lane, watchedAt, null, false);
+        Outcome outcome = caller.await(request, deadlineNanos);
+        // An EXEC that was answered has ended the watches.
+        boolean isClean = outcome.kind() == Outcome.Kind.ANSWERED && Objects.equals(outcome.link(), watchedAt);
+        watchedAt = isClean ? null : watchedAt;
+        return caller.replyOf(request, outcome);
+    }
+
+    private void end() {
+        isOver = true;
+        if (watchedAt == null) {
+            caller.releaseLane(lane);
+        } else {
+            caller.loop().disconnect(watchedAt, () -> caller.releaseLane(lane));
+        }
+    }
+}
