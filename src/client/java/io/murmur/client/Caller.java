@@ -1,5 +1,6 @@
 package io.murmur.client;
 
+import io.murmur.client.internal.net.Connection;
 import io.murmur.client.internal.net.EventLoopClient;
 import io.murmur.client.internal.routing.Call;
 import io.murmur.client.internal.routing.Command;
@@ -142,7 +143,8 @@ final class Caller {
         long startNanos = System.nanoTime();
         Object ticket = cache.before(request);
         return new Call(request, deadlineNanos, outcome -> {
-            cache.after(request, ticket, outcome, loop.answering());
+            Connection source = ticket == null ? null : loop.answering();
+ cache.after(request, ticket, outcome, source == null ? null : source::isTrustedAt);
             meters.ended(outcome, System.nanoTime() - startNanos);
             completion.accept(outcome);
         });

@@ -24,8 +24,8 @@ public record Delays(String command, String node, int attempts, Duration total, 
     static Delays of(String command, Outcome outcome, long nanos) {
         Reply operations = Objects.requireNonNullElse(outcome.trace(), Reply.NULL);
         Reply slowest = operations.asList().stream()
-                .max(Comparator.comparing(one -> part(one, "network").plus(part(one, "processing")).plus(part(one, "waiting"))))
-                .orElse(Reply.NULL);
+                .max(Comparator.comparing(one -> part(one, "total")))
+.orElse(Reply.NULL);
         return new Delays(
                 command,
                 Objects.requireNonNull(outcome.link()).address().toString(),

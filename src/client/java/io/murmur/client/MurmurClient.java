@@ -1,5 +1,6 @@
 package io.murmur.client;
 
+import io.murmur.client.internal.net.Connection;
 import io.murmur.client.internal.net.EventLoopClient;
 import io.murmur.client.internal.routing.Command;
 import io.murmur.client.internal.routing.Link;
@@ -59,7 +60,9 @@ public final class MurmurClient implements Commands, AutoCloseable {
         while (!loop.firstTopology().thenApply(topology -> true).completeOnTimeout(false, CONNECT_POLL_MILLIS, TimeUnit.MILLISECONDS).join()) {
             String trouble = loop.trouble();
             String code = Stream.of("WRONGPASS", "NOAUTH", "NOPERM").filter(trouble::contains).findFirst().orElse("");
-            if (!code.isEmpty() || System.nanoTime() - deadlineNanos > 0 || Thread.currentThread().isInterrupted()) {
+            // With several seeds, only one may have a wrong certificate.
+ boolean isFinal = !code.isEmpty() || (settings.seeds.size() == 1 && trouble.contains(Connection.TLS_REFUSED));
+ if (isFinal || System.nanoTime() - deadlineNanos > 0 || Thread.currentThread().isInterrupted()) {
                 client.close();
                 throw new NotExecutedException("cannot connect to " + settings.seeds + ": " + trouble, code);
             }

@@ -2,7 +2,6 @@ package io.murmur.client;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.murmur.client.internal.net.Connection;
 import io.murmur.client.internal.routing.Command;
 import io.murmur.client.internal.routing.Outcome;
 import io.murmur.client.internal.routing.Request;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Replies to reads, kept until a node reports that their key has changed. Thread-safe.
@@ -32,7 +32,7 @@ final class NearCache {
     /// Of the objects around a key or a reply.
     private static final int OVERHEAD_BYTES = 200;
 
-    private record Stored(Reply reply, Connection source, long storedNanos) {}
+    private record Stored(Reply reply, LongPredicate isTrustedAt, long storedNanos) {}
 
     /// The replies for one key, by the words of their commands.
     private record Entry(Object ticket, Map<List<String>, Stored> replies) {}
@@ -62,7 +62,7 @@ final class NearCache {
     @Nullable Reply find(Command command, long nowNanos) {
         Entry entry = entries.getIfPresent(textOf(command.keys().get(0)));
         Stored stored = entry == null ? null : entry.replies().get(queryOf(command));
-        return stored != null && nowNanos - stored.storedNanos() < ageNanosMax && stored.source().isTrustedAt(nowNanos) ? stored.reply() : null;
+        return stored != null && nowNanos - stored.storedNanos() < ageNanosMax && stored.isTrustedAt().test(nowNanos) ? stored.reply() : null;
     }
 
     /// A request is about to be sent. Returns the ticket for [#after]; null if its reply is not to be stored.
@@ -76,8 +76,8 @@ final class NearCache {
 
     /// A request has ended.
     ///
-    /// @param source the connection that has just brought its reply; null if there is none
-    void after(Request request, @Nullable Object ticket, Outcome outcome, @Nullable Connection source) {
+    /// @param source whether the connection that has brought its reply is trusted at a time; null if there is none
+    void after(Request request, @Nullable Object ticket, Outcome outcome, @Nullable LongPredicate source) {
         invalidateWritten(request);
         if (ticket == null || source == null || outcome.kind() != Outcome.Kind.ANSWERED) {
             return;

@@ -12,6 +12,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /// One connection to a node. Used on the event loop, except for [#isTrustedAt].
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// - Opening -> Open: the handshake has succeeded. Attempts wait until then, so they are certainly unsent if it fails.
 /// - Opening, Open -> Closed: for any reason. All its attempts are reported as lost. It is never opened again.
 public final class Connection {
+    /// How the reason for a failed TLS handshake begins.
+    public static final String TLS_REFUSED = "the TLS handshake has failed: ";
+
 
     /// A connection without traffic sends a `PING` after this time.
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -267,9 +272,10 @@ public final class Connection {
     static String reasonOf(Throwable failure) {
         Throwable cause =
                 failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof NotSslRecordException
-                ? "it does not speak TLS"
-                : Objects.requireNonNullElse(
-                        cause.getMessage(), cause.getClass().getSimpleName());
+        if (cause instanceof NotSslRecordException) {
+            return "it does not speak TLS";
+        }
+        return (cause instanceof SSLHandshakeException && !(cause instanceof SslHandshakeTimeoutException) ? TLS_REFUSED : "")
+                + Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
     }
 }

@@ -1,0 +1,136 @@
+package io.murmur.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.typesafe.config.ConfigFactory;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.murmur.node.MurmurNode;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.tls.TestCertificates;
+import io.murmur.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// The client with one node that needs TLS, a client certificate and a password.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+@Timeout(120)
+final class SecureNodeTest {
+    private MurmurNode node;
+    private TlsFiles files;
+    private MurmurClient admin;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        TestCertificates authority = new TestCertificates(folder);
+        TlsFiles ofNode = authority.issue("node", "127.0.0.1");
+        files = authority.issue("app");
+        node = MurmurNode.start(NodeSettings.read(ConfigFactory.parseString("""
+            murmur {
+              node { name = n1, host = "127.0.0.1", data = "%s" }
+              ports { redis = 0, single = 0, http = 0, internal = 0 }
+              cluster { replicas = 1, partitions = 4 }
+              namespaces.default.protocol = raft
+              tls { certificate = "%s", key = "%s", authorities = "%s", clients = required, client-certificates = required }
+            }
+            """.formatted(folder.resolve("data"), ofNode.certificate(), ofNode.key(), ofNode.authorities()))), false);
+        admin = MurmurClient.connect(settings("127.0.0.1").build());
+        admin.set("ready", 1);
+        admin.call("ACL", "SETUSER", "app", "on", ">secret", "~shop:*", "+@all", "-@dangerous");
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        admin.close();
+        node.close();
+    }
+
+    private ClientSettings.Builder settings(String host) {
+        return ClientSettings.builder()
+                .url("murmurs://" + host + ":" + node.view().singlePort() + "?timeout=90s&connect-timeout=60s&silence=20s")
+                .tlsCa(Objects.requireNonNull(files.authorities()))
+                .tlsCertificate(Objects.requireNonNull(files.certificate()))
+                .tlsKey(Objects.requireNonNull(files.key()));
+    }
+
+    private static NotExecutedException refusal(ClientSettings.Builder settings) {
+        return assertThrows(NotExecutedException.class, () -> MurmurClient.connect(settings.build()));
+    }
+
+    @Test
+    void logsInAndSelectsADatabase() {
+        try (MurmurClient app = MurmurClient.connect(settings("127.0.0.1").user("app").password("secret").database(3).build())) {
+            assertEquals(1, app.increment("shop:visits", 1));
+            assertEquals("NOPERM", assertThrows(NotExecutedException.class, () -> app.increment("other", 1)).errorCode());
+        }
+        assertNull(admin.get("shop:visits"));
+    }
+
+    @Test
+    void refusesAWrongPasswordAndAnotherHost() {
+        assertEquals("WRONGPASS", refusal(settings("127.0.0.1").user("app").password("wrong")).errorCode());
+        String message = refusal(settings("localhost")).getMessage();
+        assertTrue(message.contains("localhost") && message.contains("TLS"), message);
+    }
+
+    /// The timeout is so short that it ends some calls while they are in flight.
+    @Test
+    void countsARetriedUnknownWriteOnce() {
+        String script = "for i = 1, 300000 do end return redis.call('INCR', KEYS[1])";
+        long count = 0;
+        int unknown = 0;
+        while (unknown < 3) {
+            try {
+                assertEquals(count + 1, admin.withTimeout(Duration.ofMillis(1 + count % 5)).call("EVAL", script, 1, "slow").asLong());
+                count++;
+            } catch (OutcomeUnknownException e) {
+                assertEquals(++count, e.retry().asLong());
+                assertEquals(count, e.retry().asLong());
+                unknown++;
+            } catch (NotExecutedException e) {
+                assertEquals(count, admin.increment("slow", 0));
+            }
+        }
+        assertEquals(count, admin.increment("slow", 0));
+    }
+
+    @Test
+    void cachesReadsUntilTheirKeyChanges() {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        try (MurmurClient cached = MurmurClient.connect(settings("127.0.0.1").nearCache(1 << 20).meterRegistry(registry).build())) {
+            Counter hits = registry.get("murmur.client.cache").tag("result", "hit").counter();
+            admin.set("price", 1);
+            await(() -> "1".equals(cached.get("price")) && hits.count() > 0);
+            admin.set("price", 2);
+            await(() -> "2".equals(cached.get("price")));
+            for (int price = 3; price < 50; price++) {
+                cached.set("price", price);
+                assertEquals("" + price, cached.get("price"));
+            }
+            admin.set("price", 50, Duration.ofMillis(500));
+            await(() -> cached.get("price") == null);
+            assertTrue(registry.get("murmur.client.calls").tag("outcome", "answered").timer().count() > 90);
+        }
+    }
+
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertTrue(Caller.pause(3, System.nanoTime() + BlockingTime.FOREVER_NANOS), "the test has timed out");
+        }
+    }
+}
