@@ -12,7 +12,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 
-    <!-- Every version is pinned here and nowhere else. -->
+    <!-- Every version is pinned here. src/client/pom.xml repeats those it needs, which ClientPomTest compares. -->
     <scala.binary>2.13</scala.binary>
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.3.0</pekko-http.version>
@@ -23,6 +23,7 @@
     <picocli.version>4.7.7</picocli.version>
     <luaj.version>3.0.1</luaj.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <junit.version>5.14.4</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
@@ -37,6 +38,7 @@
     <maven-compiler.version>3.15.0</maven-compiler.version>
     <maven-surefire.version>3.5.6</maven-surefire.version>
     <maven-jar.version>3.4.2</maven-jar.version>
+    <maven-install.version>3.1.4</maven-install.version>
     <maven-clean.version>3.4.1</maven-clean.version>
     <maven-shade.version>3.6.2</maven-shade.version>
     <uplot.version>1.6.30</uplot.version>
@@ -50,7 +52,7 @@
     <!-- Time of all entries in archives, so that the same sources make the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- bin/murmur needs only the jar. -->
+    <!-- bin/murmur needs only the jar: neither the archive nor the client. -->
     <archive.skip>false</archive.skip>
 
     <!-- Empty so that a build without a coverage agent can still say @{argLine}. -->
@@ -169,6 +171,13 @@
     </dependency>
 
     <dependency>
+      <!-- For the client, which is compiled with the tests. -->
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+      <version>${caffeine.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -242,6 +251,14 @@
 
   <build>
     <finalName>murmur</finalName>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>src/client/resources</directory>
+      </testResource>
+    </testResources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -269,12 +286,15 @@
         <version>${maven-compiler.version}</version>
         <executions>
           <execution>
-            <!-- The load harness is compiled with the tests, since integration tests run short versions of it. -->
+            <!-- The load harness is compiled with the tests, since integration tests run short versions of it.
+                 So are the client and its examples, which tests need and the server's jar must not contain. -->
             <id>default-testCompile</id>
             <configuration>
               <compileSourceRoots>
                 <compileSourceRoot>${project.basedir}/src/test/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/load-tests/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/src/client/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/src/examples/java</compileSourceRoot>
               </compileSourceRoots>
             </configuration>
           </execution>
@@ -516,6 +536,25 @@
             </configuration>
           </execution>
           <execution>
+            <!-- The client's jars, in target/client. A project that makes a jar cannot have modules, so Maven is run again. -->
+            <id>client</id>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <skip>${archive.skip}</skip>
+              <executable>${maven.home}/bin/mvn</executable>
+              <arguments>
+                <argument>--quiet</argument>
+                <argument>--batch-mode</argument>
+                <argument>--file=src/client/pom.xml</argument>
+                <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
+                <argument>package</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <!-- What the start script does once after each build, before tests with limits of time start nodes. -->
             <id>prepare</id>
             <goals>
@@ -527,6 +566,26 @@
               <arguments>
                 <argument>--version</argument>
               </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>${maven-install.version}</version>
+        <executions>
+          <execution>
+            <id>client</id>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <phase>install</phase>
+            <configuration>
+              <pomFile>src/client/pom.xml</pomFile>
+              <file>${project.build.directory}/client/murmur-client.jar</file>
+              <sources>${project.build.directory}/client/murmur-client-sources.jar</sources>
+              <javadoc>${project.build.directory}/client/murmur-client-javadoc.jar</javadoc>
             </configuration>
           </execution>
         </executions>

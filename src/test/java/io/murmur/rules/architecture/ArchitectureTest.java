@@ -6,7 +6,12 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
+import io.murmur.rules.tree.SourceTrees;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,10 +26,11 @@ final class ArchitectureTest {
 
     private static final String ROOT = "io.murmur";
     private static final String FIXTURES = "io.murmur.rules.fixtures";
+    private static final Pattern COMPILED_WITH_TESTS = Pattern.compile("/target/test-classes/([^$.]+)");
 
     /// Not static, since the imported classes would occupy much of the heap during all later tests.
     private final JavaClasses program = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(ArchitectureTest::isProduct)
             .importPackages(ROOT);
 
     private final JavaClasses broken = new ClassFileImporter().importPackages(FIXTURES);
@@ -57,5 +63,18 @@ final class ArchitectureTest {
     @Test
     void findsClassesOfTheProgram() {
         assertTrue(program.stream().map(JavaClass::getPackageName).anyMatch(name -> name.equals(ROOT + ".machine")));
+    }
+
+    @Test
+    void findsClassesOfTheClient() {
+        assertTrue(program.stream().anyMatch(type -> type.getPackageName().startsWith(ROOT + ".client")));
+    }
+
+    /// The client and the examples are compiled with the tests, so only the place of its source tells what a class is.
+    private static boolean isProduct(Location location) {
+        Matcher compiled = COMPILED_WITH_TESTS.matcher(location.asURI().toString());
+        return !compiled.find()
+                || SourceTrees.PRODUCT.stream()
+                        .anyMatch(root -> Files.exists(root.resolve(compiled.group(1) + ".java")));
     }
 }

@@ -71,8 +71,8 @@ final class CodeRules {
     static ArchRule onlyTheCommandLinePrints(String root) {
         Modules modules = new Modules(root);
         return classesShould(
-                "print only in the command line",
-                type -> modules.isIn(type, "cli")
+                "print only in the command line and the examples",
+                type -> modules.isIn(type, "cli", "examples")
                         ? Stream.of()
                         : type.getFieldAccessesFromSelf().stream()
                                 .filter(access -> access.getTargetOwner().isEquivalentTo(System.class))

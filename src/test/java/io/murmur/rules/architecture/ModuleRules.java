@@ -58,7 +58,7 @@ final class ModuleRules {
     }
 
     static ArchRule micrometerStaysInMetrics(String root) {
-        return libraryStaysIn(root, "io.micrometer", "metrics");
+        return libraryStaysIn(root, "io.micrometer", "metrics", "client");
     }
 
     static ArchRule picocliStaysInTheCommandLine(String root) {

@@ -132,7 +132,9 @@ final class Modules {
                 "shard.paxos",
                 "tracking",
                 "server.redis");
-        module("client", "resp", "bytes", "machine", "cluster.ring");
+        // Users get the client without the server.
+        module("client");
+        module("examples", "client");
         module("linear", "machine", "resp", "engine", "access");
         module("sim", ANY_CORE);
         module("node", ANYTHING);

@@ -2,6 +2,7 @@ package io.murmur.rules.documents;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.murmur.rules.tree.SourceTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,8 +27,6 @@ final class Documents {
     /// Reports, binary files, and the examples of this package.
     private static final Set<String> SKIPPED = Set.of("results", "golden", "documents");
     private static final Pattern TEXT = Pattern.compile("[^.]+|.*\\.(?:md|java|conf|txt|yaml|xml)");
-    private static final List<Path> SOURCES =
-            List.of(Path.of("src/main/java"), Path.of("src/test/java"), Path.of("load-tests/java"));
     private static final Path ROOT_PACKAGE = Path.of("io/murmur");
 
     private static final Pattern FENCED = Pattern.compile("(?ms)^ *```.*?^ *```$");
@@ -124,7 +123,7 @@ final class Documents {
     }
 
     private boolean isCode(Path path) {
-        return SOURCES.stream()
+        return SourceTrees.ROOTS.stream()
                 .map(source -> root.resolve(source).resolve(ROOT_PACKAGE).resolve(path))
                 .anyMatch(place -> Files.exists(place) || Files.exists(Path.of(place + ".java")));
     }

@@ -10,6 +10,7 @@ import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreeScanner;
 import io.murmur.rules.tree.SourceTree;
+import io.murmur.rules.tree.SourceTrees;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,7 +37,7 @@ final class PrintedMessages extends TreeScanner<@Nullable Void, @Nullable Void> 
 
     PrintedMessages(List<SourceTree> sources) {
         for (SourceTree source : sources) {
-            if (!source.isTest()) {
+            if (source.path().startsWith(SourceTrees.SERVER)) {
                 isOfStatus = source.packageName().equals(STATUS);
                 scan(source.unit(), null);
             }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The linter (Error Prone) finds nothing in any file. The null checks (NullAway) find nothing in the program.
+/// The linter (Error Prone) finds nothing in any file. The null checks (NullAway) find nothing in the server,
+/// the client and the examples.
 ///
 /// The linter runs beside the other tests, in processes with C1 alone. As a part of each compilation it would leave the
 /// other cores idle, and delay every start of a single test.
@@ -76,45 +78,58 @@ final class LinterTest {
     private static final String SPLIT_FAULT =
             "29: warning: [StringSplitter] String.split(String) has surprising behavior\n";
 
+    private static final String FAULTY_17 = """
+        package io.murmur.rules;
+
+        final class Faulty {
+            static int length(@org.jspecify.annotations.Nullable String text) {
+                return text.length();
+            }
+        }
+        """;
+
+    private static final String NULL_FAULT_17 = "5: warning: [NullAway] dereferenced expression text is @Nullable\n";
+
     private static final List<String> EXPORTED =
             List.of("api", "code", "comp", "file", "main", "model", "parser", "processing", "tree", "util");
 
-    private static final Path PROGRAM = Path.of("src", "main", "java");
     private static final Path CHECKS_OFF = Path.of("src", "test", "resources", "linter-checks-off.txt");
 
     @TempDir
     private Path folder;
 
     @Test
-    void findsOnlyPlantedFaultsInProgram() throws IOException {
+    void findsOnlyPlantedFaultsInServer() throws IOException {
         assertFinds(
-                SWITCH_FAULTS + NULL_FAULT + SPLIT_FAULT,
-                "-Xep:NullAway:WARN",
-                SourceTrees.files().stream()
-                        .filter(file -> file.startsWith(PROGRAM))
-                        .toList());
+                SWITCH_FAULTS + NULL_FAULT + SPLIT_FAULT, FAULTY, linter("-Xep:NullAway:WARN"), LinterTest::isOfServer);
+    }
+
+    /// As Java 17, so that the linter does not ask for newer syntax.
+    @Test
+    void findsOnlyPlantedFaultsInClientAndExamples() throws IOException {
+        List<String> command = linter("-Xep:NullAway:WARN");
+        command.addAll(List.of("--source", "17", "-Xlint:-options"));
+        assertFinds(NULL_FAULT_17, FAULTY_17, command, file -> !isOfServer(file) && !SourceTrees.isTest(file));
     }
 
     @Test
     void findsOnlyPlantedFaultsInTests() throws IOException {
-        assertFinds(
-                SWITCH_FAULTS + SPLIT_FAULT,
-                "-Xep:NullAway:OFF",
-                SourceTrees.files().stream()
-                        .filter(file -> !file.startsWith(PROGRAM))
-                        .toList());
+        assertFinds(SWITCH_FAULTS + SPLIT_FAULT, FAULTY, linter("-Xep:NullAway:OFF"), SourceTrees::isTest);
     }
 
-    /// @param option of Error Prone
-    private void assertFinds(String expected, String option, List<Path> files) throws IOException {
+    private static boolean isOfServer(Path file) {
+        return file.startsWith(SourceTrees.SERVER);
+    }
+
+    private void assertFinds(String expected, String planted, List<String> command, Predicate<Path> isChecked)
+            throws IOException {
         Path faulty = folder.resolve("Faulty.java");
-        Files.writeString(faulty, FAULTY);
+        Files.writeString(faulty, planted);
         // Registered only here: on the class path every compiler would look for it, also before it is compiled.
         Path services = Files.createDirectories(folder.resolve("META-INF").resolve("services"));
         Files.writeString(services.resolve(Plugin.class.getName()), SealedSwitch.class.getName());
-        List<String> command = linter(option);
         command.add(faulty.toString());
-        files.forEach(file -> command.add(file.toString()));
+        SourceTrees.files().stream().filter(isChecked).forEach(file -> command.add(file.toString()));
         Process linter = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (BufferedReader reader = linter.inputReader()) {
             List<String> output = reader.readAllLines();
@@ -131,6 +146,8 @@ final class LinterTest {
     }
 
     /// The compiler with its checks, stopping before it writes classes.
+    ///
+    /// @param option of Error Prone
     private List<String> linter(String option) throws IOException {
         String classPath = System.getProperty("java.class.path");
         List<String> command = new ArrayList<>(List.of(

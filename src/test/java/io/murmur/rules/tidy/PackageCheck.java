@@ -2,10 +2,12 @@ package io.murmur.rules.tidy;
 
 import com.sun.source.tree.AnnotationTree;
 import io.murmur.rules.tree.SourceTree;
+import io.murmur.rules.tree.SourceTrees;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Each package has a documented `package-info` that is `@NullMarked`.
 ///
@@ -23,13 +25,16 @@ final class PackageCheck {
         return sources.stream()
                 .map(file -> file.path().getParent())
                 .distinct()
-                .filter(folder -> !described.contains(folder) && !described.contains(testedBy(folder)))
+                .filter(folder ->
+                        !described.contains(folder) && testedBy(folder).noneMatch(described::contains))
                 .map(folder -> new Finding(folder, 1, "package without a documented, @NullMarked package-info"))
                 .toList();
     }
 
-    private static Path testedBy(Path folder) {
-        return Path.of(folder.toString().replace("src/test/java", "src/main/java"));
+    private static Stream<Path> testedBy(Path folder) {
+        return folder.startsWith(SourceTrees.TESTS)
+                ? SourceTrees.PRODUCT.stream().map(root -> root.resolve(SourceTrees.TESTS.relativize(folder)))
+                : Stream.of();
     }
 
     private static boolean isDescription(SourceTree file) {

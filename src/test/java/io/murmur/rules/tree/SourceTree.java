@@ -41,7 +41,7 @@ public record SourceTree(Path path, String text, CompilationUnitTree unit, DocTr
     }
 
     public boolean isTest() {
-        return !path.startsWith(Path.of("src", "main"));
+        return SourceTrees.isTest(path);
     }
 
     public boolean isPackageInfo() {

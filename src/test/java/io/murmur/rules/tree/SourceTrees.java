@@ -20,8 +20,14 @@ import javax.tools.ToolProvider;
 /// Finds and parses our sources. Without type resolution, sources that do not compile can be read, too.
 public final class SourceTrees {
 
-    private static final List<Path> ROOTS =
-            List.of(Path.of("src/main/java"), Path.of("src/test/java"), Path.of("load-tests/java"));
+    public static final Path SERVER = Path.of("src/main/java");
+    public static final Path TESTS = Path.of("src/test/java");
+
+    /// The roots of what users get: the server, the client and its examples.
+    public static final List<Path> PRODUCT = List.of(SERVER, Path.of("src/client/java"), Path.of("src/examples/java"));
+
+    public static final List<Path> ROOTS = Stream.concat(PRODUCT.stream(), Stream.of(TESTS, Path.of("load-tests/java")))
+            .toList();
 
     private SourceTrees() {}
 
@@ -33,6 +39,11 @@ public final class SourceTrees {
             files.addAll(filesUnder(root));
         }
         return files;
+    }
+
+    /// Whether `file` is a part of the tests or of the load tests.
+    public static boolean isTest(Path file) {
+        return PRODUCT.stream().noneMatch(file::startsWith);
     }
 
     public static List<SourceTree> ofRepository() {

@@ -1,0 +1,68 @@
+package io.murmur.rules.build;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.File;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPath;
+import javax.xml.xpath.XPathConstants;
+import javax.xml.xpath.XPathFactory;
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
+
+/// Users get the client with the versions that it is tested with.
+final class ClientPomTest {
+
+    private final XPath xpath = XPathFactory.newDefaultInstance().newXPath();
+    private final Node server = read("pom.xml");
+    private final Node client = read("src/client/pom.xml");
+
+    ClientPomTest() throws Exception {}
+
+    @Test
+    void hasTheVersionOfTheServer() throws Exception {
+        assertEquals(xpath.evaluate("version", server), xpath.evaluate("version", client));
+    }
+
+    @Test
+    void repeatsPinnedVersionsUnchanged() throws Exception {
+        for (Node property : all("properties/*[contains(name(), '.version')]")) {
+            String pinned = xpath.evaluate("properties/" + property.getNodeName(), server);
+            if (!pinned.isEmpty()) {
+                assertEquals(pinned, property.getTextContent(), property.getNodeName());
+            }
+        }
+    }
+
+    /// This covers the libraries whose versions the server takes from Pekko.
+    @Test
+    void dependsOnTheJarsThatTheTestsRunWith() throws Exception {
+        String classPath = System.getProperty("java.class.path");
+        for (Node dependency : all("dependencies/dependency")) {
+            String property = xpath.evaluate("version", dependency).replaceAll("[${}]", "");
+            String version = xpath.evaluate("properties/" + property, client);
+            String jar = xpath.evaluate("artifactId", dependency) + "-" + version + ".jar";
+            assertTrue(classPath.contains(File.separator + jar), () -> "the tests do not run with " + jar);
+        }
+    }
+
+    private List<Node> all(String path) throws Exception {
+        NodeList nodes = (NodeList) xpath.evaluate(path, client, XPathConstants.NODESET);
+        List<Node> found =
+                IntStream.range(0, nodes.getLength()).mapToObj(nodes::item).toList();
+        assertFalse(found.isEmpty(), path);
+        return found;
+    }
+
+    private static Node read(String file) throws Exception {
+        return DocumentBuilderFactory.newDefaultInstance()
+                .newDocumentBuilder()
+                .parse(new File(file))
+                .getDocumentElement();
+    }
+}
