@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /// Reports to Micrometer. It is loaded only if that is on the class path.
-final class MicrometerMeters extends Meters {
+final class MicrometerMeters implements Meters {
     private final Map<Outcome.Kind, Timer> calls = new EnumMap<>(Outcome.Kind.class);
     private final Counter retries;
     private final Counter hits;
@@ -34,7 +34,7 @@ final class MicrometerMeters extends Meters {
     }
 
     @Override
-    void ended(Outcome outcome, long nanos) {
+    public void ended(Outcome outcome, long nanos) {
         Objects.requireNonNull(calls.get(outcome.kind())).record(nanos, TimeUnit.NANOSECONDS);
         if (outcome.attempts() > 1) {
             retries.increment(outcome.attempts() - 1.0);
@@ -42,7 +42,7 @@ final class MicrometerMeters extends Meters {
     }
 
     @Override
-    void lookedUp(boolean isHit) {
+    public void lookedUp(boolean isHit) {
         (isHit ? hits : misses).increment();
     }
 }

@@ -49,6 +49,8 @@ final class CodeRules {
                 type -> type.getRawSuperclass().stream()
                         .filter(modules::isOurs)
                         .filter(parent -> !type.isEnum() && !parent.isEnum())
+                        // Users of the client must be able to catch all its exceptions at once.
+                        .filter(parent -> !(modules.isIn(type, "client") && type.isAssignableTo(Throwable.class)))
                         .map(parent -> type.getDescription() + " extends " + parent.getName()));
     }
 
