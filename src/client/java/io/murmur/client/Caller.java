@@ -27,6 +27,9 @@ final class Caller {
     /// Each needs a connection, so their number is limited.
     private static final int EXCLUSIVE_LANES_MAX = 256;
 
+    /// Nodes keep an operation id for an hour. This leaves room for the longest timeout before and after it.
+    private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
+
     private final EventLoopClient loop;
     private final NearCache cache;
     private final Meters meters;
@@ -179,8 +182,27 @@ final class Caller {
     }
 
     private static boolean acquire(Semaphore semaphore, long deadlineNanos) {
+        if (semaphore.tryAcquire()) {
+            return true;
+        }
+        var waiter = new ForkJoinPool.ManagedBlocker() {
+            private boolean hasAcquired;
+
+            @Override
+            public boolean block() throws InterruptedException {
+                hasAcquired = semaphore.tryAcquire(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                return true;
+            }
+
+            @Override
+            public boolean isReleasable() {
+                return hasAcquired;
+            }
+        };
         try {
-            return semaphore.tryAcquire() || semaphore.tryAcquire(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            // If a callback waits here, its pool starts another thread for the tasks that free the room.
+            ForkJoinPool.managedBlock(waiter);
+            return waiter.isReleasable();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return false;
@@ -213,15 +235,30 @@ final class Caller {
     }
 
     private MurmurException failureOf(Request request, Outcome outcome) {
+        return failureOf(request, outcome, System.nanoTime() + RETRY_NANOS_MAX);
+    }
+
+    private MurmurException failureOf(Request request, Outcome outcome, long lastRetryNanos) {
         String what = request.isTransaction() ? "the transaction" : request.command().name();
         String code = outcome.reply().errorCode();
         if (outcome.kind() == Outcome.Kind.NOT_EXECUTED) {
             return new NotExecutedException(what, outcome.reason(), code);
         }
         Identity identity = outcome.retry();
-        Request again = request.inLane(Request.ANY_LANE);
-        return new OutcomeUnknownException(
-                what, outcome.reason(), code, identity == null ? null : () -> replyOf(again, await(again, deadline(), identity)));
+        // A session would not learn of the retry, and nobody would renew a lock.
+        if (identity == null || request.session() != null || what.equals("KV.LOCK")) {
+            return new OutcomeUnknownException(what, outcome.reason(), code, null);
+        }
+        return new OutcomeUnknownException(what, outcome.reason(), code, () -> {
+            if (System.nanoTime() - lastRetryNanos > 0) {
+                throw new OutcomeUnknownException(what, "it is too late to retry it safely", code, null);
+            }
+            Outcome next = await(request.inLane(Request.ANY_LANE), deadline(), identity);
+            if (next.kind() != Outcome.Kind.ANSWERED) {
+                throw failureOf(request, next, lastRetryNanos);
+            }
+            return next.reply();
+        });
     }
 
     void close() {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 public final class ClientSettings {
     private static final int CONNECTIONS_MAX = 256;
+    private static final Duration TIMEOUT_MAX = Duration.ofMinutes(10);
     private static final Duration TIME_MAX = Duration.ofDays(365);
 
     final List<Address> seeds;
@@ -68,7 +69,15 @@ public final class ClientSettings {
         return connections;
     }
 
-    static Duration positive(String name, Duration time) {
+    /// A call must not retry for longer than nodes keep its operation id.
+    static Duration timeoutOf(Duration time) {
+        if (time.compareTo(TIMEOUT_MAX) > 0) {
+            throw new IllegalArgumentException("timeout must be at most 10 minutes, not " + time);
+        }
+        return positive("timeout", time);
+    }
+
+    private static Duration positive(String name, Duration time) {
         if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(TIME_MAX) > 0) {
             throw new IllegalArgumentException(name + " must be between 1 ms and 365 days, not " + time);
         }
@@ -164,7 +173,7 @@ public final class ClientSettings {
 
         /// Sets how long a call may take, with all its retries. The default is 15 s.
         public Builder timeout(Duration time) {
-            timeout = positive("timeout", time);
+            timeout = timeoutOf(time);
             return this;
         }
 

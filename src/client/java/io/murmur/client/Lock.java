@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Lock implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Lock.class.getName());
     private static final Duration LEASE_MIN = Duration.ofMillis(100);
+    private static final int SLOW_REPLIES_MAX = 3;
     private static final int RENEWALS_PER_LEASE = 3;
 
     private final Caller caller;
@@ -48,22 +49,30 @@ public final class Lock implements AutoCloseable {
         Command command = Command.of("KV.LOCK", key, UUID.randomUUID().toString(), lease.toMillis());
         long deadlineNanos = System.nanoTime() + waitNanos;
         int round = 0;
-        boolean wasSlow = false;
+        int slowReplies = 0;
         while (true) {
             long sentNanos = System.nanoTime();
             Reply reply = caller.call(command, caller.timeoutNanos());
-            if (!reply.isNull() && (wasSlow || System.nanoTime() - sentNanos < lease.toNanos() / 2)) {
-                Lock lock = new Lock(caller, key, reply.asLong(), lease, held);
-                held.add(lock);
-                lock.renewed(sentNanos);
-                return lock;
-            }
-            // After a slow reply, little of the lease may be left. The same command renews it.
-            wasSlow = !reply.isNull();
-            if (!wasSlow && !Caller.pause(2 + round++, deadlineNanos)) {
-                return null;
+            if (reply.isNull()) {
+                if (!Caller.pause(2 + round++, deadlineNanos)) {
+                    return null;
+                }
+            } else if (System.nanoTime() - sentNanos < lease.toNanos() / 2) {
+                return new Lock(caller, key, reply.asLong(), lease, held).begin(sentNanos);
+            } else if (++slowReplies == SLOW_REPLIES_MAX) {
+                // Until now, the same command was sent again, which renews the lock.
+                throw new OutcomeUnknownException("KV.LOCK", "each reply took more than half of the lease of " + lease, "", null);
             }
         }
+    }
+
+    private Lock begin(long sentNanos) {
+        held.add(this);
+        renewed(sentNanos);
+        if (caller.loop().isClosed()) {
+            abandon();
+        }
+        return this;
     }
 
     private void renewed(long sentNanos) {

@@ -77,7 +77,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
 
     /// The same commands with another timeout.
     public Commands withTimeout(Duration timeout) {
-        long nanos = ClientSettings.positive("timeout", timeout).toNanos();
+        long nanos = ClientSettings.timeoutOf(timeout).toNanos();
         return words -> caller.call(Command.of(words).requireStateless(), nanos);
     }
 
@@ -89,6 +89,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// Commands that do not wait, and that take effect in order on each key, even across retries.
     ///
     /// Commands on different keys travel together. Those on one key take a round trip each. The near cache is not used.
+    /// After a write with an unknown outcome, this pipeline refuses further commands on its keys.
     public AsyncCommands pipeline() {
         return new Pipeline(caller);
     }
@@ -127,7 +128,8 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return lock;
     }
 
-    /// Like [#lock], but returns null if the lock is not free within `wait`.
+    /// Like [#lock], but returns null if the lock is not free within `wait`. If the cluster does not answer, it takes up
+    /// to the timeout longer, and throws.
     public @Nullable Lock tryLock(String key, Duration lease, Duration wait) {
         return Lock.acquire(caller, key, lease, Math.min(TimeUnit.NANOSECONDS.convert(wait), BlockingTime.FOREVER_NANOS), locks);
     }

@@ -65,9 +65,10 @@ final class NearCache {
         return stored != null && nowNanos - stored.storedNanos() < ageNanosMax && stored.isTrustedAt().test(nowNanos) ? stored.reply() : null;
     }
 
-    /// A request is about to be sent. Returns the ticket for [#after]; null if its reply is not to be stored.
+    /// A request is about to be sent. Returns the ticket for [#after]; null if its reply is not to be stored. Nodes do
+    /// not track the keys of traced reads.
     @Nullable Object before(Request request) {
-        if (request.isRead() && request.session() == null && covers(request.command())) {
+        if (request.isRead() && request.session() == null && !request.isTraced() && covers(request.command())) {
             return entries.get(textOf(request.keys().get(0)), key -> new Entry(new Object(), Map.of())).ticket();
         }
         invalidateWritten(request);

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// Sends commands at once, except that each waits for the earlier ones on its keys. Thread-safe.
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
 /// keep their order.
 final class Pipeline implements AsyncCommands {
     private final Caller caller;
-    /// For each key with a command that has not ended: whether the last one ends with a known outcome.
+    /// For each key with a command that is open or unknown: whether all its commands end with known outcomes.
     private final Map<ByteBuffer, CompletableFuture<Boolean>> last = new HashMap<>();
 
     Pipeline(Caller caller) {
@@ -31,26 +32,27 @@ final class Pipeline implements AsyncCommands {
             throw new IllegalArgumentException(command.name() + " may block, so it cannot be part of a pipeline. Use async()");
         }
         Request request = Request.of(command);
-        long deadlineNanos = caller.deadline();
         CompletableFuture<Reply> result = new CompletableFuture<>();
-        if (!caller.reserve(deadlineNanos)) {
+        if (!caller.reserve(caller.deadline())) {
             caller.deliver(request, Outcome.refused(Caller.noRoom()), result);
             return result;
         }
         List<ByteBuffer> keys = command.keys().stream().map(ByteBuffer::wrap).distinct().toList();
         CompletableFuture<Boolean> known = new CompletableFuture<>();
-        Consumer<Outcome> end = outcome -> {
-            forget(keys, known);
+        BiConsumer<Outcome, Boolean> end = (outcome, isKnown) -> {
+            if (isKnown) {
+                forget(keys, known);
+            }
+            known.complete(isKnown);
             caller.release();
             caller.deliver(request, outcome, result);
         };
         CompletableFuture<Boolean> earlier = enqueue(keys, known);
         Consumer<Boolean> go = isKnown -> {
             if (isKnown) {
-                caller.send(request, deadlineNanos, end.andThen(outcome -> known.complete(outcome.kind() != Outcome.Kind.UNKNOWN)));
+                caller.send(request, caller.deadline(), outcome -> end.accept(outcome, outcome.kind() != Outcome.Kind.UNKNOWN));
             } else {
-                end.accept(Outcome.refused("an earlier command on its key has an unknown outcome, and could still overtake it"));
-                known.complete(false);
+                end.accept(Outcome.refused("an earlier command on its key has an unknown outcome, and could still overtake it"), false);
             }
         };
         // On another thread, because a long queue that fails at once would otherwise overflow the stack.

@@ -17,14 +17,12 @@ public final class Session implements Commands {
     Session(Caller caller, String token) {
         this.caller = caller;
         this.token = token;
-        if (!token.isEmpty()) {
-            // A node that refuses the token would execute the command outside the session.
-            Request check = requestOf(Command.of("PING"));
-            Outcome outcome = caller.await(check, caller.deadline());
-            caller.replyOf(check, outcome);
-            if (outcome.session() == null) {
-                throw new IllegalArgumentException("this is not the token of a session of this cluster");
-            }
+        // A node that refuses the session would execute commands outside it.
+        Request check = requestOf(Command.of("PING"));
+        Outcome outcome = caller.await(check, caller.deadline());
+        caller.replyOf(check, outcome);
+        if (outcome.session() == null) {
+            throw new IllegalArgumentException("the node has refused the session. A token must be from this cluster, and the user needs KV.SESSION");
         }
     }
 

@@ -73,7 +73,9 @@ final class SettingsText {
         }
         for (String option : Objects.requireNonNullElse(url.group("query"), "").split("&", -1)) {
             String[] parts = option.split("=", 2);
-            if (!option.isEmpty()) {
+            if (!option.isEmpty() && !OPTIONS.containsKey(parts[0])) {
+                throw new IllegalArgumentException("the URL has an unknown setting. The settings are " + new TreeSet<>(OPTIONS.keySet()));
+            } else if (!option.isEmpty()) {
                 String value = parts.length == 2 ? decoded(parts[1]) : "";
                 apply(parts[0], ConfigValueFactory.fromMap(Map.of(parts[0], value), "the URL").toConfig(), builder);
             }

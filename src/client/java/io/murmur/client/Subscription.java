@@ -35,13 +35,14 @@ public final class Subscription implements AutoCloseable {
             return;
         }
         queuedBytes.addAndGet(bytes);
+        isGapQueued.set(false);
         enqueue(() -> {
             queuedBytes.addAndGet(-bytes);
             subscriber.onMessage(message);
         });
     }
 
-    /// A notice that has not been delivered yet also covers this gap.
+    /// A notice at the end of the queue also covers this gap.
     void gap() {
         if (!isGapQueued.getAndSet(true)) {
             enqueue(() -> {

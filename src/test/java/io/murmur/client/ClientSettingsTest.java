@@ -60,7 +60,8 @@ final class ClientSettingsTest {
         murmur://app@db1                 | needs a password
         murmur://db1:70000               | address of a node
         murmur://db1,,db2                | address of a node
-        murmur://db1?timout=1s           | no setting "timout"
+        murmur://app:12?secret@db1       | unknown setting
+        murmur://db1?timeout=11m         | at most 10 minutes
         murmur://db1?timeout=5           | needs a unit
         murmur://db1?timeout=-1s         | between 1 ms
         murmur://db1?timeout=soon        | timeout

@@ -43,6 +43,11 @@ final class NearCacheTest {
     }
 
     @Test
+    void doesNotStoreATracedRead() {
+        assertNull(cache.before(new Request(GET.commands(), false, Request.ANY_LANE, null, null, true)));
+    }
+
+    @Test
     void dropsWhatWasReadDuringAnOwnWrite() {
         Request write = Request.of(Command.of("SET", "key", "new"));
         Object ofWrite = cache.before(write);

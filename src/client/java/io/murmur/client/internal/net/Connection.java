@@ -38,8 +38,8 @@ public final class Connection {
     /// The near cache uses replies only while their connection was heard within this time.
     private static final long TRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
-    /// A connection is broken if a `PING` takes this long, although other connections to its node may work.
-    private static final long PING_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+    /// A connection is broken if it is silent for this long while it owes a reply that no call waits for.
+    private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
     private static final Command PING = Command.of("PING");
     private static final Command TRACKING = Command.of("CLIENT", "TRACKING", "ON");
@@ -61,19 +61,20 @@ public final class Connection {
     /// Commands that wait for their replies.
     ///
     /// @param attempt null for those of the connection itself
-    private record Pending(@Nullable Attempt attempt, int count, List<Reply> replies) {}
+    private record Pending(@Nullable Attempt attempt, int count, List<Reply> replies, long sentNanos) {}
 
     private final Link link;
     private final Listener listener;
     private final List<Command> handshake;
     private final boolean asksTracking;
+    private final long createdNanos = System.nanoTime();
+    private final long connectNanos;
     private final List<Attempt> waiting = new ArrayList<>();
     private final Deque<Pending> pending = new ArrayDeque<>();
     private @Nullable Channel channel;
     private @Nullable ByteBuf unflushed;
     private boolean isOpen;
     private long usedNanos = System.nanoTime();
-    private long pingNanos;
     private volatile boolean isTracking;
     private volatile boolean isClosed;
     private volatile long heardNanos = System.nanoTime();
@@ -81,6 +82,7 @@ public final class Connection {
     Connection(Link link, ConnectionSettings settings, Listener listener) {
         this.link = link;
         this.listener = listener;
+        this.connectNanos = TimeUnit.MILLISECONDS.toNanos(settings.connectMillis());
         this.asksTracking = settings.tracks() && link.lane() >= 0 && !link.isExclusive();
         this.handshake = new ArrayList<>(settings.handshake());
         if (asksTracking) {
@@ -135,7 +137,7 @@ public final class Connection {
                         .writeByte('\n');
             }
         }
-        pending.add(new Pending(attempt, commands.size(), new ArrayList<>(commands.size())));
+        pending.add(new Pending(attempt, commands.size(), new ArrayList<>(commands.size()), attempt == null ? System.nanoTime() : usedNanos));
     }
 
     private static ByteBuf writeHeader(char type, int number, ByteBuf out) {
@@ -152,14 +154,20 @@ public final class Connection {
         }
     }
 
-    /// Checks a connection without traffic.
+    /// Checks a connection that is silent. It may be broken, although other connections to its node work.
     void tick(long nowNanos) {
         Pending first = pending.peek();
-        if (first == null && isOpen && nowNanos - heardNanos > IDLE_NANOS && !link.isExclusive()) {
-            pingNanos = nowNanos;
-            write(null, List.of(PING.words()));
-        } else if (first != null && isOpen && first.attempt() == null && nowNanos - pingNanos > PING_NANOS_MAX) {
-            close("it has not answered a PING");
+        if (!isOpen) {
+            if (nowNanos - createdNanos > connectNanos) {
+                close("it has not accepted the connection in time");
+            }
+        } else if (first == null) {
+            if (nowNanos - heardNanos > IDLE_NANOS && !link.isExclusive()) {
+                write(null, List.of(PING.words()));
+            }
+        } else if ((first.attempt() == null || first.attempt().isAbandoned())
+                && nowNanos - Math.max(heardNanos, first.sentNanos()) > SILENCE_NANOS_MAX) {
+            close("a connection has been silent for 5 s");
         }
     }
 

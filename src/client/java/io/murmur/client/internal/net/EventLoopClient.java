@@ -87,6 +87,10 @@ public final class EventLoopClient {
         return Objects.requireNonNull(topology);
     }
 
+    public boolean isClosed() {
+        return isClosed;
+    }
+
     /// Why the last attempt to reach a node has failed.
     public String trouble() {
         return trouble;
