@@ -132,7 +132,7 @@ public final class ClientSettings {
             return this;
         }
 
-        /// Sets the nodes that are asked first, as `host` or `host:port`. The default port is 7379.
+        /// Sets the nodes that are asked first, as `host` or `host:port`. The default port is 7378.
         public Builder seeds(String... addresses) {
             seeds = Stream.of(addresses).map(SettingsText::addressOf).toList();
             return this;

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 /// Reads settings from URLs and HOCON. No message repeats a URL, because it may hold a password.
 final class SettingsText {
-    private static final int DEFAULT_PORT = 7379;
+    private static final int DEFAULT_PORT = 7378;
     private static final int PORT_MAX = 65_535;
     private static final Pattern URL = Pattern.compile("(?i:murmur|redis)(?<tls>[sS]?)://(?:(?<user>[^:@/?]*)(?::(?<password>[^/?]*))?@)?"
             + "(?<hosts>[^@/?]+)(?:/(?<database>[0-9]{1,9})?)?(?:\\?(?<query>.*))?");
@@ -121,7 +121,7 @@ final class SettingsText {
         Matcher address = ADDRESS.matcher(text.strip());
         int port = !address.matches() ? 0 : address.group("port") == null ? DEFAULT_PORT : Integer.parseInt(address.group("port"));
         if (port < 1 || port > PORT_MAX) {
-            throw new IllegalArgumentException("the address of a node must look like host, host:7379 or [::1]:7379");
+            throw new IllegalArgumentException("the address of a node must look like host, host:7378 or [::1]:7378");
         }
         return new Address(Objects.requireNonNullElse(address.group("six"), address.group("host")), port);
     }

@@ -32,7 +32,7 @@ final class ClientSettingsTest {
     @Test
     void readsAllPartsOfAUrl() {
         ClientSettings settings = of(" murmurs://app:p@s+s%2Fö@db1,db2:7000,[::1]:7001/3?zone=a&timeout=2s&near-cache=1MiB\n");
-        assertEquals("[db1:7379, db2:7000, [::1]:7001]", settings.seeds.toString());
+        assertEquals("[db1:7378, db2:7000, [::1]:7001]", settings.seeds.toString());
         assertEquals("HELLO 3 AUTH app p@s+s/ö SETNAME murmur-client SELECT 3", handshakeOf(settings));
         assertNotNull(settings.connections().tls());
         assertEquals("a", settings.routing().zone());
@@ -45,7 +45,7 @@ final class ClientSettingsTest {
         ClientSettings settings = ClientSettings.builder()
                 .config(ConfigFactory.parseString("password = other, url = \"murmur://:secret@db1\", seeds = [a, \"b:1\"], hedge-after = 0"))
                 .build();
-        assertEquals("[a:7379, b:1]", settings.seeds.toString());
+        assertEquals("[a:7378, b:1]", settings.seeds.toString());
         assertEquals("HELLO 3 AUTH default other SETNAME murmur-client", handshakeOf(settings));
         assertEquals(0, settings.routing().hedgeNanos());
         assertNull(settings.connections().tls());
@@ -53,7 +53,7 @@ final class ClientSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        db1:7379                         | must look like murmur://
+        db1:7378                         | must look like murmur://
         http://db1                       | must look like murmur://
         murmur://app:secret/x@db1        | write / as %2F
         murmur://app:secret%@db1         | write % as %25
