@@ -11,6 +11,9 @@ public final class Attempt {
     private final boolean needsOpenConnection;
     final long sentNanos;
 
+    /// When it was sent, or when the attempt before it on its connection ended.
+    long waitingSinceNanos;
+
     /// Null for a check of the client's own.
     final @Nullable Call call;
 
@@ -20,6 +23,7 @@ public final class Attempt {
         this.needsOpenConnection = needsOpenConnection;
         this.call = call;
         this.sentNanos = sentNanos;
+        this.waitingSinceNanos = sentNanos;
     }
 
     public Link link() {

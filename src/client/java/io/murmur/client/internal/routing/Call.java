@@ -36,6 +36,7 @@ public final class Call {
     int attempts;
     int pauses;
     int unknownReplies;
+    long timeoutNanos;
     long dueNanos;
     boolean isEnded;
 
@@ -74,6 +75,13 @@ public final class Call {
 
     Identity identity() {
         return identity == null ? Identity.NONE : identity;
+    }
+
+    /// Whether another node could take over an attempt that is slow. Commands without keys may be slow by nature.
+    boolean canFailOver() {
+        return request.isRead()
+                ? !request.keys().isEmpty() && !request.command().mayBlock()
+                : identity().kind() != Identity.Kind.NONE;
     }
 
     /// Whether it must be sent on the connection that has its watches.

@@ -18,7 +18,7 @@ final class CommandTable {
 
     private static final String RESOURCE = "/io/murmur/resp/commands.txt";
     private static final Pattern KEYS =
-            Pattern.compile("(?:(\\d+) (-?\\d+) (\\d+))? ?(?:(counted|declared|streams) (\\d+))?.*");
+            Pattern.compile("(?:(\\d+) (-?\\d+) (\\d+))? ?(?:(counted|declared|streams|store) (\\d+))?.*");
     private static final Map<String, Facts> BY_NAME = read();
 
     /// One row of the table.
@@ -45,6 +45,8 @@ final class CommandTable {
             if ("streams".equals(rule)) {
                 int from = indexOf("STREAMS", words) + 1;
                 keys.addAll(words.subList(from, from == 0 ? 0 : from + (words.size() - from) / 2));
+            } else if ("store".equals(rule)) {
+                addStored(words, keys);
             } else if (rule != null
                     && ruleAt < words.size()
                     && Command.upper(words.get(ruleAt)).matches("[0-9]{1,9}")) {
@@ -52,6 +54,18 @@ final class CommandTable {
                 keys.addAll(words.subList(ruleAt + 1, Math.min(words.size(), ruleAt + 1 + count)));
             }
             return keys;
+        }
+
+        private void addStored(List<byte[]> words, List<byte[]> keys) {
+            int at = ruleAt;
+            while (at + 1 < words.size()) {
+                String option = Command.upper(words.get(at));
+                boolean stores = option.equals("STORE") || option.equals("STOREDIST");
+                if (stores) {
+                    keys.add(words.get(at + 1));
+                }
+                at += stores || option.equals("BY") || option.equals("GET") ? 2 : 1;
+            }
         }
 
         boolean mayBlock(List<byte[]> words) {
@@ -114,7 +128,7 @@ final class CommandTable {
     }
 
     private static Command.Effect effectOf(String name, List<String> flags) {
-        if (name.equals("EVAL") || name.equals("EVALSHA")) {
+        if (name.equals("EVAL") || name.equals("EVALSHA") || name.equals("FCALL")) {
             return Command.Effect.SCRIPT;
         }
         boolean changes = flags.contains("write")

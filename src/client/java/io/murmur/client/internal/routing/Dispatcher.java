@@ -3,6 +3,7 @@ package io.murmur.client.internal.routing;
 import io.murmur.client.reply.Reply;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - A write is repeated after an unknown outcome only under its [Identity], so it takes effect at most once.
 /// - A call ends as not executed only if no attempt can have taken effect.
-/// - A write has one attempt in flight at a time.
+/// - A write has one attempt in flight at a time. For a leaderless write, that includes the calls that continue it.
 /// - Every call ends, if [#tick] is called.
 public final class Dispatcher {
 
@@ -31,6 +32,8 @@ public final class Dispatcher {
     private final Router router;
     private final Identities identities;
     private final Hedging hedging;
+    private final long silenceNanos;
+    private final OpenAttempts openAttempts = new OpenAttempts();
     private final Set<Call> calls = new LinkedHashSet<>();
 
     /// Creates a dispatcher. The first [#tick] contacts the seeds.
@@ -49,6 +52,7 @@ public final class Dispatcher {
         this.monitor = new Monitor(settings, transport, nowNanos);
         this.router = new Router(settings, monitor);
         this.identities = new Identities(random);
+        this.silenceNanos = settings.silenceNanos();
         this.hedging = new Hedging(settings.hedgeNanos());
     }
 
@@ -74,6 +78,7 @@ public final class Dispatcher {
     public void submit(Call call, long nowNanos) {
         calls.add(call);
         call.dueNanos = nowNanos;
+        call.timeoutNanos = call.deadlineNanos - nowNanos;
         advance(call, nowNanos);
     }
 
@@ -83,6 +88,25 @@ public final class Dispatcher {
         for (Call call : List.copyOf(calls)) {
             advance(call, nowNanos);
         }
+        for (Attempt first : openAttempts.firsts()) {
+            long waitedNanos = nowNanos - first.waitingSinceNanos;
+            if (waitedNanos > silenceNanos && isStuck(first, waitedNanos)) {
+                first.waitingSinceNanos = nowNanos;
+                avoid(first, nowNanos);
+                transport.close(
+                        first.link(), "it has not replied for " + TimeUnit.NANOSECONDS.toMillis(waitedNanos) + " ms");
+            }
+        }
+    }
+
+    /// A node may answer checks although one of its connections is broken, or although it is cut off from the other
+    /// nodes. A call that can fail over keeps half of its time for that.
+    private boolean isStuck(Attempt first, long waitedNanos) {
+        Call call = Objects.requireNonNull(first.call);
+        return call.canFailOver()
+                ? waitedNanos > call.timeoutNanos / 2
+                        || monitor.isCutOff(first.link().address())
+                : waitedNanos > call.timeoutNanos;
     }
 
     private void advance(Call call, long nowNanos) {
@@ -102,7 +126,7 @@ public final class Dispatcher {
     /// Returns false if there is no node to try now.
     private boolean attempt(Call call, long nowNanos) {
         Topology topology = monitor.topology();
-        if (topology == null) {
+        if (topology == null || wouldOverlap(call)) {
             return false;
         }
         Link link = call.isPinned() ? call.request().watchedAt() : router.choose(call, topology, nowNanos);
@@ -117,13 +141,22 @@ public final class Dispatcher {
         call.tried.add(link.address());
         call.attempts++;
         call.lastLink = link;
+        openAttempts.add(attempt);
         transport.send(attempt);
         return true;
+    }
+
+    /// If two attempts of a leaderless write overlap, the late one can become a sibling of a newer value.
+    private boolean wouldOverlap(Call call) {
+        return call.isContinued
+                && call.identity().kind() == Identity.Kind.LEADERLESS
+                && openAttempts.hasOneWith(call.identity());
     }
 
     /// An attempt has got a reply to each of its commands.
     public void answered(Attempt attempt, List<Reply> replies, long nowNanos) {
         monitor.answered(attempt, replies.get(0), nowNanos);
+        openAttempts.remove(attempt, nowNanos);
         Call call = attempt.call;
         if (call == null || call.isEnded) {
             return;
@@ -132,7 +165,7 @@ public final class Dispatcher {
         call.lastLink = attempt.link();
         Wire.Answer answer = Wire.answerOf(call, replies);
         if (answer.reply().type() == Reply.Type.ERROR) {
-            refused(call, attempt, answer.reply(), nowNanos);
+            refused(call, attempt, answer.reply(), Wire.isAborted(call, replies), nowNanos);
             return;
         }
         if (call.request().isRead() && call.request().lane() == Request.ANY_LANE) {
@@ -144,15 +177,19 @@ public final class Dispatcher {
         end(call, Outcome.Kind.ANSWERED, answer, "");
     }
 
-    private void refused(Call call, Attempt attempt, Reply error, long nowNanos) {
+    /// @param isAborted whether the node has refused a command of a transaction before it looked for earlier attempts
+    private void refused(Call call, Attempt attempt, Reply error, boolean isAborted, long nowNanos) {
         String code = error.errorCode();
         call.lastError = error;
         call.lastTrouble = attempt.link().address() + " replied " + error;
-        if (call.request().isTransaction()) {
+        if (call.request().isTransaction() && attempt.link().isExclusive()) {
             // The node may still be queueing commands.
             transport.close(attempt.link(), "its transaction has failed");
         }
-        if (code.equals(Errors.UNKNOWN) || Errors.TEMPORARY.contains(code)) {
+        boolean isScript =
+                !call.request().isTransaction() && call.request().command().effect() == Command.Effect.SCRIPT;
+        boolean hasRun = isScript && Errors.isFromScript(error);
+        if (!hasRun && (code.equals(Errors.UNKNOWN) || Errors.TEMPORARY.contains(code))) {
             // A locked key says nothing about the node.
             if (!code.equals("TRYAGAIN")) {
                 avoid(attempt, nowNanos);
@@ -161,12 +198,12 @@ public final class Dispatcher {
             call.unknownReplies += code.equals(Errors.UNKNOWN) ? 1 : 0;
             retry(call, code.equals(Errors.UNKNOWN), nowNanos);
         } else if (call.mayHaveRun
-                && (call.identity().kind() != Identity.Kind.SEQUENCED || Errors.BEFORE_LOOKUP.contains(code))) {
+                && (call.identity().kind() != Identity.Kind.SEQUENCED
+                        || isAborted
+                        || Errors.BEFORE_LOOKUP.contains(code))) {
             giveUp(call, "an earlier attempt got no reply");
         } else {
-            boolean mayBePartial = !call.request().isTransaction()
-                    && call.request().command().effect() == Command.Effect.SCRIPT
-                    && !Errors.BEFORE_SCRIPT.contains(code);
+            boolean mayBePartial = hasRun || (isScript && !Errors.BEFORE_SCRIPT.contains(code));
             String reason = mayBePartial
                     ? "the script has failed, and keeps the changes that it made before: " + error
                     : error.toString();
@@ -190,6 +227,7 @@ public final class Dispatcher {
     /// @param wasSent false if the node certainly has not received it
     public void lost(Attempt attempt, boolean wasSent, String reason, long nowNanos) {
         monitor.lost(attempt, reason, nowNanos);
+        openAttempts.remove(attempt, nowNanos);
         Call call = attempt.call;
         if (call != null && !call.isEnded) {
             call.open.remove(attempt);

@@ -1,5 +1,6 @@
 package io.murmur.client.internal.routing;
 
+import io.murmur.client.reply.Reply;
 import java.util.Set;
 
 /// What the error replies of the server mean for a retry.
@@ -19,4 +20,9 @@ final class Errors {
     static final Set<String> BEFORE_SCRIPT = Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "NOSCRIPT", "FENCED");
 
     private Errors() {}
+
+    /// Whether a running script has raised it. Its code is then that of one command, and says nothing about the others.
+    static boolean isFromScript(Reply error) {
+        return error.toString().contains(", on @user_script:");
+    }
 }

@@ -12,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Knows the topology, and which nodes answer. It checks each node four times a second, in a lane of its own.
 ///
-/// It also checks the seeds while no member is up, because all members may have new addresses, or addresses that this
-/// client cannot reach.
+/// It also checks the seeds unless most members are up, because the others may have new addresses, or addresses that
+/// this client cannot reach. An address that was down must name its cluster first, because it may have a new owner.
 final class Monitor {
 
     private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long TOPOLOGY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// With a topology of this age, any other one is accepted: the cluster may have been restored or replaced.
+    /// With a topology of this age, an older one is accepted, and that of another cluster if a seed tells it. The
+    /// cluster may have been restored or replaced.
     private static final long OUTDATED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int SMOOTHING = 16;
@@ -61,18 +62,27 @@ final class Monitor {
         return trouble;
     }
 
+    /// Whether most nodes do not reach the member with this address.
+    boolean isCutOff(Address address) {
+        return topology != null
+                && topology.isOfMajority()
+                && topology.nodes().stream()
+                        .anyMatch(node -> !node.isReachable() && node.address().equals(address));
+    }
+
     void tick(long nowNanos) {
         // After a pause of this process, the replies may only be waiting to be read.
         boolean wasPaused = nowNanos - tickNanos > settings.silenceNanos() / 2;
         tickNanos = nowNanos;
         followAddresses(nowNanos);
         Peer asked = nowNanos - topologyDueNanos >= 0 ? nextToAsk() : null;
+        topologyDueNanos = asked != null ? nowNanos + TOPOLOGY_NANOS : topologyDueNanos;
         for (Peer peer : peers.values()) {
             peer.heardNanos = wasPaused ? nowNanos : peer.heardNanos;
             if (peer.probe != null) {
                 requireLife(peer, peer.probe, nowNanos);
             } else if (peer.equals(asked) || nowNanos - peer.probeNanos >= 0) {
-                probe(peer, topology == null || peer.equals(asked), nowNanos);
+                probe(peer, !peer.isUp || peer.equals(asked), nowNanos);
             }
         }
     }
@@ -85,7 +95,11 @@ final class Monitor {
                     .filter(address -> address.port() != 0)
                     .forEach(wanted::add);
         }
-        if (wanted.stream().map(peers::get).noneMatch(peer -> peer != null && peer.isUp)) {
+        long up = wanted.stream()
+                .map(peers::get)
+                .filter(peer -> peer != null && peer.isUp)
+                .count();
+        if (2 * up <= wanted.size()) {
             wanted.addAll(settings.seeds());
         }
         peers.keySet().retainAll(wanted);
@@ -104,7 +118,6 @@ final class Monitor {
         peer.probe = new Attempt(new Link(peer.address, Link.MONITOR), commands, false, null, nowNanos);
         peer.isAskedForTopology = asksTopology;
         peer.probeNanos = nowNanos + PROBE_NANOS;
-        topologyDueNanos = asksTopology ? nowNanos + TOPOLOGY_NANOS : topologyDueNanos;
         transport.send(peer.probe);
     }
 
@@ -135,14 +148,14 @@ final class Monitor {
                     ? peer.roundTripNanos + (sample - peer.roundTripNanos) / SMOOTHING
                     : sample;
             peer.probe = null;
-            peer.isUp = true;
             if (peer.isAskedForTopology) {
-                consider(reply, peer.address, nowNanos);
+                peer.isUp = consider(reply, peer.address, nowNanos);
             }
         }
     }
 
-    private void consider(Reply reply, Address from, long nowNanos) {
+    /// Returns whether the reply is from a node of this client's cluster.
+    private boolean consider(Reply reply, Address from, long nowNanos) {
         Topology next;
         try {
             next = Topology.of(reply);
@@ -150,14 +163,19 @@ final class Monitor {
             trouble = from
                     + " does not answer KV.TOPOLOGY. It must be a node of a current Murmur, and the user must be"
                     + " allowed that command: " + (reply.type() == Reply.Type.ERROR ? reply : unusable.getMessage());
-            return;
+            return false;
         }
         Topology known = topology;
-        if (known != null
-                && nowNanos - acceptedNanos < OUTDATED_NANOS
-                && !(next.cluster().equals(known.cluster()) && next.epoch() >= known.epoch() && next.isOfMajority())) {
+        boolean isOutdated = nowNanos - acceptedNanos >= OUTDATED_NANOS;
+        if (known != null && !next.cluster().equals(known.cluster())) {
+            if (!isOutdated || !settings.seeds().contains(from)) {
+                trouble = from + " belongs to another cluster";
+                return false;
+            }
+            peers.values().forEach(peer -> peer.isUp = false);
+        } else if (known != null && !isOutdated && (next.epoch() < known.epoch() || !next.isOfMajority())) {
             doubt(nowNanos);
-            return;
+            return true;
         }
         topology = next;
         acceptedNanos = nowNanos;
@@ -167,6 +185,7 @@ final class Monitor {
                 transport.close(new Link(node.address(), Link.SUBSCRIPTIONS), "the other nodes do not reach it");
             }
         }
+        return true;
     }
 
     /// A node whose connection has failed counts as down until it answers a check.

@@ -7,7 +7,7 @@ final class Peer {
 
     final Address address;
 
-    /// Whether it has answered a check since its last failure.
+    /// Whether it has shown that it belongs to the cluster since its last failure.
     boolean isUp;
 
     /// The check that it has not answered; null if there is none.

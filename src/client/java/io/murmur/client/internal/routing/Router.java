@@ -90,7 +90,7 @@ final class Router {
                 + doublings * FARTHER;
     }
 
-    /// A seed, while no member is up.
+    /// A seed, if no member is left to try.
     private @Nullable Address anyOther(Call call) {
         return monitor.peers().stream()
                 .filter(peer -> peer.isUp && !call.tried.contains(peer.address))

@@ -91,28 +91,39 @@ final class Wire {
     static Answer answerOf(Call call, List<Reply> replies) {
         Request request = call.request();
         if (request.isTransaction()) {
-            return new Answer(ofTransaction(replies), null, null);
+            return new Answer(isAborted(call, replies) ? firstError(replies) : lastOf(replies), null, null);
         }
         boolean hasSession = request.session() != null;
+        boolean isInSession = hasSession && replies.get(0).type() != Reply.Type.ERROR;
+        if (hasSession && !isInSession && request.isRead()) {
+            // The read has run outside the session, so it may be older than what the session has seen.
+            return new Answer(replies.get(0), null, null);
+        }
         Reply outer = replies.get(hasSession ? 1 : 0);
         boolean hasTrace = request.isTraced() && outer.type() == Reply.Type.MAP;
         Reply reply = hasTrace ? outer.get("reply") : outer;
         return new Answer(
                 isRenamed(call) && reply.type() == Reply.Type.STRING ? OK : reply,
                 hasTrace ? outer.get("operations") : null,
-                hasSession && replies.get(2).type() == Reply.Type.STRING
+                isInSession && replies.get(2).type() == Reply.Type.STRING
                         ? replies.get(2).toString()
                         : null);
     }
 
+    /// Whether a transaction was refused as a whole.
+    static boolean isAborted(Call call, List<Reply> replies) {
+        return call.request().isTransaction() && lastOf(replies).errorCode().equals("EXECABORT");
+    }
+
+    private static Reply lastOf(List<Reply> replies) {
+        return replies.get(replies.size() - 1);
+    }
+
     /// If a command was refused when it was queued, its error says more than that of `EXEC`.
-    private static Reply ofTransaction(List<Reply> replies) {
-        Reply last = replies.get(replies.size() - 1);
-        return last.errorCode().equals("EXECABORT")
-                ? replies.stream()
-                        .filter(reply -> reply.type() == Reply.Type.ERROR)
-                        .findFirst()
-                        .orElse(last)
-                : last;
+    private static Reply firstError(List<Reply> replies) {
+        return replies.stream()
+                .filter(reply -> reply.type() == Reply.Type.ERROR)
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -1,0 +1,40 @@
+package io.murmur.client.internal.routing;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// The attempts that have been sent for calls and have not ended, even if their calls have. Mutable.
+///
+/// A node answers the attempts of a connection in order, so only the first one shows whether the connection is stuck.
+final class OpenAttempts {
+
+    private final Map<Link, Deque<Attempt>> byLink = new LinkedHashMap<>();
+
+    void add(Attempt attempt) {
+        byLink.computeIfAbsent(attempt.link(), link -> new ArrayDeque<>()).add(attempt);
+    }
+
+    void remove(Attempt attempt, long nowNanos) {
+        Deque<Attempt> queue = byLink.get(attempt.link());
+        if (queue != null && queue.remove(attempt) && !queue.isEmpty()) {
+            queue.element().waitingSinceNanos = nowNanos;
+        }
+    }
+
+    /// The first attempt of each connection.
+    List<Attempt> firsts() {
+        byLink.values().removeIf(Deque::isEmpty);
+        return byLink.values().stream().map(Deque::element).toList();
+    }
+
+    boolean hasOneWith(Identity identity) {
+        return byLink.values().stream()
+                .flatMap(Deque::stream)
+                .anyMatch(attempt ->
+                        Objects.requireNonNull(attempt.call).identity().equals(identity));
+    }
+}
