@@ -1,0 +1,73 @@
+package io.murmur.client.internal.routing;
+
+import io.murmur.client.reply.Reply;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Records what the clients were told and what the cluster did, and compares the two.
+///
+/// Each operation has a unique tag, which is a word of its command. A call that continues another has the same tag.
+final class Ledger {
+
+    private final List<String> violations = new ArrayList<>();
+    private final Map<String, List<Reply>> effects = new HashMap<>();
+    private final Map<String, Outcome> outcomes = new LinkedHashMap<>();
+    private final Set<String> situations = new HashSet<>();
+
+    void require(boolean holds, Supplier<String> violation) {
+        if (!holds) {
+            violations.add(violation.get());
+        }
+    }
+
+    /// Notes a situation, so that a test can tell that the simulation reaches it.
+    void reached(String situation) {
+        situations.add(situation);
+    }
+
+    Set<String> situations() {
+        return situations;
+    }
+
+    void tookEffect(String tag, Reply reply) {
+        effects.computeIfAbsent(tag, _ -> new ArrayList<>()).add(reply);
+    }
+
+    void ended(String tag, Outcome outcome) {
+        outcomes.put(tag, outcome);
+    }
+
+    /// Must be called when no attempt is on its way any more.
+    List<String> violations() {
+        List<String> all = new ArrayList<>(violations);
+        outcomes.forEach((tag, outcome) -> {
+            List<Reply> replies = effects.getOrDefault(tag, List.of());
+            String fault = faultOf(outcome, replies);
+            if (fault != null) {
+                all.add(tag + " " + fault + ": " + replies + ", " + outcome);
+            }
+        });
+        return all;
+    }
+
+    private static @Nullable String faultOf(Outcome outcome, List<Reply> effects) {
+        if (effects.size() > 1) {
+            return "took effect twice";
+        }
+        return switch (outcome.kind()) {
+            case UNKNOWN -> null;
+            case NOT_EXECUTED -> effects.isEmpty() ? null : "took effect although it was not executed";
+            case ANSWERED ->
+                effects.equals(outcome.reply().isNull() ? List.of() : List.of(outcome.reply()))
+                        ? null
+                        : "has a reply that is not that of its execution";
+        };
+    }
+}

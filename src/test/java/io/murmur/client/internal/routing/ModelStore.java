@@ -1,0 +1,115 @@
+package io.murmur.client.internal.routing;
+
+import io.murmur.client.reply.Reply;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/// Executes commands by the rules for retries in `src/docs/consistency.md`. It stores no values. Any command may fail,
+/// as if its key held another type at that moment.
+final class ModelStore {
+
+    static final String SCRIPT_ERROR = " script: 0, on @user_script:1.";
+
+    private record Row(long number, String tag, Reply reply) {}
+
+    private final Timeline time;
+    private final Ledger ledger;
+    private final Map<String, Row> rows = new HashMap<>();
+    private long executions;
+
+    ModelStore(Timeline time, Ledger ledger) {
+        this.time = time;
+        this.ledger = ledger;
+    }
+
+    /// Executes one command, or a transaction of one command.
+    ///
+    /// @param isWatching whether its connection had watches
+    /// @param sentMillis when the client sent it
+    Reply execute(List<List<String>> commands, boolean isWatching, long sentMillis) {
+        List<String> last = commands.getLast();
+        boolean isOnce = last.getFirst().equals("KV.ONCE");
+        boolean isSequenced = isOnce && last.get(2).equals("SEQ");
+        List<String> inner = last.subList(isSequenced ? 4 : isOnce ? 2 : 0, last.size());
+        List<String> command = commands.size() > 1 ? commands.get(1) : inner;
+        String key = command.get(command.getFirst().equals("EVAL") ? 3 : 1);
+        String tag = command.stream()
+                .filter(word -> word.startsWith("#"))
+                .findFirst()
+                .orElseThrow();
+        Supplier<Reply> run =
+                () -> commands.size() > 1 ? transaction(inner.getFirst(), tag, isWatching) : run(inner.getFirst(), tag);
+        if (isOnce && key.startsWith("active:")) {
+            return Reply.error("NOTSUPPORTED KV.ONCE needs raft or paxos");
+        } else if (isOnce) {
+            return once(groupOf(key) + " " + last.get(1), isSequenced ? Long.parseLong(last.get(3)) : 0, tag, run);
+        } else if (inner.contains("ID")) {
+            return leaderless(inner.get(inner.indexOf("ID") + 1), inner.contains("FIRST"), sentMillis, tag, run);
+        }
+        return run.get();
+    }
+
+    private static String groupOf(String key) {
+        return key.startsWith("paxos:") ? key : key.startsWith("spread:") ? "g" + TopologyReplies.partitionOf(key) : "";
+    }
+
+    /// @param number 0 without `SEQ`, where an error that has changed nothing is forgotten
+    private Reply once(String id, long number, String tag, Supplier<Reply> run) {
+        Row row = rows.get(id);
+        if (row != null && row.number() > number) {
+            ledger.reached("superseded");
+            return Reply.error("SUPERSEDED not executed");
+        } else if (row != null && row.number() == number) {
+            ledger.reached(number == 0 ? "repeated without SEQ" : "repeated with SEQ");
+            return row.tag().equals(tag) ? row.reply() : Reply.error("ERR the operation id belongs to another command");
+        }
+        Reply reply = run.get();
+        if (number > 0 || !reply.errorCode().equals("WRONGTYPE")) {
+            rows.put(id, new Row(number, tag, reply));
+        }
+        return reply;
+    }
+
+    /// With `FIRST`, the node does not look for attempts that were sent earlier. It is merged with later ones.
+    private Reply leaderless(String id, boolean isFirst, long sentMillis, String tag, Supplier<Reply> run) {
+        Row row = rows.get(id);
+        if (row != null && (!isFirst || sentMillis < row.number())) {
+            ledger.reached("repeated leaderless");
+            return row.reply();
+        }
+        Reply reply = run.get();
+        if (reply.type() != Reply.Type.ERROR) {
+            rows.put(id, new Row(sentMillis, tag, reply));
+        }
+        return reply;
+    }
+
+    private Reply transaction(String end, String tag, boolean isWatching) {
+        if (end.equals("DISCARD")) {
+            ledger.reached("discarded");
+            return Reply.NULL;
+        }
+        ledger.require(isWatching || !tag.endsWith("watched"), () -> tag + " ran without its watches");
+        return isWatching && time.chance(20)
+                ? Reply.NULL
+                : effect(tag, Reply.list(List.of(Reply.integer(++executions))));
+    }
+
+    private Reply run(String name, String tag) {
+        if (name.equals("HGET")) {
+            return Reply.string(tag);
+        } else if (time.chance(5)) {
+            return Reply.error("WRONGTYPE the key holds something else");
+        } else if (name.equals("EVAL") && time.chance(30)) {
+            return effect(tag, Reply.error(time.oneOf(List.of("ERR", "NOPERM", "TRYAGAIN")) + SCRIPT_ERROR));
+        }
+        return effect(tag, name.endsWith("SET") ? Reply.string("OK") : Reply.integer(++executions));
+    }
+
+    private Reply effect(String tag, Reply reply) {
+        ledger.tookEffect(tag, reply);
+        return reply;
+    }
+}

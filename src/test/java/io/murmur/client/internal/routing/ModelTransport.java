@@ -1,0 +1,229 @@
+package io.murmur.client.internal.routing;
+
+import io.murmur.client.reply.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// The connections of one simulated client. A node handles the attempts of a connection one after the other. Attempts
+/// that were on their way when their connection ended arrive late, or never.
+final class ModelTransport implements Transport {
+
+    /// After this time the real transport has noticed that a connection without attempts is broken.
+    private static final int IDLE_CHECK_MILLIS = 5_500;
+
+    private record Sent(Attempt attempt, List<List<String>> commands, long millis) {}
+
+    private static final class Connection {
+        final Link link;
+        final ModelCluster.@Nullable Node node;
+        final Deque<Sent> pending = new ArrayDeque<>();
+        boolean isOpen;
+        boolean isClosed;
+        boolean isHalfOpen;
+        boolean isWatching;
+
+        /// Whether the node has received the first pending attempt.
+        boolean isBusy;
+
+        Connection(Link link, ModelCluster.@Nullable Node node) {
+            this.link = link;
+            this.node = node;
+        }
+    }
+
+    final Dispatcher dispatcher;
+
+    /// The ids that were sent with `SEQ`.
+    final Set<String> ids = new HashSet<>();
+
+    private final Timeline time;
+    private final Ledger ledger;
+    private final ModelCluster cluster;
+    private final Sabotage sabotage;
+    private final Map<Link, Connection> connections = new LinkedHashMap<>();
+    private final Map<Attempt, String> leaderlessInFlight = new HashMap<>();
+
+    ModelTransport(Timeline time, Ledger ledger, ModelCluster cluster, Sabotage sabotage) {
+        this.time = time;
+        this.ledger = ledger;
+        this.cluster = cluster;
+        this.sabotage = sabotage;
+        long second = TimeUnit.SECONDS.toNanos(1);
+        var settings = new RoutingSettings(ModelCluster.SEEDS, "", 2, second, second, second / 50);
+        this.dispatcher = new Dispatcher(
+                settings, this, new SplittableRandom(time.random.nextLong()), time::millis, time.nanos());
+    }
+
+    static List<List<String>> textOf(Attempt attempt) {
+        return attempt.commands().stream()
+                .map(words -> words.stream()
+                        .map(word -> new String(word, StandardCharsets.UTF_8))
+                        .toList())
+                .toList();
+    }
+
+    @Override
+    public void send(Attempt attempt) {
+        Connection known = connections.get(attempt.link());
+        if (attempt.needsOpenConnection() && (known == null || !known.isOpen)) {
+            lose(attempt, false, "its watches are gone");
+            return;
+        }
+        List<List<String>> commands =
+                textOf(attempt).stream().map(sabotage::change).toList();
+        observe(attempt, commands.getLast());
+        if (sabotage == Sabotage.SEND_TWICE) {
+            observe(attempt, commands.getLast());
+        }
+        Connection connection = known == null ? open(attempt.link()) : known;
+        connection.pending.add(new Sent(attempt, commands, time.millis()));
+        time.after(1, () -> deliver(connection));
+    }
+
+    private void observe(Attempt attempt, List<String> words) {
+        if (words.contains("SEQ")) {
+            ids.add(words.get(1));
+        } else if (words.contains("ID")) {
+            String id = words.get(words.indexOf("ID") + 1);
+            ledger.require(!leaderlessInFlight.containsValue(id), () -> words + " has two attempts in flight");
+            leaderlessInFlight.put(attempt, id);
+        }
+    }
+
+    private Connection open(Link link) {
+        ModelCluster.Node node = cluster.at(link.address());
+        Connection connection = new Connection(link, node);
+        connections.put(link, connection);
+        if (node != null && node.isDown) {
+            time.after(1, () -> end(connection, "connection refused"));
+        } else if (node != null) {
+            time.within(3, () -> accept(connection, node));
+        }
+        return connection;
+    }
+
+    private void accept(Connection connection, ModelCluster.Node node) {
+        if (node.isFrozen && !connection.isClosed) {
+            time.after(100, () -> accept(connection, node));
+        } else {
+            connection.isOpen = true;
+            deliver(connection);
+        }
+    }
+
+    private void deliver(Connection connection) {
+        ModelCluster.Node node = connection.node;
+        Sent first = connection.pending.peek();
+        if (node == null || first == null || !connection.isOpen || connection.isBusy || connection.isHalfOpen) {
+            return;
+        } else if (node.isFrozen) {
+            time.after(100, () -> deliver(connection));
+            return;
+        }
+        String name = first.commands().getFirst().getFirst();
+        boolean wasWatching = connection.isWatching;
+        connection.isWatching = name.equals("WATCH") || (wasWatching && !name.equals("MULTI"));
+        connection.isBusy = true;
+        cluster.handle(
+                node,
+                first.commands(),
+                wasWatching,
+                first.millis(),
+                replies -> time.after(1, () -> reply(connection, node, replies)));
+    }
+
+    private void reply(Connection connection, ModelCluster.Node node, List<Reply> replies) {
+        if (connection.isClosed || connection.isHalfOpen) {
+            return;
+        } else if (node.isFrozen) {
+            time.after(100, () -> reply(connection, node, replies));
+            return;
+        }
+        Attempt attempt = connection.pending.remove().attempt();
+        connection.isBusy = false;
+        leaderlessInFlight.remove(attempt);
+        boolean invents =
+                sabotage == Sabotage.INVENT_REPLY && replies.getFirst().type() == Reply.Type.INTEGER;
+        dispatcher.answered(attempt, invents ? List.of(Reply.integer(0)) : replies, time.nanos());
+        deliver(connection);
+    }
+
+    @Override
+    public void close(Link link, String reason) {
+        Connection connection = connections.get(link);
+        if (connection != null && sabotage != Sabotage.NEVER_CLOSE) {
+            end(connection, reason);
+        }
+    }
+
+    @Override
+    public void closeAll(Address address, String reason) {
+        List.copyOf(connections.keySet()).stream()
+                .filter(link -> link.address().equals(address))
+                .forEach(link -> close(link, reason));
+    }
+
+    private void end(Connection connection, String reason) {
+        connection.isClosed = true;
+        connections.remove(connection.link, connection);
+        ModelCluster.Node node = connection.node;
+        boolean isReceived = connection.isBusy;
+        for (Sent sent : connection.pending) {
+            lose(sent.attempt(), connection.isOpen && sabotage != Sabotage.CLAIM_UNSENT, reason);
+            if (node != null && connection.isOpen && !isReceived && time.chance(70)) {
+                ledger.reached("delayed");
+                time.within(
+                        3_000,
+                        () -> cluster.handle(node, sent.commands(), connection.isWatching, sent.millis(), _ -> {}));
+            }
+            isReceived = false;
+        }
+        connection.pending.clear();
+    }
+
+    private void lose(Attempt attempt, boolean wasSent, String reason) {
+        time.after(0, () -> {
+            leaderlessInFlight.remove(attempt);
+            dispatcher.lost(attempt, wasSent, reason, time.nanos());
+        });
+    }
+
+    /// Breaks the connections to a node.
+    ///
+    /// @param isSilent whether the client is not told
+    void breakAll(ModelCluster.Node node, boolean isSilent) {
+        List.copyOf(connections.values()).stream()
+                .filter(connection -> node.equals(connection.node))
+                .forEach(connection -> cut(connection, isSilent));
+    }
+
+    /// Breaks any one connection.
+    void breakOne(boolean isSilent) {
+        if (!connections.isEmpty()) {
+            cut(time.oneOf(List.copyOf(connections.values())), isSilent);
+        }
+    }
+
+    private void cut(Connection connection, boolean isSilent) {
+        if (!isSilent) {
+            end(connection, "connection reset");
+            return;
+        }
+        connection.isHalfOpen = true;
+        time.after(IDLE_CHECK_MILLIS, () -> {
+            if (connection.pending.isEmpty()) {
+                end(connection, "it has not answered a PING");
+            }
+        });
+    }
+}

@@ -1,0 +1,83 @@
+package io.murmur.client.internal.routing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.client.reply.Reply;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Which node gets a call.
+final class RouterTest {
+
+    private final ScriptedTransport nodes = new ScriptedTransport("");
+
+    /// A key whose replicas are `n1`, `n2` and `n3`.
+    private static String keyIn(String namespace) {
+        return IntStream.range(0, 1_000)
+                .mapToObj(number -> namespace + ":" + number)
+                .filter(key -> TopologyReplies.partitionOf(key) == 1)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private int nodeFor(Object... words) {
+        Attempt attempt = nodes.submit(words);
+        nodes.answer(attempt, Reply.NULL);
+        return ScriptedTransport.nodeOf(attempt);
+    }
+
+    @Test
+    void raftKeysFollowTheLeaderOfTheirGroup() {
+        assertEquals(0, nodeFor("GET", "key"));
+        assertEquals(1, nodeFor("INCR", keyIn("spread")));
+
+        nodes.leader = 2;
+        nodes.pass(2_500);
+
+        assertEquals(2, nodeFor("GET", "key"));
+        assertEquals(3, nodeFor("INCR", keyIn("spread")));
+    }
+
+    @Test
+    void paxosKeysAndLeaderlessIncrementsGoToTheFirstReachableReplica() {
+        assertEquals(1, nodeFor("GET", keyIn("paxos")));
+        assertEquals(1, nodeFor("INCR", keyIn("active")));
+
+        nodes.cutOff = 1;
+        nodes.pass(2_500);
+
+        assertEquals(2, nodeFor("GET", keyIn("paxos")));
+        assertEquals(2, nodeFor("INCR", keyIn("active")));
+    }
+
+    @Test
+    void leaderlessReadsGoToTheNearestReplica() {
+        nodes.roundTripMillis[1] = 40;
+        nodes.roundTripMillis[2] = 40;
+        nodes.roundTripMillis[3] = 5;
+        nodes.pass(10_000);
+
+        assertEquals(3, nodeFor("GET", keyIn("active")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 3", "b, 1", "c, 2"})
+    void ownZoneDecidesAmongReplicasButNotAgainstTheLeader(String zone, int replica) {
+        ScriptedTransport zoned = new ScriptedTransport(zone);
+
+        assertEquals(replica, ScriptedTransport.nodeOf(zoned.submit("GET", keyIn("active"))));
+        assertEquals(0, ScriptedTransport.nodeOf(zoned.submit("GET", "key")));
+    }
+
+    @Test
+    void addressThatHasGoneToAnotherClusterGetsNoCalls() {
+        nodes.foreign = 1;
+        nodes.lose(nodes.submit("GET", keyIn("paxos")), true);
+        nodes.answer(nodes.sent.getLast(), Reply.NULL);
+        nodes.pass(1_000);
+
+        assertEquals(2, nodeFor("GET", keyIn("paxos")));
+    }
+}

@@ -1,0 +1,99 @@
+package io.murmur.client.internal.routing;
+
+import io.murmur.client.reply.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/// Four nodes, `n0` to `n3`, in the zones `a`, `b`, `c` and `a`. They answer the client's checks by themselves.
+/// The test answers all other attempts.
+final class ScriptedTransport implements Transport {
+
+    static final int TIMEOUT_MILLIS = 10_000;
+
+    final List<Attempt> sent = new ArrayList<>();
+    final List<Link> closed = new ArrayList<>();
+    final List<Outcome> outcomes = new ArrayList<>();
+    final int[] roundTripMillis = new int[4];
+    int leader;
+
+    /// The node that the others do not reach; -1 for none.
+    int cutOff = -1;
+
+    /// The node whose address belongs to another cluster; -1 for none.
+    int foreign = -1;
+
+    private final Timeline time = new Timeline(0);
+    private final Dispatcher dispatcher;
+
+    ScriptedTransport(String zone) {
+        long second = TimeUnit.SECONDS.toNanos(1);
+        var settings = new RoutingSettings(List.of(addressOf(0)), zone, 2, second, second, second / 50);
+        dispatcher = new Dispatcher(settings, this, time.random, time::millis, time.nanos());
+        tick();
+        pass(500);
+    }
+
+    private static Address addressOf(int node) {
+        return new Address("n" + node, 7378 + node);
+    }
+
+    static int nodeOf(Attempt attempt) {
+        return attempt.link().address().port() - 7378;
+    }
+
+    private void tick() {
+        dispatcher.tick(time.nanos());
+        time.after(10, this::tick);
+    }
+
+    void pass(int millis) {
+        time.runFor(millis);
+    }
+
+    Call callOf(Request request) {
+        return new Call(request, time.nanos() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS), outcomes::add);
+    }
+
+    /// Returns the last attempt so far.
+    Attempt submit(Call call) {
+        dispatcher.submit(call, time.nanos());
+        return sent.getLast();
+    }
+
+    Attempt submit(Object... words) {
+        return submit(callOf(Request.of(Command.of(words))));
+    }
+
+    void answer(Attempt attempt, Reply... replies) {
+        dispatcher.answered(attempt, List.of(replies), time.nanos());
+    }
+
+    void lose(Attempt attempt, boolean wasSent) {
+        dispatcher.lost(attempt, wasSent, "reset", time.nanos());
+    }
+
+    @Override
+    public void send(Attempt attempt) {
+        if (attempt.link().lane() != Link.MONITOR) {
+            sent.add(attempt);
+            return;
+        }
+        List<Topology.Node> nodes = IntStream.range(0, 4)
+                .mapToObj(node -> new Topology.Node("n" + node, addressOf(node), "abca".substring(node, node + 1), node != cutOff))
+                .toList();
+        Reply reply = TopologyReplies.of(nodeOf(attempt) == foreign ? "other" : "ours", 1, true, nodes, leader);
+        time.after(roundTripMillis[nodeOf(attempt)], () -> answer(attempt, reply));
+    }
+
+    @Override
+    public void close(Link link, String reason) {
+        closed.add(link);
+    }
+
+    @Override
+    public void closeAll(Address address, String reason) {
+        throw new AssertionError(address + " answers all checks");
+    }
+}
