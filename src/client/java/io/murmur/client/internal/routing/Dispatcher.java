@@ -129,12 +129,12 @@ public final class Dispatcher {
         if (topology == null || wouldOverlap(call)) {
             return false;
         }
+        if (call.identity == null) {
+            call.identity = identities.assign(call.request(), topology, wallMillis.getAsLong());
+        }
         Link link = call.isPinned() ? call.request().watchedAt() : router.choose(call, topology, nowNanos);
         if (link == null) {
             return false;
-        }
-        if (call.identity == null) {
-            call.identity = identities.assign(call.request(), topology, wallMillis.getAsLong());
         }
         Attempt attempt = new Attempt(link, Wire.commandsOf(call), call.isPinned(), call, nowNanos);
         call.open.add(attempt);

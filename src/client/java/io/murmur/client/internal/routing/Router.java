@@ -57,7 +57,7 @@ final class Router {
             }
         }
         best = best != null ? best : anyOther(call);
-        return best == null ? null : new Link(best, laneOf(request, namespace, partition));
+        return best == null ? null : new Link(best, laneOf(call, namespace, partition));
     }
 
     /// The node that orders the command; -1 if any replica will do.
@@ -101,10 +101,14 @@ final class Router {
 
     /// A node keeps the order of a connection. It therefore executes Paxos writes and commands in sessions one at a
     /// time, and waits when the next command is for another Raft group.
-    private int laneOf(Request request, Topology.@Nullable Namespace namespace, int partition) {
+    private int laneOf(Call call, Topology.@Nullable Namespace namespace, int partition) {
+        Request request = call.request();
         if (request.lane() != Request.ANY_LANE) {
             return request.lane();
-        } else if (namespace == null || namespace.isPaxos() || request.session() != null) {
+        } else if (namespace == null || (!namespace.isLeaderless() && !call.canFailOver())) {
+            // Its connection stays open until its timeout, even if it is broken. Other calls must not wait behind it.
+            return 1 + settings.lanes();
+        } else if (namespace.isPaxos() || request.session() != null) {
             return 1 + Math.floorMod(turn++, settings.lanes());
         } else if (namespace.isLeaderless()) {
             return 0;

@@ -91,10 +91,10 @@ final class ModelCluster {
 
     /// Handles the commands of one attempt.
     void handle(
-            Node node, List<List<String>> commands, boolean isWatching, long sentMillis, Consumer<List<Reply>> then) {
+            Node node, List<List<String>> commands, boolean isWatching, long sentOrder, Consumer<List<Reply>> then) {
         String name = commands.getFirst().getFirst();
         Consumer<Reply> answer = reply -> then.accept(repliesTo(commands, Reply.string("QUEUED"), reply));
-        Supplier<Reply> execute = () -> store.execute(commands, isWatching, sentMillis);
+        Supplier<Reply> execute = () -> store.execute(commands, isWatching, sentOrder);
         if (name.equals("KV.TOPOLOGY")) {
             answer.accept(topologyAt(node));
         } else if (name.equals("PING") || name.equals("WATCH")) {
@@ -119,7 +119,9 @@ final class ModelCluster {
             answer.accept(Reply.error(time.oneOf(TEMPORARY) + " not executed"));
         } else if (!hasMajority || time.chance(4)) {
             if (time.chance(70)) {
-                time.within(time.oneOf(List.of(1, 50, 3_000)), execute::get);
+                time.within(time.oneOf(List.of(1, 50, 3_000)), () -> {
+                    var _ = execute.get();
+                });
             }
             time.after(hasMajority ? 5 : COMMAND_TIMEOUT_MILLIS, () -> answer.accept(UNKNOWN));
         } else {

@@ -27,8 +27,8 @@ final class ModelStore {
     /// Executes one command, or a transaction of one command.
     ///
     /// @param isWatching whether its connection had watches
-    /// @param sentMillis when the client sent it
-    Reply execute(List<List<String>> commands, boolean isWatching, long sentMillis) {
+    /// @param sentOrder tells which of two attempts the client has sent first
+    Reply execute(List<List<String>> commands, boolean isWatching, long sentOrder) {
         List<String> last = commands.getLast();
         boolean isOnce = last.getFirst().equals("KV.ONCE");
         boolean isSequenced = isOnce && last.get(2).equals("SEQ");
@@ -46,7 +46,7 @@ final class ModelStore {
         } else if (isOnce) {
             return once(groupOf(key) + " " + last.get(1), isSequenced ? Long.parseLong(last.get(3)) : 0, tag, run);
         } else if (inner.contains("ID")) {
-            return leaderless(inner.get(inner.indexOf("ID") + 1), inner.contains("FIRST"), sentMillis, tag, run);
+            return leaderless(inner.get(inner.indexOf("ID") + 1), inner.contains("FIRST"), sentOrder, tag, run);
         }
         return run.get();
     }
@@ -73,15 +73,15 @@ final class ModelStore {
     }
 
     /// With `FIRST`, the node does not look for attempts that were sent earlier. It is merged with later ones.
-    private Reply leaderless(String id, boolean isFirst, long sentMillis, String tag, Supplier<Reply> run) {
+    private Reply leaderless(String id, boolean isFirst, long sentOrder, String tag, Supplier<Reply> run) {
         Row row = rows.get(id);
-        if (row != null && (!isFirst || sentMillis < row.number())) {
+        if (row != null && (!isFirst || sentOrder < row.number())) {
             ledger.reached("repeated leaderless");
             return row.reply();
         }
         Reply reply = run.get();
         if (reply.type() != Reply.Type.ERROR) {
-            rows.put(id, new Row(sentMillis, tag, reply));
+            rows.put(id, new Row(sentOrder, tag, reply));
         }
         return reply;
     }

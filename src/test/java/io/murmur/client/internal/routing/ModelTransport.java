@@ -21,7 +21,7 @@ final class ModelTransport implements Transport {
     /// After this time the real transport has noticed that a connection without attempts is broken.
     private static final int IDLE_CHECK_MILLIS = 5_500;
 
-    private record Sent(Attempt attempt, List<List<String>> commands, long millis) {}
+    private record Sent(Attempt attempt, List<List<String>> commands, long order) {}
 
     private static final class Connection {
         final Link link;
@@ -86,7 +86,7 @@ final class ModelTransport implements Transport {
             observe(attempt, commands.getLast());
         }
         Connection connection = known == null ? open(attempt.link()) : known;
-        connection.pending.add(new Sent(attempt, commands, time.millis()));
+        connection.pending.add(new Sent(attempt, commands, time.nextOrder()));
         time.after(1, () -> deliver(connection));
     }
 
@@ -138,7 +138,7 @@ final class ModelTransport implements Transport {
                 node,
                 first.commands(),
                 wasWatching,
-                first.millis(),
+                first.order(),
                 replies -> time.after(1, () -> reply(connection, node, replies)));
     }
 
@@ -184,7 +184,7 @@ final class ModelTransport implements Transport {
                 ledger.reached("delayed");
                 time.within(
                         3_000,
-                        () -> cluster.handle(node, sent.commands(), connection.isWatching, sent.millis(), _ -> {}));
+                        () -> cluster.handle(node, sent.commands(), connection.isWatching, sent.order(), _ -> {}));
             }
             isReceived = false;
         }

@@ -1,8 +1,10 @@
 package io.murmur.client.internal.routing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.murmur.client.reply.Reply;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +71,16 @@ final class RouterTest {
 
         assertEquals(replica, ScriptedTransport.nodeOf(zoned.submit("GET", keyIn("active"))));
         assertEquals(0, ScriptedTransport.nodeOf(zoned.submit("GET", "key")));
+    }
+
+    @Test
+    void callsThatCanFailOverDoNotWaitBehindOthers() {
+        int lane = nodes.submit("PUBLISH", "channel", "message").link().lane();
+
+        assertEquals(lane, nodes.submit("DEL", "paxos:a", "paxos:b").link().lane());
+        for (String key : List.of("key", "spread:a", "paxos:a", "paxos:b", "active:a")) {
+            assertNotEquals(lane, nodes.submit("SET", key, "value").link().lane());
+        }
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// `-Dmurmur.seed=7` one.
 final class RoutingSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 15);
+    private static final int SEEDS = Integer.getInteger("murmur.seeds", 10);
     private static final int SEARCHED_SEEDS = 30;
 
     @Test

@@ -81,7 +81,8 @@ final class ScriptedTransport implements Transport {
             return;
         }
         List<Topology.Node> nodes = IntStream.range(0, 4)
-                .mapToObj(node -> new Topology.Node("n" + node, addressOf(node), "abca".substring(node, node + 1), node != cutOff))
+                .mapToObj(node -> new Topology.Node(
+                        "n" + node, addressOf(node), "abca".substring(node, node + 1), node != cutOff))
                 .toList();
         Reply reply = TopologyReplies.of(nodeOf(attempt) == foreign ? "other" : "ours", 1, true, nodes, leader);
         time.after(roundTripMillis[nodeOf(attempt)], () -> answer(attempt, reply));

@@ -33,8 +33,13 @@ final class Timeline {
         return START_NANOS + TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
+    /// Orders what happens within one millisecond.
+    long nextOrder() {
+        return order++;
+    }
+
     void after(long delayMillis, Runnable action) {
-        events.add(new Event(millis + delayMillis, order++, action));
+        events.add(new Event(millis + delayMillis, nextOrder(), action));
     }
 
     void within(int delayMillisMax, Runnable action) {
