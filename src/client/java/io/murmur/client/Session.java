@@ -17,13 +17,9 @@ public final class Session implements Commands {
     Session(Caller caller, String token) {
         this.caller = caller;
         this.token = token;
-        // A node that refuses the session would execute commands outside it.
+        // A node that refuses the token or the user would execute a write outside the session. This read fails instead.
         Request check = requestOf(Command.of("PING"));
-        Outcome outcome = caller.await(check, caller.deadline());
-        caller.replyOf(check, outcome);
-        if (outcome.session() == null) {
-            throw new IllegalArgumentException("the node has refused the session. A token must be from this cluster, and the user needs KV.SESSION");
-        }
+        caller.replyOf(check, caller.await(check, caller.deadline()));
     }
 
     private Request requestOf(Command command) {

@@ -133,7 +133,7 @@ final class JavaClientPathTest {
     void refusesWhatWouldChangeASharedConnection() {
         assertThrows(IllegalArgumentException.class, () -> db.call("select", 1));
         assertThrows(IllegalArgumentException.class, () -> db.async().call("MULTI"));
-        assertThrows(IllegalArgumentException.class, () -> db.session("no token"));
+        assertThrows(NotExecutedException.class, () -> db.session("no token"));
         assertEquals("ERR", assertThrows(NotExecutedException.class, () -> db.call("NONSENSE")).errorCode());
     }
 

@@ -38,8 +38,8 @@ public final class Connection {
     /// The near cache uses replies only while their connection was heard within this time.
     private static final long TRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
-    /// A connection is broken if it is silent for this long while it owes a reply that no call waits for.
-    private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+    /// A connection is broken if a `PING` takes this long. The dispatcher watches the commands of calls.
+    private static final long PING_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
     private static final Command PING = Command.of("PING");
     private static final Command TRACKING = Command.of("CLIENT", "TRACKING", "ON");
@@ -61,7 +61,7 @@ public final class Connection {
     /// Commands that wait for their replies.
     ///
     /// @param attempt null for those of the connection itself
-    private record Pending(@Nullable Attempt attempt, int count, List<Reply> replies, long sentNanos) {}
+    private record Pending(@Nullable Attempt attempt, int count, List<Reply> replies) {}
 
     private final Link link;
     private final Listener listener;
@@ -75,6 +75,7 @@ public final class Connection {
     private @Nullable ByteBuf unflushed;
     private boolean isOpen;
     private long usedNanos = System.nanoTime();
+    private long pingNanos;
     private volatile boolean isTracking;
     private volatile boolean isClosed;
     private volatile long heardNanos = System.nanoTime();
@@ -137,7 +138,7 @@ public final class Connection {
                         .writeByte('\n');
             }
         }
-        pending.add(new Pending(attempt, commands.size(), new ArrayList<>(commands.size()), attempt == null ? System.nanoTime() : usedNanos));
+        pending.add(new Pending(attempt, commands.size(), new ArrayList<>(commands.size())));
     }
 
     private static ByteBuf writeHeader(char type, int number, ByteBuf out) {
@@ -163,11 +164,11 @@ public final class Connection {
             }
         } else if (first == null) {
             if (nowNanos - heardNanos > IDLE_NANOS && !link.isExclusive()) {
+                pingNanos = nowNanos;
                 write(null, List.of(PING.words()));
             }
-        } else if ((first.attempt() == null || first.attempt().isAbandoned())
-                && nowNanos - Math.max(heardNanos, first.sentNanos()) > SILENCE_NANOS_MAX) {
-            close("a connection has been silent for 5 s");
+        } else if (first.attempt() == null && nowNanos - pingNanos > PING_NANOS_MAX) {
+            close("it has not answered a PING");
         }
     }
 

@@ -35,11 +35,6 @@ public final class Attempt {
         return commands;
     }
 
-    /// Whether its call has ended without it.
-    public boolean isAbandoned() {
-        return call != null && call.isEnded;
-    }
-
     /// Whether it relies on what was sent earlier, so that a new connection would not do.
     public boolean needsOpenConnection() {
         return needsOpenConnection;
