@@ -14,7 +14,9 @@ final class BlockingTime {
 
     /// 0 for a malformed command, which the node refuses at once.
     static long nanosOf(Command command) {
-        List<String> words = command.words().stream().map(word -> new String(word, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT)).toList();
+        List<String> words = command.words().stream()
+                .map(word -> new String(word, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT))
+                .toList();
         String name = command.name();
         boolean isStream = name.startsWith("XREAD");
         int at = isStream ? words.indexOf("BLOCK") + 1 : name.endsWith("MPOP") ? 1 : words.size() - 1;

@@ -39,7 +39,10 @@ final class Caller {
     private final BitSet lanes = new BitSet();
     /// It is never shut down, because failing calls may still add tasks. Its threads are daemons, and end when idle.
     private final ForkJoinPool callbacks = new ForkJoinPool(
-            Math.max(2, Runtime.getRuntime().availableProcessors()), ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, true);
+            Math.max(2, Runtime.getRuntime().availableProcessors()),
+            ForkJoinPool.defaultForkJoinWorkerThreadFactory,
+            null,
+            true);
 
     Caller(EventLoopClient loop, NearCache cache, Meters meters, ClientSettings settings) {
         this.loop = loop;
@@ -114,14 +117,17 @@ final class Caller {
         int lane = needsLane ? takeLane(deadlineNanos) : request.lane();
         // The number of exclusive lanes already limits their calls.
         boolean hasRoom = needsLane ? lane != Request.ANY_LANE : reserve(deadlineNanos);
-        Call call = callOf(request.inLane(lane), deadlineNanos + (blocks ? BlockingTime.nanosOf(request.command()) : 0), outcome -> {
-            if (hasRoom && needsLane) {
-                releaseLane(lane);
-            } else if (hasRoom) {
-                release();
-            }
-            completion.accept(outcome);
-        });
+        Call call = callOf(
+                request.inLane(lane),
+                deadlineNanos + (blocks ? BlockingTime.nanosOf(request.command()) : 0),
+                outcome -> {
+                    if (hasRoom && needsLane) {
+                        releaseLane(lane);
+                    } else if (hasRoom) {
+                        release();
+                    }
+                    completion.accept(outcome);
+                });
         if (earlier != null) {
             call.continuing(earlier);
         }
@@ -134,7 +140,9 @@ final class Caller {
     }
 
     static String noRoom() {
-        return Thread.currentThread().isInterrupted() ? "the thread was interrupted" : "the client has too many calls in flight";
+        return Thread.currentThread().isInterrupted()
+                ? "the thread was interrupted"
+                : "the client has too many calls in flight";
     }
 
     /// Sends a request without waiting for room. Any thread may call this.
@@ -147,7 +155,7 @@ final class Caller {
         Object ticket = cache.before(request);
         return new Call(request, deadlineNanos, outcome -> {
             Connection source = ticket == null ? null : loop.answering();
- cache.after(request, ticket, outcome, source == null ? null : source::isTrustedAt);
+            cache.after(request, ticket, outcome, source == null ? null : source::isTrustedAt);
             meters.ended(outcome, System.nanoTime() - startNanos);
             completion.accept(outcome);
         });
@@ -212,7 +220,8 @@ final class Caller {
     /// Waits before the next round of a contended operation. False at the deadline, or after an interrupt.
     static boolean pause(int round, long deadlineNanos) {
         long longest = TimeUnit.MILLISECONDS.toNanos(1L << Math.min(round, 7));
-        LockSupport.parkNanos(Math.min(ThreadLocalRandom.current().nextLong(longest), deadlineNanos - System.nanoTime()));
+        LockSupport.parkNanos(
+                Math.min(ThreadLocalRandom.current().nextLong(longest), deadlineNanos - System.nanoTime()));
         return deadlineNanos - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted();
     }
 
@@ -225,9 +234,10 @@ final class Caller {
 
     /// Completes the future of a user, on a thread that may run its callbacks.
     void deliver(Request request, Outcome outcome, CompletableFuture<Reply> result) {
-        runCallback(outcome.kind() == Outcome.Kind.ANSWERED
-                ? () -> result.complete(outcome.reply())
-                : () -> result.completeExceptionally(failureOf(request, outcome)));
+        runCallback(
+                outcome.kind() == Outcome.Kind.ANSWERED
+                        ? () -> result.complete(outcome.reply())
+                        : () -> result.completeExceptionally(failureOf(request, outcome)));
     }
 
     void runCallback(Runnable task) {
@@ -239,7 +249,8 @@ final class Caller {
     }
 
     private MurmurException failureOf(Request request, Outcome outcome, long lastRetryNanos) {
-        String what = request.isTransaction() ? "the transaction" : request.command().name();
+        String what =
+                request.isTransaction() ? "the transaction" : request.command().name();
         String code = outcome.reply().errorCode();
         if (outcome.kind() == Outcome.Kind.NOT_EXECUTED) {
             return new NotExecutedException(what, outcome.reason(), code);

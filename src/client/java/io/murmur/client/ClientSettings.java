@@ -45,14 +45,24 @@ public final class ClientSettings {
         cacheBytes = from.cacheBytes;
         cacheAge = from.cacheAge;
         registry = from.registry;
-        routing = new RoutingSettings(seeds, from.zone, from.connections, from.silence.toNanos(), connectTimeout.toNanos(), from.hedgeAfter.toNanos());
+        routing = new RoutingSettings(
+                seeds,
+                from.zone,
+                from.connections,
+                from.silence.toNanos(),
+                connectTimeout.toNanos(),
+                from.hedgeAfter.toNanos());
         Command hello = from.password == null
                 ? Command.of("HELLO", 3, "SETNAME", name)
                 : Command.of("HELLO", 3, "AUTH", from.user, from.password, "SETNAME", name);
         connections = new ConnectionSettings(
                 from.database == 0 ? List.of(hello) : List.of(hello, Command.of("SELECT", from.database)),
                 cacheBytes > 0,
-                !from.usesTls ? null : from.sslContext != null ? Tls.of(from.sslContext) : Tls.of(from.ca, from.certificate, from.key),
+                !from.usesTls
+                        ? null
+                        : from.sslContext != null
+                                ? Tls.of(from.sslContext)
+                                : Tls.of(from.ca, from.certificate, from.key),
                 (int) Math.min(connectTimeout.toMillis(), Integer.MAX_VALUE));
     }
 
@@ -86,7 +96,8 @@ public final class ClientSettings {
 
     private static int within(String name, int number, int least, int most) {
         if (number < least || number > most) {
-            throw new IllegalArgumentException(name + " must be " + (number < least ? "at least " + least : "at most " + most) + ", not " + number);
+            throw new IllegalArgumentException(name + " must be "
+                    + (number < least ? "at least " + least : "at most " + most) + ", not " + number);
         }
         return number;
     }
@@ -159,9 +170,9 @@ public final class ClientSettings {
         /// Names the client in `CLIENT LIST` and in its metrics.
         public Builder name(String text) {
             if (!text.matches("[!-~]+")) {
- throw new IllegalArgumentException("the name of a client must be printable ASCII without spaces");
- }
- name = text;
+                throw new IllegalArgumentException("the name of a client must be printable ASCII without spaces");
+            }
+            name = text;
             return this;
         }
 
@@ -210,9 +221,9 @@ public final class ClientSettings {
         /// Turns the near cache on, with about this many bytes of heap. The default is 0, for none.
         public Builder nearCache(long bytes) {
             if (bytes < 0) {
- throw new IllegalArgumentException("near-cache must not be negative");
- }
- cacheBytes = bytes;
+                throw new IllegalArgumentException("near-cache must not be negative");
+            }
+            cacheBytes = bytes;
             return this;
         }
 
@@ -231,28 +242,28 @@ public final class ClientSettings {
         /// Turns TLS on, and trusts the authorities in a PEM file instead of those of the JVM.
         public Builder tlsCa(Path file) {
             usesTls = true;
- ca = file;
+            ca = file;
             return this;
         }
 
         /// Turns TLS on, and presents the certificate in a PEM file. It needs [#tlsKey].
         public Builder tlsCertificate(Path file) {
             usesTls = true;
- certificate = file;
+            certificate = file;
             return this;
         }
 
         /// Sets the PEM file with the private key of the certificate, in PKCS #8 without encryption.
         public Builder tlsKey(Path file) {
             usesTls = true;
- key = file;
+            key = file;
             return this;
         }
 
         /// Turns TLS on with your own context, instead of files.
         public Builder sslContext(SSLContext context) {
             usesTls = true;
- sslContext = context;
+            sslContext = context;
             return this;
         }
 

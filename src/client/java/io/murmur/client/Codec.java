@@ -40,7 +40,8 @@ public interface Codec<T> {
                 try {
                     return mapper.readValue(bytes, type);
                 } catch (IOException e) {
-                    throw new IllegalArgumentException("the stored value is no " + type.toCanonical() + ": " + e.getMessage(), e);
+                    throw new IllegalArgumentException(
+                            "the stored value is no " + type.toCanonical() + ": " + e.getMessage(), e);
                 }
             }
         };

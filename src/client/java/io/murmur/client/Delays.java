@@ -20,12 +20,20 @@ import java.util.Objects;
 /// @param processing in nodes and their disks
 /// @param waiting in queues, and for nodes that did not reply
 /// @param operations all steps, as `KV.DELAYS` reports them
-public record Delays(String command, String node, int attempts, Duration total, Duration network, Duration processing, Duration waiting, Reply operations) {
+public record Delays(
+        String command,
+        String node,
+        int attempts,
+        Duration total,
+        Duration network,
+        Duration processing,
+        Duration waiting,
+        Reply operations) {
     static Delays of(String command, Outcome outcome, long nanos) {
         Reply operations = Objects.requireNonNullElse(outcome.trace(), Reply.NULL);
         Reply slowest = operations.asList().stream()
                 .max(Comparator.comparing(one -> part(one, "total")))
-.orElse(Reply.NULL);
+                .orElse(Reply.NULL);
         return new Delays(
                 command,
                 Objects.requireNonNull(outcome.link()).address().toString(),

@@ -61,7 +61,8 @@ public final class Lock implements AutoCloseable {
                 return new Lock(caller, key, reply.asLong(), lease, held).begin(sentNanos);
             } else if (++slowReplies == SLOW_REPLIES_MAX) {
                 // Until now, the same command was sent again, which renews the lock.
-                throw new OutcomeUnknownException("KV.LOCK", "each reply took more than half of the lease of " + lease, "", null);
+                throw new OutcomeUnknownException(
+                        "KV.LOCK", "each reply took more than half of the lease of " + lease, "", null);
             }
         }
     }
@@ -126,9 +127,13 @@ public final class Lock implements AutoCloseable {
         // An interrupt must not keep the lock taken, so this does not use the blocking call.
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         long patienceNanos = Math.min(caller.timeoutNanos(), lease.toNanos());
-        caller.send(Request.of(Command.of("KV.UNLOCK", key, token)), System.nanoTime() + patienceNanos, outcome::complete);
+        caller.send(
+                Request.of(Command.of("KV.UNLOCK", key, token)), System.nanoTime() + patienceNanos, outcome::complete);
         if (outcome.join().kind() != Outcome.Kind.ANSWERED) {
-            LOG.log(System.Logger.Level.WARNING, "A lock stays taken until its lease ends: {0}", outcome.join().reason());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "A lock stays taken until its lease ends: {0}",
+                    outcome.join().reason());
         }
     }
 

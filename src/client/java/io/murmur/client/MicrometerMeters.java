@@ -21,7 +21,11 @@ final class MicrometerMeters implements Meters {
 
     private MicrometerMeters(MeterRegistry registry, Tags tags) {
         for (Outcome.Kind kind : Outcome.Kind.values()) {
-            calls.put(kind, registry.timer("murmur.client.calls", tags.and("outcome", kind.name().toLowerCase(Locale.ROOT))));
+            calls.put(
+                    kind,
+                    registry.timer(
+                            "murmur.client.calls",
+                            tags.and("outcome", kind.name().toLowerCase(Locale.ROOT))));
         }
         retries = registry.counter("murmur.client.retries", tags);
         hits = registry.counter("murmur.client.cache", tags.and("result", "hit"));

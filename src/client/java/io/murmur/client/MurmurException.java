@@ -1,7 +1,8 @@
 package io.murmur.client;
 
 /// A call has failed. The subclass says whether it may have taken effect.
-public abstract sealed class MurmurException extends RuntimeException permits NotExecutedException, OutcomeUnknownException {
+public abstract sealed class MurmurException extends RuntimeException
+        permits NotExecutedException, OutcomeUnknownException {
     private static final long serialVersionUID = 1;
 
     private final String errorCode;

@@ -29,7 +29,8 @@ final class Pipeline implements AsyncCommands {
     public CompletableFuture<Reply> call(Object... words) {
         Command command = Command.of(words).requireStateless();
         if (command.mayBlock()) {
-            throw new IllegalArgumentException(command.name() + " may block, so it cannot be part of a pipeline. Use async()");
+            throw new IllegalArgumentException(
+                    command.name() + " may block, so it cannot be part of a pipeline. Use async()");
         }
         Request request = Request.of(command);
         CompletableFuture<Reply> result = new CompletableFuture<>();
@@ -37,7 +38,8 @@ final class Pipeline implements AsyncCommands {
             caller.deliver(request, Outcome.refused(Caller.noRoom()), result);
             return result;
         }
-        List<ByteBuffer> keys = command.keys().stream().map(ByteBuffer::wrap).distinct().toList();
+        List<ByteBuffer> keys =
+                command.keys().stream().map(ByteBuffer::wrap).distinct().toList();
         CompletableFuture<Boolean> known = new CompletableFuture<>();
         BiConsumer<Outcome, Boolean> end = (outcome, isKnown) -> {
             if (isKnown) {
@@ -50,13 +52,20 @@ final class Pipeline implements AsyncCommands {
         CompletableFuture<Boolean> earlier = enqueue(keys, known);
         Consumer<Boolean> go = isKnown -> {
             if (isKnown) {
-                caller.send(request, caller.deadline(), outcome -> end.accept(outcome, outcome.kind() != Outcome.Kind.UNKNOWN));
+                caller.send(
+                        request,
+                        caller.deadline(),
+                        outcome -> end.accept(outcome, outcome.kind() != Outcome.Kind.UNKNOWN));
             } else {
-                end.accept(Outcome.refused("an earlier command on its key has an unknown outcome, and could still overtake it"), false);
+                end.accept(
+                        Outcome.refused(
+                                "an earlier command on its key has an unknown outcome, and could still overtake it"),
+                        false);
             }
         };
         // On another thread, because a long queue that fails at once would otherwise overflow the stack.
-        CompletableFuture<Void> unused = earlier.isDone() ? earlier.thenAccept(go) : earlier.thenAcceptAsync(go, caller::runCallback);
+        CompletableFuture<Void> unused =
+                earlier.isDone() ? earlier.thenAccept(go) : earlier.thenAcceptAsync(go, caller::runCallback);
         return result;
     }
 

@@ -20,9 +20,11 @@ import java.util.regex.Pattern;
 final class SettingsText {
     private static final int DEFAULT_PORT = 7378;
     private static final int PORT_MAX = 65_535;
-    private static final Pattern URL = Pattern.compile("(?i:murmur|redis)(?<tls>[sS]?)://(?:(?<user>[^:@/?]*)(?::(?<password>[^/?]*))?@)?"
-            + "(?<hosts>[^@/?]+)(?:/(?<database>[0-9]{1,9})?)?(?:\\?(?<query>.*))?");
-    private static final Pattern ADDRESS = Pattern.compile("(?:\\[(?<six>[0-9a-fA-F:.]+)]|(?<host>[\\w.-]+))(?::(?<port>[0-9]{1,5}))?");
+    private static final Pattern URL =
+            Pattern.compile("(?i:murmur|redis)(?<tls>[sS]?)://(?:(?<user>[^:@/?]*)(?::(?<password>[^/?]*))?@)?"
+                    + "(?<hosts>[^@/?]+)(?:/(?<database>[0-9]{1,9})?)?(?:\\?(?<query>.*))?");
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?:\\[(?<six>[0-9a-fA-F:.]+)]|(?<host>[\\w.-]+))(?::(?<port>[0-9]{1,5}))?");
 
     private interface Option {
         void apply(ClientSettings.Builder builder, Config config, String key);
@@ -30,8 +32,12 @@ final class SettingsText {
 
     private static final Map<String, Option> OPTIONS = Map.ofEntries(
             Map.entry("url", (to, from, key) -> to.url(from.getString(key))),
-            Map.entry("seeds", (to, from, key) -> to.seeds(from.getValue(key).valueType() == ConfigValueType.LIST
-                    ? from.getStringList(key).toArray(String[]::new) : from.getString(key).split(",", -1))),
+            Map.entry(
+                    "seeds",
+                    (to, from, key) -> to.seeds(
+                            from.getValue(key).valueType() == ConfigValueType.LIST
+                                    ? from.getStringList(key).toArray(String[]::new)
+                                    : from.getString(key).split(",", -1))),
             Map.entry("user", (to, from, key) -> to.user(from.getString(key))),
             Map.entry("password", (to, from, key) -> to.password(from.getString(key))),
             Map.entry("database", (to, from, key) -> to.database(from.getInt(key))),
@@ -55,8 +61,9 @@ final class SettingsText {
     static void applyUrl(String text, ClientSettings.Builder builder) {
         Matcher url = URL.matcher(text.strip());
         if (!url.matches()) {
-            throw new IllegalArgumentException("a URL must look like murmur://user:password@host:port,host:port/0?zone=a, or begin with"
-                    + " murmurs:// for TLS. In a password, write / as %2F, ? as %3F and % as %25");
+            throw new IllegalArgumentException(
+                    "a URL must look like murmur://user:password@host:port,host:port/0?zone=a, or begin with"
+                            + " murmurs:// for TLS. In a password, write / as %2F, ? as %3F and % as %25");
         }
         builder.seeds(url.group("hosts").split(",", -1));
         if (!url.group("tls").isEmpty()) {
@@ -74,10 +81,15 @@ final class SettingsText {
         for (String option : Objects.requireNonNullElse(url.group("query"), "").split("&", -1)) {
             String[] parts = option.split("=", 2);
             if (!option.isEmpty() && !OPTIONS.containsKey(parts[0])) {
-                throw new IllegalArgumentException("the URL has an unknown setting. The settings are " + new TreeSet<>(OPTIONS.keySet()));
+                throw new IllegalArgumentException(
+                        "the URL has an unknown setting. The settings are " + new TreeSet<>(OPTIONS.keySet()));
             } else if (!option.isEmpty()) {
                 String value = parts.length == 2 ? decoded(parts[1]) : "";
-                apply(parts[0], ConfigValueFactory.fromMap(Map.of(parts[0], value), "the URL").toConfig(), builder);
+                apply(
+                        parts[0],
+                        ConfigValueFactory.fromMap(Map.of(parts[0], value), "the URL")
+                                .toConfig(),
+                        builder);
             }
         }
     }
@@ -93,14 +105,16 @@ final class SettingsText {
     /// The URL comes first, so that other keys override it.
     static void applyConfig(Config config, ClientSettings.Builder builder) {
         config.root().keySet().stream()
-                .sorted(Comparator.comparing((String key) -> !key.equals("url")).thenComparing(Comparator.naturalOrder()))
+                .sorted(Comparator.comparing((String key) -> !key.equals("url"))
+                        .thenComparing(Comparator.naturalOrder()))
                 .forEach(key -> apply(key, config, builder));
     }
 
     private static void apply(String key, Config config, ClientSettings.Builder builder) {
         Option option = OPTIONS.get(key);
         if (option == null) {
-            throw new IllegalArgumentException("the client has no setting \"" + key + "\". Its settings are " + new TreeSet<>(OPTIONS.keySet()));
+            throw new IllegalArgumentException(
+                    "the client has no setting \"" + key + "\". Its settings are " + new TreeSet<>(OPTIONS.keySet()));
         }
         try {
             option.apply(builder, config, key);
@@ -119,7 +133,9 @@ final class SettingsText {
 
     static Address addressOf(String text) {
         Matcher address = ADDRESS.matcher(text.strip());
-        int port = !address.matches() ? 0 : address.group("port") == null ? DEFAULT_PORT : Integer.parseInt(address.group("port"));
+        int port = !address.matches()
+                ? 0
+                : address.group("port") == null ? DEFAULT_PORT : Integer.parseInt(address.group("port"));
         if (port < 1 || port > PORT_MAX) {
             throw new IllegalArgumentException("the address of a node must look like host, host:7378 or [::1]:7378");
         }

@@ -35,7 +35,8 @@ final class Subscriptions {
     }
 
     private final Map<Name, Topic> topics = new HashMap<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(new DefaultThreadFactory("murmur-client-subscriber", true));
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("murmur-client-subscriber", true));
     private final Caller caller;
 
     Subscriptions(Caller caller) {
@@ -49,7 +50,8 @@ final class Subscriptions {
         Outcome outcome = add(name, subscription).join();
         if (outcome.kind() != Outcome.Kind.ANSWERED) {
             subscription.close();
-            throw new NotExecutedException("the subscription", outcome.reason(), outcome.reply().errorCode());
+            throw new NotExecutedException(
+                    "the subscription", outcome.reason(), outcome.reply().errorCode());
         }
         return subscription;
     }
@@ -66,7 +68,10 @@ final class Subscriptions {
     }
 
     private void request(Name name, Topic topic) {
-        caller.send(Request.of(name.command("SUBSCRIBE")).inLane(Link.SUBSCRIPTIONS), caller.deadline(), outcome -> answered(name, topic, outcome));
+        caller.send(
+                Request.of(name.command("SUBSCRIBE")).inLane(Link.SUBSCRIPTIONS),
+                caller.deadline(),
+                outcome -> answered(name, topic, outcome));
     }
 
     private synchronized void answered(Name name, Topic topic, Outcome outcome) {
@@ -84,7 +89,10 @@ final class Subscriptions {
 
     private synchronized void remove(Name name, Subscription subscription) {
         Topic topic = topics.get(name);
-        if (topic != null && topic.subscriptions.remove(subscription) && topic.subscriptions.isEmpty() && topic.link != null) {
+        if (topic != null
+                && topic.subscriptions.remove(subscription)
+                && topic.subscriptions.isEmpty()
+                && topic.link != null) {
             drop(name, topic);
         }
     }
@@ -92,7 +100,8 @@ final class Subscriptions {
     private void drop(Name name, Topic topic) {
         topics.remove(name, topic);
         if (topic.link != null) {
-            Request request = new Request(List.of(name.command("UNSUBSCRIBE")), false, Link.SUBSCRIPTIONS, topic.link, null, false);
+            Request request = new Request(
+                    List.of(name.command("UNSUBSCRIBE")), false, Link.SUBSCRIPTIONS, topic.link, null, false);
             caller.send(request, caller.deadline(), outcome -> {});
         }
     }

@@ -52,7 +52,8 @@ public final class Transaction {
                 transaction.end();
             }
         } while (Caller.pause(round++, deadlineNanos));
-        throw new NotExecutedException("the transaction", "the keys that it reads have changed in each of " + round + " runs", "CONFLICT");
+        throw new NotExecutedException(
+                "the transaction", "the keys that it reads have changed in each of " + round + " runs", "CONFLICT");
     }
 
     /// Returns the value of a key; null if it is missing. The transaction commits only if the key stays unchanged.
@@ -66,7 +67,8 @@ public final class Transaction {
         if (command.effect() != Command.Effect.READS || command.keys().isEmpty() || command.mayBlock()) {
             throw new IllegalArgumentException(command.name() + " does not just read keys. Use add() for writes");
         }
-        Command watch = Command.of(Stream.<Object>concat(Stream.of("WATCH"), command.keys().stream()).toArray());
+        Command watch = Command.of(Stream.<Object>concat(Stream.of("WATCH"), command.keys().stream())
+                .toArray());
         Request watching = new Request(List.of(watch), false, lane, watchedAt, null, false);
         Outcome outcome = caller.await(watching, deadlineNanos);
         hasLostWatches |= caller.replyOf(watching, outcome).isNull();
@@ -106,7 +108,8 @@ public final class Transaction {
     /// Returns the missing value if the body must run again.
     private Reply commit() {
         List<Command> commands = new ArrayList<>(writes);
-        if (watchedKey != null && commands.stream().allMatch(command -> command.keys().isEmpty())) {
+        if (watchedKey != null
+                && commands.stream().allMatch(command -> command.keys().isEmpty())) {
             // The operation id is stored with the keys of the commands, so there must be one.
             commands.add(Command.of("EXISTS", watchedKey));
         }

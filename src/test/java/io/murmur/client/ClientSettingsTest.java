@@ -31,7 +31,8 @@ final class ClientSettingsTest {
 
     @Test
     void readsAllPartsOfAUrl() {
-        ClientSettings settings = of(" murmurs://app:p@s+s%2Fö@db1,db2:7000,[::1]:7001/3?zone=a&timeout=2s&near-cache=1MiB\n");
+        ClientSettings settings =
+                of(" murmurs://app:p@s+s%2Fö@db1,db2:7000,[::1]:7001/3?zone=a&timeout=2s&near-cache=1MiB\n");
         assertEquals("[db1:7378, db2:7000, [::1]:7001]", settings.seeds.toString());
         assertEquals("HELLO 3 AUTH app p@s+s/ö SETNAME murmur-client SELECT 3", handshakeOf(settings));
         assertNotNull(settings.connections().tls());
@@ -43,7 +44,8 @@ final class ClientSettingsTest {
     @Test
     void letsKeysOfHoconOverrideItsUrl() {
         ClientSettings settings = ClientSettings.builder()
-                .config(ConfigFactory.parseString("password = other, url = \"murmur://:secret@db1\", seeds = [a, \"b:1\"], hedge-after = 0"))
+                .config(ConfigFactory.parseString(
+                        "password = other, url = \"murmur://:secret@db1\", seeds = [a, \"b:1\"], hedge-after = 0"))
                 .build();
         assertEquals("[a:7378, b:1]", settings.seeds.toString());
         assertEquals("HELLO 3 AUTH default other SETNAME murmur-client", handshakeOf(settings));
@@ -71,19 +73,47 @@ final class ClientSettingsTest {
         murmur://db1?name=a%20b          | without spaces
         """)
     void namesWhatIsWrongButNoPassword(String url, String part) {
-        String message = assertThrows(IllegalArgumentException.class, () -> of(url)).getMessage();
+        String message =
+                assertThrows(IllegalArgumentException.class, () -> of(url)).getMessage();
         assertTrue(message.contains(part) && !message.contains("secret"), message);
     }
 
     @Test
     void acceptsOrRefusesAnyUrl() {
         Random random = new Random(1);
-        List<String> pieces = List.of("db", ":", "@", "/", "?", "&", "=", "%", "%00", ",", "[", "]", ".", "1", "99999999999", "timeout=", "seeds=", "tls-ca=", "near-cache=", "\"", "d");
+        List<String> pieces = List.of(
+                "db",
+                ":",
+                "@",
+                "/",
+                "?",
+                "&",
+                "=",
+                "%",
+                "%00",
+                ",",
+                "[",
+                "]",
+                ".",
+                "1",
+                "99999999999",
+                "timeout=",
+                "seeds=",
+                "tls-ca=",
+                "near-cache=",
+                "\"",
+                "d");
         int accepted = 0;
         for (int i = 0; i < 5_000; i++) {
-            String rest = random.ints(random.nextInt(7), 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining());
+            String rest = random.ints(random.nextInt(7), 0, pieces.size())
+                    .mapToObj(pieces::get)
+                    .collect(Collectors.joining());
             try {
-                accepted += of((i % 2 == 0 ? "murmur://" : "murmur://db?") + rest).seeds.isEmpty() ? 0 : 1;
+                accepted += of((i % 2 == 0 ? "murmur://" : "murmur://db?") + rest)
+                                .seeds
+                                .isEmpty()
+                        ? 0
+                        : 1;
             } catch (IllegalArgumentException refused) {
                 assertNotNull(refused.getMessage(), rest);
             }
@@ -92,7 +122,12 @@ final class ClientSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"BLPOP a b 1.5, 1500", "BLMPOP 2 1 a LEFT, 2000", "XREAD COUNT 1 BLOCK 300 STREAMS a 0, 300", "BLPOP a soon, 0"})
+    @CsvSource({
+        "BLPOP a b 1.5, 1500",
+        "BLMPOP 2 1 a LEFT, 2000",
+        "XREAD COUNT 1 BLOCK 300 STREAMS a 0, 300",
+        "BLPOP a soon, 0"
+    })
     void addsTheWaitOfABlockingCommandToTheTimeout(String command, long millis) {
         assertEquals(millis * 1_000_000, BlockingTime.nanosOf(Command.of((Object[]) command.split(" ", -1))));
     }

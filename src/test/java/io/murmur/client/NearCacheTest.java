@@ -22,7 +22,11 @@ final class NearCacheTest {
     private boolean isTrusted = true;
 
     private void answer(Request request, @Nullable Object ticket, String value) {
-        cache.after(request, ticket, new Outcome(Outcome.Kind.ANSWERED, Reply.string(value), "", null, 1, null, null, null), _ -> isTrusted);
+        cache.after(
+                request,
+                ticket,
+                new Outcome(Outcome.Kind.ANSWERED, Reply.string(value), "", null, 1, null, null, null),
+                _ -> isTrusted);
     }
 
     private String found(Request request) {
@@ -67,9 +71,12 @@ final class NearCacheTest {
 
     @Test
     void staysWithinItsSize() {
-        List<Request> all = IntStream.range(0, 1_000).mapToObj(i -> Request.of(Command.of("HGET", "key" + i % 500, i))).toList();
+        List<Request> all = IntStream.range(0, 1_000)
+                .mapToObj(i -> Request.of(Command.of("HGET", "key" + i % 500, i)))
+                .toList();
         all.forEach(request -> answer(request, cache.before(request), "x".repeat(1_000)));
-        long kept = all.stream().filter(request -> !found(request).equals("null")).count();
+        long kept =
+                all.stream().filter(request -> !found(request).equals("null")).count();
         assertTrue(kept > 0 && kept < 100, "" + kept);
     }
 }

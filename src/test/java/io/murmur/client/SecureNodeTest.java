@@ -40,15 +40,18 @@ final class SecureNodeTest {
         TestCertificates authority = new TestCertificates(folder);
         TlsFiles ofNode = authority.issue("node", "127.0.0.1");
         files = authority.issue("app");
-        node = MurmurNode.start(NodeSettings.read(ConfigFactory.parseString("""
-            murmur {
-              node { name = n1, host = "127.0.0.1", data = "%s" }
-              ports { redis = 0, single = 0, http = 0, internal = 0 }
-              cluster { replicas = 1, partitions = 4 }
-              namespaces.default.protocol = raft
-              tls { certificate = "%s", key = "%s", authorities = "%s", clients = required, client-certificates = required }
-            }
-            """.formatted(folder.resolve("data"), ofNode.certificate(), ofNode.key(), ofNode.authorities()))), false);
+        node = MurmurNode.start(
+                NodeSettings.read(ConfigFactory.parseString("""
+                    murmur {
+                      node { name = n1, host = "127.0.0.1", data = "%s" }
+                      ports { redis = 0, single = 0, http = 0, internal = 0 }
+                      cluster { replicas = 1, partitions = 4 }
+                      namespaces.default.protocol = raft
+                      tls { certificate = "%s", key = "%s", authorities = "%s", clients = required, client-certificates = required }
+                    }
+                    """.formatted(
+                                folder.resolve("data"), ofNode.certificate(), ofNode.key(), ofNode.authorities()))),
+                false);
         admin = MurmurClient.connect(settings("127.0.0.1").build());
         admin.set("ready", 1);
         admin.call("ACL", "SETUSER", "app", "on", ">secret", "~shop:*", "+@all", "-@dangerous");
@@ -62,7 +65,8 @@ final class SecureNodeTest {
 
     private ClientSettings.Builder settings(String host) {
         return ClientSettings.builder()
-                .url("murmurs://" + host + ":" + node.view().singlePort() + "?timeout=90s&connect-timeout=60s&silence=20s")
+                .url("murmurs://" + host + ":" + node.view().singlePort()
+                        + "?timeout=90s&connect-timeout=60s&silence=20s")
                 .tlsCa(Objects.requireNonNull(files.authorities()))
                 .tlsCertificate(Objects.requireNonNull(files.certificate()))
                 .tlsKey(Objects.requireNonNull(files.key()));
@@ -74,16 +78,22 @@ final class SecureNodeTest {
 
     @Test
     void logsInAndSelectsADatabase() {
-        try (MurmurClient app = MurmurClient.connect(settings("127.0.0.1").user("app").password("secret").database(3).build())) {
+        try (MurmurClient app = MurmurClient.connect(
+                settings("127.0.0.1").user("app").password("secret").database(3).build())) {
             assertEquals(1, app.increment("shop:visits", 1));
-            assertEquals("NOPERM", assertThrows(NotExecutedException.class, () -> app.increment("other", 1)).errorCode());
+            assertEquals(
+                    "NOPERM",
+                    assertThrows(NotExecutedException.class, () -> app.increment("other", 1))
+                            .errorCode());
         }
         assertNull(admin.get("shop:visits"));
     }
 
     @Test
     void refusesAWrongPasswordAndAnotherHost() {
-        assertEquals("WRONGPASS", refusal(settings("127.0.0.1").user("app").password("wrong")).errorCode());
+        assertEquals(
+                "WRONGPASS",
+                refusal(settings("127.0.0.1").user("app").password("wrong")).errorCode());
         String message = refusal(settings("localhost")).getMessage();
         assertTrue(message.contains("localhost") && message.contains("TLS"), message);
     }
@@ -96,7 +106,11 @@ final class SecureNodeTest {
         int unknown = 0;
         while (unknown < 3) {
             try {
-                assertEquals(count + 1, admin.withTimeout(Duration.ofMillis(1 + count % 5)).call("EVAL", script, 1, "slow").asLong());
+                assertEquals(
+                        count + 1,
+                        admin.withTimeout(Duration.ofMillis(1 + count % 5))
+                                .call("EVAL", script, 1, "slow")
+                                .asLong());
                 count++;
             } catch (OutcomeUnknownException e) {
                 assertEquals(++count, e.retry().asLong());
@@ -112,8 +126,10 @@ final class SecureNodeTest {
     @Test
     void cachesReadsUntilTheirKeyChanges() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        try (MurmurClient cached = MurmurClient.connect(settings("127.0.0.1").nearCache(1 << 20).meterRegistry(registry).build())) {
-            Counter hits = registry.get("murmur.client.cache").tag("result", "hit").counter();
+        try (MurmurClient cached = MurmurClient.connect(
+                settings("127.0.0.1").nearCache(1 << 20).meterRegistry(registry).build())) {
+            Counter hits =
+                    registry.get("murmur.client.cache").tag("result", "hit").counter();
             admin.set("price", 1);
             await(() -> "1".equals(cached.get("price")) && hits.count() > 0);
             admin.set("price", 2);
@@ -124,7 +140,11 @@ final class SecureNodeTest {
             }
             admin.set("price", 50, Duration.ofMillis(500));
             await(() -> cached.get("price") == null);
-            assertTrue(registry.get("murmur.client.calls").tag("outcome", "answered").timer().count() > 90);
+            assertTrue(registry.get("murmur.client.calls")
+                            .tag("outcome", "answered")
+                            .timer()
+                            .count()
+                    > 90);
         }
     }
 

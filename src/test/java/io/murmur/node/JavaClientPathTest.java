@@ -81,7 +81,8 @@ final class JavaClientPathTest {
         nodes.writeAll(1, "value");
         for (int node = 1; node <= 3; node++) {
             int asked = node;
-            Clients.await("all features are on", () -> nodes.ask(asked, "KV.TOPOLOGY").contains("sequenced-once"));
+            Clients.await(
+                    "all features are on", () -> nodes.ask(asked, "KV.TOPOLOGY").contains("sequenced-once"));
         }
         db = connect("");
     }
@@ -99,7 +100,8 @@ final class JavaClientPathTest {
     /// The limits of time are long, because the machine may be busy.
     private ClientSettings.Builder settings(String options) {
         return ClientSettings.builder()
-                .url("murmur://127.0.0.1:" + nodes.node(1).view().singlePort() + "?timeout=90s&connect-timeout=60s&silence=20s" + options);
+                .url("murmur://127.0.0.1:" + nodes.node(1).view().singlePort()
+                        + "?timeout=90s&connect-timeout=60s&silence=20s" + options);
     }
 
     private static void inParallel(int threads, Runnable task) throws Exception {
@@ -125,8 +127,12 @@ final class JavaClientPathTest {
         assertEquals(5, db.increment(prefix + "number", 5));
         session.setField(prefix + "hash", "field", 1.5);
         assertEquals("1.5", session.getField(prefix + "hash", "field"));
-        assertEquals("WRONGTYPE", assertThrows(NotExecutedException.class, () -> session.get(prefix + "hash")).errorCode());
-        assertEquals(Reply.string("OK"), db.async().call("SET", prefix + "plain", 1).join());
+        assertEquals(
+                "WRONGTYPE",
+                assertThrows(NotExecutedException.class, () -> session.get(prefix + "hash"))
+                        .errorCode());
+        assertEquals(
+                Reply.string("OK"), db.async().call("SET", prefix + "plain", 1).join());
     }
 
     @Test
@@ -134,39 +140,59 @@ final class JavaClientPathTest {
         assertThrows(IllegalArgumentException.class, () -> db.call("select", 1));
         assertThrows(IllegalArgumentException.class, () -> db.async().call("MULTI"));
         assertThrows(NotExecutedException.class, () -> db.session("no token"));
-        assertEquals("ERR", assertThrows(NotExecutedException.class, () -> db.call("NONSENSE")).errorCode());
+        assertEquals(
+                "ERR",
+                assertThrows(NotExecutedException.class, () -> db.call("NONSENSE"))
+                        .errorCode());
     }
 
     @Test
     void keepsTheOrderOfAPipelineOnEachKey() {
         AsyncCommands pipeline = db.pipeline();
-        IntStream.range(0, 200).mapToObj(i -> pipeline.call("RPUSH", "paxos:list" + i % 4, i)).toList().forEach(CompletableFuture::join);
+        IntStream.range(0, 200)
+                .mapToObj(i -> pipeline.call("RPUSH", "paxos:list" + i % 4, i))
+                .toList()
+                .forEach(CompletableFuture::join);
         assertEquals(
-                IntStream.range(0, 50).mapToObj(i -> Reply.string("" + (4 * i + 1))).toList(),
+                IntStream.range(0, 50)
+                        .mapToObj(i -> Reply.string("" + (4 * i + 1)))
+                        .toList(),
                 db.call("LRANGE", "paxos:list1", 0, -1).asList());
     }
 
     @Test
     void runsCallbacksWhereTheyMayUseTheClient() {
-        assertEquals(2, db.async().increment("nested", 1).thenApply(one -> db.increment("nested", one)).join());
+        assertEquals(
+                2,
+                db.async()
+                        .increment("nested", 1)
+                        .thenApply(one -> db.increment("nested", one))
+                        .join());
     }
 
     @Test
     void runsATransactionAgainWhenAKeyThatItReadHasChanged() throws Exception {
         db.set("account", 0);
-        inParallel(4, () -> IntStream.range(0, 10).forEach(i -> db.transaction(tx -> {
-            tx.set("account", Long.parseLong(Objects.requireNonNull(tx.get("account"))) + 1);
-            tx.increment("transfers", 1);
-        })));
+        inParallel(
+                4,
+                () -> IntStream.range(0, 10)
+                        .forEach(i -> db.transaction(tx -> {
+                            tx.set("account", Long.parseLong(Objects.requireNonNull(tx.get("account"))) + 1);
+                            tx.increment("transfers", 1);
+                        })));
         assertEquals(List.of("40", "40"), List.of(db.get("account"), db.get("transfers")));
-        assertThrows(ArithmeticException.class, () -> db.transaction(tx -> {
-            tx.set("account", tx.get("account") + "0");
-            throw new ArithmeticException();
-        }));
-        assertThrows(NotExecutedException.class, () -> db.transaction(tx -> {
-            tx.set("account", 0);
-            tx.set("active:other", 0);
-        }));
+        assertThrows(
+                ArithmeticException.class,
+                () -> db.transaction(tx -> {
+                    tx.set("account", tx.get("account") + "0");
+                    throw new ArithmeticException();
+                }));
+        assertThrows(
+                NotExecutedException.class,
+                () -> db.transaction(tx -> {
+                    tx.set("account", 0);
+                    tx.set("active:other", 0);
+                }));
         assertEquals(List.of(), db.transaction(tx -> assertEquals("40", tx.get("account"))));
         assertEquals(List.of(Reply.integer(41)), db.transaction(tx -> tx.increment("account", 1)));
     }
@@ -176,8 +202,11 @@ final class JavaClientPathTest {
     void losesNoConcurrentUpdate(String prefix) throws Exception {
         Keys<Cart> carts = db.keys(prefix, Codec.json(Cart.class), Cart::union);
         AtomicInteger items = new AtomicInteger();
-        inParallel(4, () -> IntStream.range(0, 5).mapToObj(i -> "item" + items.getAndIncrement())
-                .forEach(item -> carts.update("17", cart -> Cart.with(cart, item))));
+        inParallel(
+                4,
+                () -> IntStream.range(0, 5)
+                        .mapToObj(i -> "item" + items.getAndIncrement())
+                        .forEach(item -> carts.update("17", cart -> Cart.with(cart, item))));
         assertEquals(20, Objects.requireNonNull(carts.get("17")).items().size());
         assertNull(carts.update("17", cart -> null));
         assertNull(carts.get("17"));
@@ -199,7 +228,12 @@ final class JavaClientPathTest {
             try (Lock second = db.lock(key, LEASE)) {
                 assertTrue(second.isHeld() && second.fencingToken() > first.fencingToken());
                 assertEquals("first", second.fenced().get(key + ":data"));
-                assertEquals("FENCED", assertThrows(NotExecutedException.class, () -> first.fenced().set(key + ":data", "late")).errorCode());
+                assertEquals(
+                        "FENCED",
+                        assertThrows(
+                                        NotExecutedException.class,
+                                        () -> first.fenced().set(key + ":data", "late"))
+                                .errorCode());
             }
         }
         assertFalse(db.exists(key));
@@ -209,7 +243,8 @@ final class JavaClientPathTest {
     void renewsALockAndReportsItsLoss() throws Exception {
         try (Lock lock = db.lock("renewed", Duration.ofSeconds(6))) {
             long first = db.call("PEXPIRETIME", "renewed").asLong();
-            Clients.await("it is renewed", () -> db.call("PEXPIRETIME", "renewed").asLong() > first);
+            Clients.await(
+                    "it is renewed", () -> db.call("PEXPIRETIME", "renewed").asLong() > first);
             db.delete("renewed");
             lock.lost().get();
             assertFalse(lock.isHeld());
@@ -232,7 +267,10 @@ final class JavaClientPathTest {
         assertEquals(1, db.traced(all::add).increment("traced", 1));
         db.traced(all::add).set("active:traced", 1);
         assertEquals(List.of("INCRBY", "SET"), all.stream().map(Delays::command).toList());
-        assertTrue(all.stream().allMatch(one -> one.network().plus(one.processing()).isPositive()), all::toString);
+        assertTrue(
+                all.stream()
+                        .allMatch(one -> one.network().plus(one.processing()).isPositive()),
+                all::toString);
     }
 
     @Test
@@ -241,7 +279,9 @@ final class JavaClientPathTest {
         CompletableFuture<Reply> waiting = other.async().call("BLPOP", "never", 0);
         Lock lock = other.lock("abandoned", LEASE);
         other.close();
-        assertInstanceOf(MurmurException.class, assertThrows(CompletionException.class, waiting::join).getCause());
+        assertInstanceOf(
+                MurmurException.class,
+                assertThrows(CompletionException.class, waiting::join).getCause());
         lock.lost().join();
         assertThrows(NotExecutedException.class, () -> other.get("any"));
     }
@@ -266,7 +306,8 @@ final class JavaClientPathTest {
         try (Subscription _ = db.subscribePattern("news.*", subscriber)) {
             db.publish("news.first", "hello");
             assertEquals("news.first hello", heard.take());
-            List<CompletableFuture<Long>> counts = keys.stream().map(key -> count(key, isOver)).toList();
+            List<CompletableFuture<Long>> counts =
+                    keys.stream().map(key -> count(key, isOver)).toList();
             for (int node = 1; node <= 3; node++) {
                 nodes.stop(node);
                 keys.forEach(key -> db.set(key + "-meanwhile", 1));
@@ -288,17 +329,21 @@ final class JavaClientPathTest {
     }
 
     private void awaitClientKnows(int node) throws Exception {
-        Clients.await("the client has found n" + node, () -> nodes.ask(node, "CLIENT", "LIST").contains("name=murmur-client"));
+        Clients.await(
+                "the client has found n" + node,
+                () -> nodes.ask(node, "CLIENT", "LIST").contains("name=murmur-client"));
     }
 
     /// Increments until it is over. Each reply must be one more than the last.
     private CompletableFuture<Long> count(String key, AtomicBoolean isOver) {
-        return CompletableFuture.supplyAsync(() -> {
-            long count = 0;
-            while (!isOver.get()) {
-                assertEquals(++count, db.increment(key, 1));
-            }
-            return count;
-        }, Thread::startVirtualThread);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    long count = 0;
+                    while (!isOver.get()) {
+                        assertEquals(++count, db.increment(key, 1));
+                    }
+                    return count;
+                },
+                Thread::startVirtualThread);
     }
 }

@@ -31,7 +31,6 @@ public final class Connection {
     /// How the reason for a failed TLS handshake begins.
     public static final String TLS_REFUSED = "the TLS handshake has failed: ";
 
-
     /// A connection without traffic sends a `PING` after this time.
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -284,7 +283,10 @@ public final class Connection {
         if (cause instanceof NotSslRecordException) {
             return "it does not speak TLS";
         }
-        return (cause instanceof SSLHandshakeException && !(cause instanceof SslHandshakeTimeoutException) ? TLS_REFUSED : "")
-                + Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
+        return (cause instanceof SSLHandshakeException && !(cause instanceof SslHandshakeTimeoutException)
+                        ? TLS_REFUSED
+                        : "")
+                + Objects.requireNonNullElse(
+                        cause.getMessage(), cause.getClass().getSimpleName());
     }
 }
