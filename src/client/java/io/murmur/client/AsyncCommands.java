@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Commands that return at once. Each future completes, at the latest with a [MurmurException] at its timeout.
 ///
-/// A call waits only if the client already has its [most calls in flight][ClientSettings.Builder#maxInFlight]. Callbacks
-/// run on a pool of the client, never on its network thread.
+/// A call waits only if the client already has its [most calls in flight][ClientSettings.Builder#maxInFlight].
+/// Callbacks run on a pool of the client, never on its network thread.
 public interface AsyncCommands {
     /// Executes any command, such as `call("ZRANGE", "scores", 0, 9)`.
     ///

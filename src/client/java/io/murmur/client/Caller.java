@@ -37,7 +37,8 @@ final class Caller {
     private final Semaphore room;
     private final Semaphore laneRoom = new Semaphore(EXCLUSIVE_LANES_MAX);
     private final BitSet lanes = new BitSet();
-    /// It is never shut down, because failing calls may still add tasks. Its threads are daemons, and end when idle.
+    /// It is never shut down, because failing calls may still add tasks. Its threads are daemons, and end when
+    /// idle.
     private final ForkJoinPool callbacks = new ForkJoinPool(
             Math.max(2, Runtime.getRuntime().availableProcessors()),
             ForkJoinPool.defaultForkJoinWorkerThreadFactory,
@@ -170,7 +171,8 @@ final class Caller {
         room.release();
     }
 
-    /// Takes the lowest free exclusive lane, whose connections are most likely open; [Request#ANY_LANE] if it cannot.
+    /// Takes the lowest free exclusive lane, whose connections are most likely open; [Request#ANY_LANE] if it
+    /// cannot.
     int takeLane(long deadlineNanos) {
         if (!acquire(laneRoom, deadlineNanos)) {
             return Request.ANY_LANE;

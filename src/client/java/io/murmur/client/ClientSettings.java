@@ -127,7 +127,8 @@ public final class ClientSettings {
 
         private Builder() {}
 
-        /// Applies a URL: `murmur[s]://[user[:password]@]host[:port][,host[:port]...][/database][?name=value&...]`.
+        /// Applies a URL:
+        /// `murmur[s]://[user[:password]@]host[:port][,host[:port]...][/database][?name=value&...]`.
         ///
         /// `murmurs` means TLS. The names are those of [#config].
         public Builder url(String url) {
@@ -194,13 +195,15 @@ public final class ClientSettings {
             return this;
         }
 
-        /// Sets after how long a silent node counts as down. The default is 1 s. Keep it well above the round trip.
+        /// Sets after how long a silent node counts as down. The default is 1 s. Keep it well above the round
+        /// trip.
         public Builder silence(Duration time) {
             silence = positive("silence", time);
             return this;
         }
 
-        /// Sets the least time after which a read also goes to a second node; zero for never. The default is 20 ms.
+        /// Sets the least time after which a read also goes to a second node; zero for never. The default is 20
+        /// ms.
         public Builder hedgeAfter(Duration time) {
             hedgeAfter = time.isZero() ? time : positive("hedge-after", time);
             return this;

@@ -58,10 +58,11 @@ public final class Keys<T> {
         call("KV.DEL", prefix + id);
     }
 
-    /// Reads the value, changes it and writes it back, without overwriting a concurrent change. Returns the new value.
+    /// Reads the value, changes it and writes it back, without overwriting a concurrent change. Returns the new
+    /// value.
     ///
-    /// In `raft` and `paxos` namespaces, `change` runs again if the key has changed meanwhile. In leaderless ones, both
-    /// values are kept, and the next read merges them. The key loses its expiry time.
+    /// In `raft` and `paxos` namespaces, `change` runs again if the key has changed meanwhile. In leaderless ones,
+    /// both values are kept, and the next read merges them. The key loses its expiry time.
     ///
     /// @param change gets null for a missing value, and returns null to delete it
     public @Nullable T update(String id, Function<@Nullable T, @Nullable T> change) {
@@ -72,11 +73,13 @@ public final class Keys<T> {
             Reply read = call("KV.GET", key);
             byte[] context = Objects.requireNonNull(read.get("context").asBytes());
             T next = change.apply(merged(read));
-            Request write = Request.of(next == null
-                    ? Command.of("KV.DEL", key, "CONTEXT", context)
-                    : Command.of("KV.SET", key, codec.encode(next), "CONTEXT", context));
+            Request write = Request.of(
+                    next == null
+                            ? Command.of("KV.DEL", key, "CONTEXT", context)
+                            : Command.of("KV.SET", key, codec.encode(next), "CONTEXT", context));
             Outcome outcome = caller.await(write, deadlineNanos);
-            boolean hasChanged = outcome.kind() == Outcome.Kind.NOT_EXECUTED && outcome.reply().errorCode().equals("CONFLICT");
+            boolean hasChanged = outcome.kind() == Outcome.Kind.NOT_EXECUTED
+                    && outcome.reply().errorCode().equals("CONFLICT");
             if (!hasChanged || !Caller.pause(round, deadlineNanos)) {
                 caller.replyOf(write, outcome);
                 return next;
@@ -87,7 +90,9 @@ public final class Keys<T> {
     private @Nullable T merged(Reply read) {
         return read.get("values").asList().stream()
                 .map(value -> codec.decode(Objects.requireNonNull(value.asBytes())))
-                .reduce((one, other) -> Objects.requireNonNull(merge, "the key has concurrent values, but no merge function").apply(one, other))
+                .reduce((one, other) -> Objects.requireNonNull(
+                                merge, "the key has concurrent values, but no merge function")
+                        .apply(one, other))
                 .orElse(null);
     }
 

@@ -56,13 +56,23 @@ public final class MurmurClient implements Commands, AutoCloseable {
         MurmurClient client = new MurmurClient(settings);
         EventLoopClient loop = client.caller.loop();
         // A little longer than the connections wait, so that their reason is known.
-        long deadlineNanos = System.nanoTime() + settings.connectTimeout.plusSeconds(1).toNanos();
-        while (!loop.firstTopology().thenApply(topology -> true).completeOnTimeout(false, CONNECT_POLL_MILLIS, TimeUnit.MILLISECONDS).join()) {
+        long deadlineNanos =
+                System.nanoTime() + settings.connectTimeout.plusSeconds(1).toNanos();
+        while (!loop.firstTopology()
+                .thenApply(topology -> true)
+                .completeOnTimeout(false, CONNECT_POLL_MILLIS, TimeUnit.MILLISECONDS)
+                .join()) {
             String trouble = loop.trouble();
-            String code = Stream.of("WRONGPASS", "NOAUTH", "NOPERM").filter(trouble::contains).findFirst().orElse("");
+            String code = Stream.of("WRONGPASS", "NOAUTH", "NOPERM")
+                    .filter(trouble::contains)
+                    .findFirst()
+                    .orElse("");
             // With several seeds, only one may have a wrong certificate.
- boolean isFinal = !code.isEmpty() || (settings.seeds.size() == 1 && trouble.contains(Connection.TLS_REFUSED));
- if (isFinal || System.nanoTime() - deadlineNanos > 0 || Thread.currentThread().isInterrupted()) {
+            boolean isFinal =
+                    !code.isEmpty() || (settings.seeds.size() == 1 && trouble.contains(Connection.TLS_REFUSED));
+            if (isFinal
+                    || System.nanoTime() - deadlineNanos > 0
+                    || Thread.currentThread().isInterrupted()) {
                 client.close();
                 throw new NotExecutedException("cannot connect to " + settings.seeds + ": " + trouble, code);
             }
@@ -88,8 +98,8 @@ public final class MurmurClient implements Commands, AutoCloseable {
 
     /// Commands that do not wait, and that take effect in order on each key, even across retries.
     ///
-    /// Commands on different keys travel together. Those on one key take a round trip each. The near cache is not used.
-    /// After a write with an unknown outcome, this pipeline refuses further commands on its keys.
+    /// Commands on different keys travel together. Those on one key take a round trip each. The near cache is not
+    /// used. After a write with an unknown outcome, this pipeline refuses further commands on its keys.
     public AsyncCommands pipeline() {
         return new Pipeline(caller);
     }
@@ -109,17 +119,17 @@ public final class MurmurClient implements Commands, AutoCloseable {
 
     /// Executes the writes of `body` together and once, in one `raft` namespace. Returns their replies.
     ///
-    /// If a key that the body has read changes before the commit, the body runs again, until the timeout. So it must
-    /// have no other effects. If it throws, nothing is written. As in Redis, a command that fails does not undo the
-    /// others: its reply has the type [Reply.Type#ERROR].
+    /// If a key that the body has read changes before the commit, the body runs again, until the timeout. So it
+    /// must have no other effects. If it throws, nothing is written. As in Redis, a command that fails does not
+    /// undo the others: its reply has the type [Reply.Type#ERROR].
     public List<Reply> transaction(Consumer<Transaction> body) {
         return Transaction.run(caller, body);
     }
 
     /// Takes a lock in a `raft` or `paxos` namespace, and waits for as long as another holder has it.
     ///
-    /// @param lease for how long the lock outlives a holder that has died. It must be longer than a failover, so use
-    ///     at least ten seconds
+    /// @param lease for how long the lock outlives a holder that has died. It must be longer than a failover, so
+    ///     use at least ten seconds
     public Lock lock(String key, Duration lease) {
         Lock lock = Lock.acquire(caller, key, lease, BlockingTime.FOREVER_NANOS, locks);
         if (lock == null) {
@@ -128,10 +138,11 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return lock;
     }
 
-    /// Like [#lock], but returns null if the lock is not free within `wait`. If the cluster does not answer, it takes up
-    /// to the timeout longer, and throws.
+    /// Like [#lock], but returns null if the lock is not free within `wait`. If the cluster does not answer, it
+    /// takes up to the timeout longer, and throws.
     public @Nullable Lock tryLock(String key, Duration lease, Duration wait) {
-        return Lock.acquire(caller, key, lease, Math.min(TimeUnit.NANOSECONDS.convert(wait), BlockingTime.FOREVER_NANOS), locks);
+        return Lock.acquire(
+                caller, key, lease, Math.min(TimeUnit.NANOSECONDS.convert(wait), BlockingTime.FOREVER_NANOS), locks);
     }
 
     /// Begins a session.

@@ -17,15 +17,40 @@ import org.jspecify.annotations.Nullable;
 
 /// Replies to reads, kept until a node reports that their key has changed. Thread-safe.
 ///
-/// - A read first makes sure that its key has an entry, and takes the entry's ticket. An invalidation removes the entry.
-///   So a reply that an invalidation has overtaken finds no entry with its ticket, and is not stored.
+/// - A read first makes sure that its key has an entry, and takes the entry's ticket. An invalidation removes the
+///   entry. So a reply that an invalidation has overtaken finds no entry with its ticket, and is not stored.
 /// - A reply is used only while the connection that brought it is known to be alive.
 /// - The client's own writes invalidate before they are sent and before they return, so it reads its writes.
 final class NearCache {
     /// Reads of one key whose reply changes only when the key does.
     private static final Set<String> READS = Set.of(
-            "GET", "GETRANGE", "STRLEN", "GETBIT", "BITCOUNT", "EXISTS", "TYPE", "HGET", "HMGET", "HGETALL", "HEXISTS", "HKEYS", "HVALS", "HLEN",
-            "SMEMBERS", "SISMEMBER", "SMISMEMBER", "SCARD", "LINDEX", "LRANGE", "LLEN", "ZSCORE", "ZRANK", "ZREVRANK", "ZRANGE", "ZCOUNT", "ZCARD");
+            "GET",
+            "GETRANGE",
+            "STRLEN",
+            "GETBIT",
+            "BITCOUNT",
+            "EXISTS",
+            "TYPE",
+            "HGET",
+            "HMGET",
+            "HGETALL",
+            "HEXISTS",
+            "HKEYS",
+            "HVALS",
+            "HLEN",
+            "SMEMBERS",
+            "SISMEMBER",
+            "SMISMEMBER",
+            "SCARD",
+            "LINDEX",
+            "LRANGE",
+            "LLEN",
+            "ZSCORE",
+            "ZRANK",
+            "ZREVRANK",
+            "ZRANGE",
+            "ZCOUNT",
+            "ZCARD");
 
     private static final Set<String> OF_ALL_KEYS = Set.of("FLUSHDB", "FLUSHALL", "SWAPDB");
     private static final int REPLIES_PER_KEY_MAX = 64;
@@ -44,32 +69,48 @@ final class NearCache {
     NearCache(long bytesMax, long ageNanosMax) {
         this.isOn = bytesMax > 0;
         this.ageNanosMax = ageNanosMax;
-        this.entries = Caffeine.newBuilder().maximumWeight(bytesMax).weigher(NearCache::weightOf).executor(Runnable::run).build();
+        this.entries = Caffeine.newBuilder()
+                .maximumWeight(bytesMax)
+                .weigher(NearCache::weightOf)
+                .executor(Runnable::run)
+                .build();
     }
 
     private static int weightOf(String key, Entry entry) {
         long bytes = OVERHEAD_BYTES + (long) key.length();
         for (Map.Entry<List<String>, Stored> one : entry.replies().entrySet()) {
-            bytes += OVERHEAD_BYTES + one.getValue().reply().weight() + one.getKey().stream().mapToLong(String::length).sum();
+            bytes += OVERHEAD_BYTES
+                    + one.getValue().reply().weight()
+                    + one.getKey().stream().mapToLong(String::length).sum();
         }
         return (int) Math.min(bytes, Integer.MAX_VALUE);
     }
 
     boolean covers(Command command) {
-        return isOn && command.effect() == Command.Effect.READS && command.keys().size() == 1 && READS.contains(command.name());
+        return isOn
+                && command.effect() == Command.Effect.READS
+                && command.keys().size() == 1
+                && READS.contains(command.name());
     }
 
-    @Nullable Reply find(Command command, long nowNanos) {
+    @Nullable
+    Reply find(Command command, long nowNanos) {
         Entry entry = entries.getIfPresent(textOf(command.keys().get(0)));
         Stored stored = entry == null ? null : entry.replies().get(queryOf(command));
-        return stored != null && nowNanos - stored.storedNanos() < ageNanosMax && stored.isTrustedAt().test(nowNanos) ? stored.reply() : null;
+        return stored != null
+                        && nowNanos - stored.storedNanos() < ageNanosMax
+                        && stored.isTrustedAt().test(nowNanos)
+                ? stored.reply()
+                : null;
     }
 
-    /// A request is about to be sent. Returns the ticket for [#after]; null if its reply is not to be stored. Nodes do
-    /// not track the keys of traced reads.
-    @Nullable Object before(Request request) {
+    /// A request is about to be sent. Returns the ticket for [#after]; null if its reply is not to be stored. Nodes
+    /// do not track the keys of traced reads.
+    @Nullable
+    Object before(Request request) {
         if (request.isRead() && request.session() == null && !request.isTraced() && covers(request.command())) {
-            return entries.get(textOf(request.keys().get(0)), key -> new Entry(new Object(), Map.of())).ticket();
+            return entries.get(textOf(request.keys().get(0)), key -> new Entry(new Object(), Map.of()))
+                    .ticket();
         }
         invalidateWritten(request);
         return null;
@@ -84,13 +125,17 @@ final class NearCache {
             return;
         }
         Stored stored = new Stored(outcome.reply(), source, System.nanoTime());
-        entries.asMap().computeIfPresent(
-                textOf(request.keys().get(0)),
-                (key, entry) -> entry.ticket().equals(ticket) ? with(entry, queryOf(request.command()), stored) : entry);
+        entries.asMap()
+                .computeIfPresent(
+                        textOf(request.keys().get(0)),
+                        (key, entry) -> entry.ticket().equals(ticket)
+                                ? with(entry, queryOf(request.command()), stored)
+                                : entry);
     }
 
     private static Entry with(Entry entry, List<String> query, Stored stored) {
-        Map<List<String>, Stored> replies = new HashMap<>(entry.replies().size() < REPLIES_PER_KEY_MAX ? entry.replies() : Map.of());
+        Map<List<String>, Stored> replies =
+                new HashMap<>(entry.replies().size() < REPLIES_PER_KEY_MAX ? entry.replies() : Map.of());
         replies.put(query, stored);
         return new Entry(entry.ticket(), Map.copyOf(replies));
     }

@@ -22,8 +22,8 @@ public final class OutcomeUnknownException extends MurmurException {
 
     /// Sends the write again under its operation id, and waits for the reply. It takes effect once in total.
     ///
-    /// This is possible for 30 minutes. For a transaction that has read keys, the missing value means that it was not
-    /// executed.
+    /// This is possible for 30 minutes. For a transaction that has read keys, the missing value means that it was
+    /// not executed.
     ///
     /// @throws OutcomeUnknownException if the outcome is still unknown
     /// @throws IllegalStateException if the write has no operation id

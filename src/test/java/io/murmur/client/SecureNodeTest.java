@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.murmur.load.target.Ports;
 import io.murmur.node.MurmurNode;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.tls.TestCertificates;
@@ -40,17 +41,18 @@ final class SecureNodeTest {
         TestCertificates authority = new TestCertificates(folder);
         TlsFiles ofNode = authority.issue("node", "127.0.0.1");
         files = authority.issue("app");
+        int port = Ports.free(1).getFirst();
         node = MurmurNode.start(
                 NodeSettings.read(ConfigFactory.parseString("""
                     murmur {
                       node { name = n1, host = "127.0.0.1", data = "%s" }
-                      ports { redis = 0, single = 0, http = 0, internal = 0 }
-                      cluster { replicas = 1, partitions = 4 }
+                      ports { redis = 0, single = 0, http = 0, internal = %d }
+                      cluster { nodes = ["n1=127.0.0.1:%d"], replicas = 1, partitions = 4 }
                       namespaces.default.protocol = raft
                       tls { certificate = "%s", key = "%s", authorities = "%s", clients = required, client-certificates = required }
                     }
                     """.formatted(
-                                folder.resolve("data"), ofNode.certificate(), ofNode.key(), ofNode.authorities()))),
+                        folder.resolve("data"), port, port, ofNode.certificate(), ofNode.key(), ofNode.authorities()))),
                 false);
         admin = MurmurClient.connect(settings("127.0.0.1").build());
         admin.set("ready", 1);

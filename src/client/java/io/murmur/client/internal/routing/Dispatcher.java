@@ -177,7 +177,8 @@ public final class Dispatcher {
         end(call, Outcome.Kind.ANSWERED, answer, "");
     }
 
-    /// @param isAborted whether the node has refused a command of a transaction before it looked for earlier attempts
+    /// @param isAborted whether the node has refused a command of a transaction before it looked for earlier
+    ///     attempts
     private void refused(Call call, Attempt attempt, Reply error, boolean isAborted, long nowNanos) {
         String code = error.errorCode();
         call.lastError = error;

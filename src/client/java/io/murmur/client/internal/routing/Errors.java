@@ -21,7 +21,8 @@ final class Errors {
 
     private Errors() {}
 
-    /// Whether a running script has raised it. Its code is then that of one command, and says nothing about the others.
+    /// Whether a running script has raised it. Its code is then that of one command, and says nothing about the
+    /// others.
     static boolean isFromScript(Reply error) {
         return error.toString().contains(", on @user_script:");
     }

@@ -3,8 +3,8 @@ package io.murmur.client.internal.routing;
 /// The connections of a [Dispatcher]. No method may call the dispatcher before it has returned.
 public interface Transport {
 
-    /// Sends the commands of an attempt, and opens its connection if necessary. Each attempt ends with exactly one call
-    /// of [Dispatcher#answered] or [Dispatcher#lost].
+    /// Sends the commands of an attempt, and opens its connection if necessary. Each attempt ends with exactly one
+    /// call of [Dispatcher#answered] or [Dispatcher#lost].
     void send(Attempt attempt);
 
     /// Closes a connection, if it is open.
