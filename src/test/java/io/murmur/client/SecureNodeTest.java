@@ -54,6 +54,7 @@ final class SecureNodeTest {
                     """.formatted(
                         folder.resolve("data"), port, port, ofNode.certificate(), ofNode.key(), ofNode.authorities()))),
                 false);
+        await(() -> node.view().readiness().isReady());
         admin = MurmurClient.connect(settings("127.0.0.1").build());
         admin.set("ready", 1);
         admin.call("ACL", "SETUSER", "app", "on", ">secret", "~shop:*", "+@all", "-@dangerous");
