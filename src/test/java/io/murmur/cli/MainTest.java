@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.node.RefusedStart;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +99,14 @@ final class MainTest {
     void labRefusesBadOptionsBeforeItStartsNodes(String options, String sentence) {
         assertEquals(ExitCode.USAGE, run(("lab " + options).split(" ", -1)));
         assertTrue(err.toString().contains(sentence), err::toString);
+    }
+
+    @Test
+    void labDoesNotOverwriteItsInput(@TempDir Path folder) throws IOException {
+        String file = Files.writeString(folder.resolve("trips"), "a b 1\nb c 1\na c 1")
+                .toString();
+        assertEquals(ExitCode.USAGE, run("lab", "--round-trips", file, "--report", file));
+        assertTrue(err.toString().contains("would overwrite"), err::toString);
     }
 
     private int run(String... arguments) {

@@ -82,7 +82,7 @@ final class FaultScene {
     LabResult.Fault run(long faultMillis, Progress progress) throws IOException, InterruptedException {
         try {
             boolean isKill = kind.equals(LabResult.Fault.KILL);
-            progress.step(isKill ? "killing the leader" : "cutting off the leader");
+            progress.step(isKill ? "killing a node" : "cutting off a node");
             long start = System.nanoTime();
             protocols.forEach(protocol -> loads.put(protocol, new SteadyLoad(bed, shared(protocol), start, threads)));
             Pause.millis(BEFORE_MILLIS);

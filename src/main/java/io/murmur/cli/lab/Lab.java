@@ -81,14 +81,18 @@ record Lab(Network network, Mix mix, List<Protocol> protocols, Need need, Durati
                 one -> one.locations().stream()
                         .anyMatch(at -> at.writes() != null && !at.writes().asPredicted()));
         if (!unexpected.isEmpty()) {
-            notes.add("A median of " + unexpected + " differs from its prediction by more than 20% plus 3 ms. The"
-                    + " prediction leaves out disks, processors, lost packets and contention.");
+            notes.add("Writes of " + unexpected + " differ from their prediction by more than 20% plus 3 ms. The"
+                    + " prediction leaves out disks, lost packets, contention and other programs on this machine.");
         }
         String failing = namesOf(
                 measured,
                 one -> one.locations().stream().anyMatch(at -> at.throughput().failedPercent() > 0));
         if (!failing.isEmpty()) {
             notes.add("Some commands of " + failing + " failed at full load. They do not count as throughput.");
+        }
+        if (mix.readPercent() == 100 || mix.readPercent() == 0) {
+            notes.add("Your mix does not both read and write, so the throughput test cannot find stale reads. The"
+                    + " latency test and the faults use both.");
         }
         if (MEMORY_FILE_SYSTEMS.contains(fileSystem)) {
             notes.add("The data was in memory (" + fileSystem

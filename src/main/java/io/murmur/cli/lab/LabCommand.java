@@ -74,6 +74,8 @@ public final class LabCommand implements Callable<Integer> {
                     ExitCode.USAGE, "--report is " + report + ", which is not a file that can be written");
         } else if (!Files.exists(report)) {
             requireWritable(Objects.requireNonNull(report.toAbsolutePath().getParent()), "--report");
+        } else if (options.isInput(report)) {
+            throw new CommandFailed(ExitCode.USAGE, "--report would overwrite the file of --round-trips");
         }
         return new GracefulExit(surroundings.process())
                 .run(() -> run(lab), Thread.currentThread()::interrupt, STOP_MILLIS);

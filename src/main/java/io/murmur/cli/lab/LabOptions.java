@@ -3,6 +3,8 @@ package io.murmur.cli.lab;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.probe.Protocol;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -150,6 +152,11 @@ final class LabOptions {
                 choice("--needs", need, Need.values(), Need::word),
                 isQuick ? Durations.QUICK : Durations.FULL,
                 command);
+    }
+
+    /// Whether a file that exists is the one with the round trips.
+    boolean isInput(Path file) throws IOException {
+        return roundTrips != null && Files.isSameFile(file, roundTrips);
     }
 
     private Network network() throws CommandFailed {

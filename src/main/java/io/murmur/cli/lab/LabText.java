@@ -65,7 +65,8 @@ final class LabText {
 
     private String latencies() {
         List<String> head = List.of("write", "predicted", "network", "processing", "waiting", "p99", "read");
-        return "Median latency in ms, at low load\n" + table(head, (_, at) -> cellsOf(at.writes(), at.reads()));
+        return "Median latency in ms, at low load. All columns but the last are for writes\n"
+                + table(head, (_, at) -> cellsOf(at.writes(), at.reads()));
     }
 
     private static Stream<String> cellsOf(LabResult.@Nullable Latency writes, LabResult.@Nullable Latency reads) {
@@ -129,7 +130,7 @@ final class LabText {
     private static String served(LabResult.Served at) {
         return Stream.of(
                         at.served() + " ok",
-                        at.waited() + " waited " + seconds(at.longestSeconds()),
+                        at.waited() + " waited up to " + seconds(at.longestSeconds()),
                         at.refused() + " refused",
                         at.unknown() + " unknown")
                 .filter(part -> !part.startsWith("0 "))

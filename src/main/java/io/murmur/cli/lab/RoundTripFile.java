@@ -90,7 +90,8 @@ final class RoundTripFile {
         if (fields.isEmpty()) {
             return;
         } else if (fields.size() != FIELDS || fields.contains("")) {
-            throw wrong(where + " must have two locations and a round trip, such as: " + EXAMPLE);
+            throw wrong(where + " must have two locations and a round trip, such as: " + EXAMPLE
+                    + ". Write one pair per line, not a matrix, and decimals as in 18.5");
         }
         boolean isHeader = isFirstLine && fields.getLast().chars().noneMatch(Character::isDigit);
         isFirstLine = false;
@@ -161,6 +162,7 @@ final class RoundTripFile {
                 .filter(millis::containsKey)
                 .mapToDouble(pair -> millis.getOrDefault(pair, 0.0))
                 .average()
-                .orElseThrow(() -> wrong("it has no round trip between " + one + " and " + other));
+                .orElseThrow(() -> wrong(
+                        "it has no round trip between " + one + " and " + other + "; its locations are " + locations));
     }
 }
