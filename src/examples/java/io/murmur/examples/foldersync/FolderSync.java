@@ -1,0 +1,59 @@
+package io.murmur.examples.foldersync;
+
+import io.murmur.client.MurmurClient;
+import io.murmur.client.MurmurException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Synchronises a folder once a second, until the process is stopped. It is safe to stop it at any time.
+public final class FolderSync {
+    private static final long PAUSE_MILLIS = 1_000;
+    private static final String USAGE = """
+        Usage: FolderSync URL PREFIX FOLDER [--once]
+          URL     the cluster, such as murmur://127.0.0.1:7301
+          PREFIX  a namespace and a name, the same on all machines, such as play-passive:notes
+          FOLDER  an existing directory
+          --once  run one round, and exit with 1 if a file was skipped\
+        """;
+
+    private FolderSync() {}
+
+    public static void main(String[] args) throws InterruptedException {
+        System.exit(run(List.of(args), System.out));
+    }
+
+    /// Returns the exit code.
+    static int run(List<String> args, PrintStream out) throws InterruptedException {
+        boolean once = args.size() == 4 && args.get(3).equals("--once");
+        if ((args.size() != 3 && !once)
+                || !args.get(1).matches("[^:]+:.+")
+                || args.get(2).isEmpty()) {
+            out.println(USAGE);
+            return 2;
+        }
+        try (MurmurClient db = MurmurClient.connect(args.get(0));
+                Folder folder = new Folder(Path.of(args.get(2)))) {
+            Synchronizer synchronizer = new Synchronizer(db, args.get(1), folder);
+            List<String> reported = List.of();
+            while (true) {
+                Synchronizer.Report report = synchronizer.round();
+                if (once || report.sent() + report.received() > 0) {
+                    out.println("Chunks sent: " + report.sent() + ", received: " + report.received());
+                }
+                if (!report.problems().equals(reported)) {
+                    reported = report.problems();
+                    reported.forEach(out::println);
+                }
+                if (once) {
+                    return reported.isEmpty() ? 0 : 1;
+                }
+                Thread.sleep(PAUSE_MILLIS);
+            }
+        } catch (IOException | MurmurException | IllegalArgumentException e) {
+            out.println("Cannot start: " + Synchronizer.reason(e));
+            return 1;
+        }
+    }
+}
