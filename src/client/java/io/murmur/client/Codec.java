@@ -38,7 +38,11 @@ public interface Codec<T> {
             @Override
             public T decode(byte[] bytes) {
                 try {
-                    return mapper.readValue(bytes, type);
+                    T value = mapper.readValue(bytes, type);
+                    if (value == null) {
+                        throw new IllegalArgumentException("the stored value is null, and no " + type.toCanonical());
+                    }
+                    return value;
                 } catch (IOException e) {
                     throw new IllegalArgumentException(
                             "the stored value is no " + type.toCanonical() + ": " + e.getMessage(), e);
