@@ -8,7 +8,8 @@
 /// check the guarantees for clients. `upgrade` and `moves` do so while versions and members change.
 /// `absence` measures how a node catches up with many missed writes, `crowd` the
 /// effect of thousands of clients on a server, and `background` that of repair on clients. `clients` runs
-/// clients in other languages, `storage` measures one data directory without a cluster, `drill` has common
+/// clients in other languages, and `javaclient` Murmur's own client beside Lettuce.
+/// `storage` measures one data directory without a cluster, `drill` has common
 /// parts, and `fake` is a store for the tests of these tests. None of this is part of the program. The commands
 /// are in `load-tests/`.
 @NullMarked

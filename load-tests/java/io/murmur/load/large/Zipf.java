@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /// Draws keys so that the key of rank r has a probability proportional to 1 / r^0.99. For one thread.
 ///
 /// Source: Gray et al., "Quickly Generating Billion-Record Synthetic Databases", SIGMOD 1994, section 3.2.
-final class Zipf {
+public final class Zipf {
 
     private static final double SKEW = 0.99;
 
@@ -19,8 +19,10 @@ final class Zipf {
     private final double weightOfTwo = weightOfFirst(2);
     private final double eta;
 
+    /// Prepares the distribution.
+    ///
     /// @param keys at least 3
-    Zipf(int keys) {
+    public Zipf(int keys) {
         this.keys = keys;
         weightOfAll = weightOfFirst(keys);
         eta = (1 - Math.pow(2.0 / keys, 1 - SKEW)) / (1 - weightOfTwo / weightOfAll);
@@ -32,7 +34,8 @@ final class Zipf {
                 .sum();
     }
 
-    long nextKey() {
+    /// Draws a key.
+    public long nextKey() {
         return nextRank() * SCATTER % keys;
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /// One network namespace for each node, connected by a bridge. This process has an address on the bridge, too,
-/// and faults never affect the traffic of clients. A network partition drops packets silently, so that
+/// and only [#silenceClients] affects the traffic of clients. A network partition drops packets silently, so that
 /// connections stay open and hang, as in a real one.
 ///
 /// Works only inside an [Enclosure]. Not thread-safe.
@@ -99,6 +99,11 @@ public final class Network implements Site {
     /// Drops everything that one node sends to the other.
     public void silence(int from, int to) throws IOException {
         at(to, "iptables -w -A INPUT -s " + host(from) + " -j DROP");
+    }
+
+    /// Drops everything that this process sends to a node.
+    public void silenceClients(int node) throws IOException {
+        at(node, "iptables -w -A INPUT -s " + SUBNET + "254 -j DROP");
     }
 
     /// Drops everything between the groups, in both directions.

@@ -1,0 +1,211 @@
+package io.murmur.load.javaclient;
+
+import io.murmur.load.bench.Machine;
+import io.murmur.load.drill.DrillOptions;
+import io.murmur.load.drill.Findings;
+import io.murmur.load.raft.Hit;
+import io.murmur.load.scene.Enclosure;
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Pause;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The drill that counts increments through both clients while nodes fail and move.
+@Command(
+        name = "load-tests/client-faults",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Increments counters through Murmur's Java client and through Lettuce, while nodes are killed, paused, cut"
+                    + " off, added and removed. Checks how often each increment was applied.",
+            "Network partitions need root, iproute2 and iptables, and are left out without them."
+        },
+        footer = {"", "Exit code 0: Murmur's client kept all promises; 1: it did not; 2: wrong options."})
+public final class ClientFaults implements Callable<Integer> {
+
+    private static final long CALM_MILLIS = 2_000;
+    private static final String ROW = "%-9s %-8s %12s %12s %8s %6s %5s %8s %10s";
+
+    private final boolean hasNetworks;
+    private final Findings findings = new Findings();
+    private final List<Increments> loads = new ArrayList<>();
+    private volatile String stage = "warm-up";
+
+    @Option(
+            names = "--increments",
+            description =
+                    "Least number through Murmur's client in each namespace. The load also lasts until the last fault"
+                            + " has ended (default: ${DEFAULT-VALUE}).")
+    private int increments = 100_000;
+
+    @Option(names = "--rate", description = "Increments per second, client and namespace (default: ${DEFAULT-VALUE}).")
+    private int rate = 650;
+
+    @Option(names = "--seconds", description = "How long each fault lasts (default: ${DEFAULT-VALUE}).")
+    private double faultSeconds = 6;
+
+    @Mixin
+    private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/client-faults.txt");
+
+    /// Something that happens to the cluster.
+    private interface Event {
+        void run() throws IOException;
+    }
+
+    private ClientFaults(boolean hasNetworks) {
+        this.hasNetworks = hasNetworks;
+    }
+
+    /// Runs the command in an [Enclosure] if there can be one.
+    public static void main(String[] arguments) throws IOException {
+        String obstacle = Enclosure.obstacle();
+        if (!obstacle.isEmpty()) {
+            System.err.println("No network partitions: " + obstacle);
+            System.exit(new CommandLine(new ClientFaults(false)).execute(arguments));
+        }
+        System.exit(Enclosure.run("1g", Inside.class, List.of(arguments)));
+    }
+
+    /// The main class inside the enclosure.
+    public static final class Inside {
+        private Inside() {}
+
+        /// Runs the command line.
+        public static void main(String[] arguments) {
+            System.exit(new CommandLine(new ClientFaults(true)).execute(arguments));
+        }
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        long faultMillis = options.checked(this::faultMillis);
+        Path data = options.newFolder();
+        findings.say(Machine.description());
+        try (Cluster cluster = new Cluster(hasNetworks, options.program(), data, MurmurFleet.SHORT_LIVED)) {
+            cluster.start();
+            load(cluster, faultMillis);
+            cluster.awaitAgreement();
+            judge(cluster);
+        } catch (IOException failed) {
+            findings.fault(stage + ": " + failed.getMessage());
+        }
+        options.tell(findings.report());
+        return findings.allKept() ? 0 : 1;
+    }
+
+    private long faultMillis() {
+        if (increments < 1 || rate < 1 || faultSeconds <= 0) {
+            throw new IllegalArgumentException("--increments, --rate and --seconds must be positive");
+        }
+        return (long) (faultSeconds * 1000);
+    }
+
+    private void load(Cluster cluster, long faultMillis) throws IOException {
+        try (Driver murmur = new Driver.Murmur(cluster.addresses(), 0);
+                Driver lettuce = new Driver.Lettuce(cluster.addresses())) {
+            for (Namespace namespace : Namespace.values()) {
+                loads.add(new Increments(murmur, namespace, rate, () -> stage));
+                loads.add(new Increments(lettuce, namespace, rate, () -> stage));
+            }
+            try {
+                applyFaults(cluster, faultMillis);
+                during("no fault", () -> {
+                    while (leastSent() < increments) {
+                        Pause.millis(100);
+                    }
+                });
+            } finally {
+                loads.forEach(Increments::stop);
+            }
+        }
+    }
+
+    /// One node is affected at a time, so a majority is always reachable.
+    private void applyFaults(Cluster cluster, long millis) throws IOException {
+        during("warm-up", () -> Pause.millis(millis));
+        during("leader killed", () -> cluster.hit(Hit.KILLED, cluster.leader(), millis));
+        during("leader paused", () -> cluster.hit(Hit.PAUSED, cluster.leader(), millis));
+        during("follower killed", () -> cluster.hit(Hit.KILLED, cluster.follower(), millis));
+        during("follower paused", () -> cluster.hit(Hit.PAUSED, cluster.follower(), millis));
+        if (cluster.canPartition()) {
+            during("leader cut off from the nodes", () -> cluster.hit(Hit.CUT_OFF, cluster.leader(), millis));
+            during("leader cut off from nodes and clients", () -> cluster.isolate(cluster.leader(), millis));
+            during("leader deaf", () -> cluster.hit(Hit.DEAF, cluster.leader(), millis));
+            during("follower mute", () -> cluster.hit(Hit.MUTE, cluster.follower(), millis));
+        }
+        during("a node joins", cluster::addSpare);
+        during("the leader leaves", () -> cluster.remove(cluster.leader()));
+    }
+
+    private void during(String name, Event event) throws IOException {
+        stage = name;
+        long startNanos = System.nanoTime();
+        event.run();
+        Pause.millis(CALM_MILLIS);
+        String line = String.format(
+                Locale.ROOT,
+                "%s: %.0f s, until increment %,d",
+                name,
+                (System.nanoTime() - startNanos) / 1e9,
+                leastSent());
+        System.err.println(line);
+        findings.say(line);
+    }
+
+    private int leastSent() {
+        return loads.stream()
+                .filter(load -> load.driver() instanceof Driver.Murmur)
+                .mapToInt(Increments::sent)
+                .min()
+                .orElseThrow();
+    }
+
+    private void judge(Cluster cluster) throws IOException {
+        findings.say(String.format(
+                Locale.ROOT,
+                ROW,
+                "namespace",
+                "client",
+                "acknowledged",
+                "not executed",
+                "unknown",
+                "twice",
+                "lost",
+                "phantom",
+                "longest s"));
+        for (Increments load : loads) {
+            Ledger.Verdict verdict = load.judge(cluster.addresses().getFirst());
+            findings.say(String.format(
+                    Locale.ROOT,
+                    ROW,
+                    load.namespace(),
+                    load.driver().name(),
+                    verdict.acknowledged(),
+                    verdict.notExecuted(),
+                    verdict.unknown(),
+                    verdict.twice(),
+                    verdict.lost(),
+                    verdict.phantom(),
+                    String.format(Locale.ROOT, "%.1f", load.longestSeconds())));
+            boolean hasWrongErrors =
+                    load.namespace() == Namespace.ACTIVE ? verdict.acknowledged() == 0 : verdict.errors() > 0;
+            if (load.driver() instanceof Driver.Murmur && (!verdict.isExact() || hasWrongErrors)) {
+                findings.fault(load.namespace() + ": " + verdict);
+            }
+        }
+        findings.say("A phantom was applied although the client reported that it was not executed.");
+        for (Increments load : loads) {
+            load.errors()
+                    .forEach(line -> findings.say(
+                            "errors of " + load.driver().name() + " in " + load.namespace() + ", " + line));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.murmur.load.javaclient;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/// Records what a client was told about each increment, and compares that with the counters. Thread-safe.
+///
+/// Each increment adds 1 to an octal digit of its own, in a counter that it shares with 19 others. The final value
+/// therefore shows how often each one was applied, and a lost increment cannot hide a duplicate.
+final class Ledger {
+
+    private static final int DIGIT_BITS = 3;
+    private static final int DIGITS = 20;
+
+    /// So many counters are in use at a time. They are few, so that concurrent increments meet.
+    private static final int COUNTERS_AT_ONCE = 8;
+
+    /// What the client has reported.
+    enum Told {
+        ACKNOWLEDGED,
+        NOT_EXECUTED,
+        UNKNOWN
+    }
+
+    /// Numbers of increments.
+    ///
+    /// @param twice applied more than once, whatever the client reported
+    /// @param lost acknowledged, but not applied
+    /// @param phantom applied, but reported as not executed or never sent
+    record Verdict(int acknowledged, int notExecuted, int unknown, int twice, int lost, int phantom) {
+
+        boolean isExact() {
+            return twice == 0 && lost == 0 && phantom == 0;
+        }
+
+        int errors() {
+            return notExecuted + unknown;
+        }
+    }
+
+    private final List<Told> told = new ArrayList<>();
+
+    /// Returns the number of a new increment.
+    synchronized int begin() {
+        told.add(Told.UNKNOWN);
+        return told.size() - 1;
+    }
+
+    synchronized void end(int increment, Told outcome) {
+        told.set(increment, outcome);
+    }
+
+    synchronized int size() {
+        return told.size();
+    }
+
+    static int counterOf(int increment) {
+        return increment / (COUNTERS_AT_ONCE * DIGITS) * COUNTERS_AT_ONCE + increment % COUNTERS_AT_ONCE;
+    }
+
+    static long amountOf(int increment) {
+        return 1L << (DIGIT_BITS * (increment / COUNTERS_AT_ONCE % DIGITS));
+    }
+
+    /// How many counters [#judge] needs.
+    int counters() {
+        return Math.ceilDiv(size(), COUNTERS_AT_ONCE * DIGITS) * COUNTERS_AT_ONCE;
+    }
+
+    /// @param values the final value of each counter
+    synchronized Verdict judge(long[] values) {
+        int twice = 0;
+        int lost = 0;
+        int phantom = 0;
+        for (int increment = 0; increment < counters() * DIGITS; increment++) {
+            long applied = values[counterOf(increment)] / amountOf(increment) % (1 << DIGIT_BITS);
+            Told outcome = increment < told.size() ? told.get(increment) : Told.NOT_EXECUTED;
+            twice += applied > 1 ? 1 : 0;
+            lost += applied < 1 && outcome == Told.ACKNOWLEDGED ? 1 : 0;
+            phantom += applied > 0 && outcome == Told.NOT_EXECUTED ? 1 : 0;
+        }
+        return new Verdict(
+                Collections.frequency(told, Told.ACKNOWLEDGED),
+                Collections.frequency(told, Told.NOT_EXECUTED),
+                Collections.frequency(told, Told.UNKNOWN),
+                twice,
+                lost,
+                phantom);
+    }
+}
