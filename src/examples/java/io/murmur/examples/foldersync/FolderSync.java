@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /// Synchronises a folder once a second, until the process is stopped. It is safe to stop it at any time.
 public final class FolderSync {
-    private static final long PAUSE_MILLIS = 1_000;
     private static final String USAGE = """
         Usage: FolderSync URL PREFIX FOLDER [--once]
           URL     the cluster, such as murmur://127.0.0.1:7301
@@ -18,7 +21,14 @@ public final class FolderSync {
           --once  run one round, and exit with 1 if a file was skipped\
         """;
 
-    private FolderSync() {}
+    private final Synchronizer synchronizer;
+    private final PrintStream out;
+    private List<String> reported = List.of();
+
+    private FolderSync(Synchronizer synchronizer, PrintStream out) {
+        this.synchronizer = synchronizer;
+        this.out = out;
+    }
 
     public static void main(String[] args) throws InterruptedException {
         System.exit(run(List.of(args), System.out));
@@ -35,25 +45,40 @@ public final class FolderSync {
         }
         try (MurmurClient db = MurmurClient.connect(args.get(0));
                 Folder folder = new Folder(Path.of(args.get(2)))) {
-            Synchronizer synchronizer = new Synchronizer(db, args.get(1), folder);
-            List<String> reported = List.of();
-            while (true) {
-                Synchronizer.Report report = synchronizer.round();
-                if (once || report.sent() + report.received() > 0) {
-                    out.println("Chunks sent: " + report.sent() + ", received: " + report.received());
-                }
-                if (!report.problems().equals(reported)) {
-                    reported = report.problems();
-                    reported.forEach(out::println);
-                }
-                if (once) {
-                    return reported.isEmpty() ? 0 : 1;
-                }
-                Thread.sleep(PAUSE_MILLIS);
+            FolderSync program = new FolderSync(new Synchronizer(db, args.get(1), folder), out);
+            if (once) {
+                return program.round(true) ? 0 : 1;
             }
+            program.repeat();
+            return 0;
         } catch (IOException | MurmurException | IllegalArgumentException e) {
             out.println("Cannot start: " + Synchronizer.reason(e));
             return 1;
+        }
+    }
+
+    /// Returns whether there was no problem. A problem that lasts is printed once.
+    private boolean round(boolean isOnly) {
+        Synchronizer.Report report = synchronizer.round();
+        if (isOnly || report.sent() + report.received() > 0) {
+            out.println("Chunks sent: " + report.sent() + ", received: " + report.received());
+        }
+        if (!report.problems().equals(reported)) {
+            reported = report.problems();
+            reported.forEach(out::println);
+        }
+        return reported.isEmpty();
+    }
+
+    private void repeat() throws InterruptedException {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        try {
+            timer.scheduleWithFixedDelay(() -> round(false), 0, 1, TimeUnit.SECONDS)
+                    .get();
+        } catch (ExecutionException bug) {
+            throw new IllegalStateException(bug);
+        } finally {
+            timer.shutdownNow();
         }
     }
 }
