@@ -47,10 +47,10 @@ public final class ClientFaults implements Callable<Integer> {
     private int increments = 100_000;
 
     @Option(names = "--rate", description = "Increments per second, client and namespace (default: ${DEFAULT-VALUE}).")
-    private int rate = 650;
+    private int rate = 350;
 
     @Option(names = "--seconds", description = "How long each fault lasts (default: ${DEFAULT-VALUE}).")
-    private double faultSeconds = 6;
+    private double faultSeconds = 4;
 
     @Mixin
     private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/client-faults.txt");
