@@ -143,7 +143,9 @@ final class Throughput {
 
     private void compare(String load, Driver own, double ratioMin, ToDoubleFunction<Driver> turn) {
         List<Driver> drivers = List.of(own, lettuce);
-        drivers.forEach(turn::applyAsDouble);
+        for (Driver warming : drivers) {
+            var _ = turn.applyAsDouble(warming);
+        }
         double[][] rates = new double[2][plan.rounds()];
         for (int round = 0; round < plan.rounds(); round++) {
             for (int place = 0; place < 2; place++) {
@@ -202,7 +204,7 @@ final class Throughput {
         long endNanos = startNanos + TimeUnit.MILLISECONDS.toNanos(plan.turnMillis());
         for (; System.nanoTime() < endNanos; calls++) {
             room.acquireUninterruptibly();
-            CompletionStage<?> unused = command.apply(anyOf(keys)).whenComplete((_, failure) -> {
+            var _ = command.apply(anyOf(keys)).whenComplete((_, failure) -> {
                 answered.addAndGet(failure == null ? 1 : 0);
                 room.release();
             });
