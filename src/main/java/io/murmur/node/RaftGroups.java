@@ -108,7 +108,7 @@ final class RaftGroups implements AutoCloseable {
     private static final long STUCK_MARGIN_MILLIS = 10_000;
 
     /// Commands that write without being flagged so.
-    private static final List<String> MAY_WRITE = List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE");
+    private static final List<String> MAY_WRITE = List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE", "KV.FENCE");
 
     private final BooleanSupplier isConfirmed;
     private final LinkThread thread;

@@ -70,11 +70,16 @@ final class DiskWatch {
 
     /// Whether an operation would write, though too few of the replicas have room. Removals may use the reserve.
     boolean refuses(GroupOperation operation, List<NodeId> members) {
-        return states.lacksRoom(members, false)
-                && operation.commands().stream()
-                        .map(Sequenced::unwrap)
-                        .filter(isWrite)
-                        .anyMatch(write -> !Removals.include(write) || states.lacksRoom(members, true));
+        if (!states.lacksRoom(members, false)) {
+            return false;
+        }
+        // The reply to a sequenced operation is stored, so even its reads write.
+        boolean isSequenced = operation.commands().stream().anyMatch(command -> command.is(0, Sequenced.RUN));
+        return operation.commands().stream()
+                .filter(command -> !Sequenced.opens(command))
+                .map(Sequenced::unwrap)
+                .filter(command -> isSequenced || isWrite.test(command))
+                .anyMatch(write -> !Removals.include(write) || states.lacksRoom(members, true));
     }
 
     void tick() {

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.engine.Sequenced;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import io.murmur.storage.Directories;
 import io.murmur.storage.Room;
 import io.murmur.storage.rows.RowFiles;
@@ -102,6 +104,11 @@ final class DiskWatchTest {
             assertEquals(
                     Reply.bulk("25"), shards.ask(place, 0, 1, "GET", "count").join());
         }
+        Request read = Request.of("GET", "count");
+        Request remembered = Sequenced.of(new byte[] {1}, 1, 0, List.of(read)).wrap(read);
+        assertEquals(
+                ShardClients.DISK_FULL,
+                shards.ask(0, 0, 1, false, List.of(), remembered).join());
         shards.setRoom(1, Room.ENOUGH);
         awaitState(1, DiskStates.State.FINE);
         ShardWorkload.assertHolds(shards, 0, STEPS);

@@ -7,6 +7,7 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.cluster.Topology;
+import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
 import java.util.LinkedHashMap;
@@ -23,6 +24,7 @@ public final class SentinelCommands {
             Reply.error("SENTINEL is served on the plain port (murmur.ports.single), not on the cluster port");
     private static final Reply NO_MASTER = Reply.error("this node knows no node that is ready; ask another sentinel");
     private static final Reply MASTER_ROLE = Reply.listing(Reply.bulk("master"), Replies.ZERO, Replies.EMPTY);
+    private static final Reply NOT_FOR_PROBES = Reply.error("StackExchange.Redis must use Murmur without serviceName");
     private static final int NAME_AT = 2;
 
     private final Sentinel sentinel;
@@ -38,7 +40,7 @@ public final class SentinelCommands {
         registry.serve("ROLE", call -> call.answer(isPlainPort() ? role() : MASTER_ROLE))
                 .serve("SENTINEL GET-MASTER-ADDR-BY-NAME", handler(this::address))
                 .serve("SENTINEL MASTER", handler(this::master))
-                .serve("SENTINEL MASTERS", handler(_ -> masters()))
+                .serve("SENTINEL MASTERS", this::mastersUnlessProbe)
                 .serve("SENTINEL REPLICAS", handler(_ -> replicas()))
                 .serve("SENTINEL SLAVES", handler(_ -> replicas()))
                 .serve("SENTINEL SENTINELS", handler(_ -> sentinels()))
@@ -56,6 +58,16 @@ public final class SentinelCommands {
             call.session().noteFindsNodes();
             call.answer(isPlainPort() ? reply.apply(call.request()) : WRONG_PORT);
         };
+    }
+
+    /// StackExchange.Redis sends this on every connection, and takes a server that answers for a sentinel without
+    /// data.
+    private void mastersUnlessProbe(Call call) {
+        if (call.session().isNamedLike("SE.Redis")) {
+            call.answer(NOT_FOR_PROBES);
+        } else {
+            handler(_ -> masters()).handle(call);
+        }
     }
 
     /// Any eligible node calls itself master, since another sentinel may have named it.

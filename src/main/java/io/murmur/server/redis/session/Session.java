@@ -208,6 +208,11 @@ public final class Session {
         return remote.substring(0, remote.lastIndexOf(':'));
     }
 
+    /// Whether the name of the connection or of its library contains `part`.
+    public boolean isNamedLike(String part) {
+        return name.contains(part) || libraryName.contains(part);
+    }
+
     /// The name of the connection, or else of the client library; empty if neither is known.
     String clientName() {
         return name.isEmpty() ? (libraryName + " " + libraryVersion).strip() : name;

@@ -186,13 +186,22 @@ final class SentinelTest {
     }
 
     @Test
-    void needsALoginButNoDangerousCommands() throws IOException {
+    void doesNotLookLikeASentinelToTheHandshakeOfStackExchangeRedis() throws IOException {
+        try (RawClient client = new RawClient(port(0))) {
+            assertEquals("OK", client.ask("CLIENT", "SETINFO", "lib-name", "SE.Redis"));
+            assertTrue(client.ask("SENTINEL", "MASTERS").startsWith("-ERR"));
+        }
+    }
+
+    @Test
+    void needsALoginAndCountsOnlyMastersAsDangerous() throws IOException {
         assertEquals("OK", ask(0, "ACL SETUSER app on >secret +@all -@dangerous"));
         assertEquals("OK", ask(0, "ACL SETUSER default off"));
         try (RawClient client = new RawClient(port(0))) {
             assertTrue(client.ask("SENTINEL", "MASTERS").startsWith("-NOAUTH"));
             assertEquals("OK", client.ask("AUTH", "app", "secret"));
-            assertTrue(client.ask("SENTINEL", "MASTERS").contains("mymaster"));
+            assertTrue(client.ask("SENTINEL", "MASTER", "mymaster").contains("mymaster"));
+            assertTrue(client.ask("SENTINEL", "MASTERS").startsWith("-NOPERM"));
             assertTrue(client.ask("ROLE").contains("master"));
             assertTrue(client.ask("KV.TOPOLOGY").contains("partitions"));
         }
