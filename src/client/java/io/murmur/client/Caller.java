@@ -5,15 +5,12 @@ import io.murmur.client.internal.net.EventLoopClient;
 import io.murmur.client.internal.routing.Call;
 import io.murmur.client.internal.routing.Command;
 import io.murmur.client.internal.routing.Identity;
-import io.murmur.client.internal.routing.Link;
 import io.murmur.client.internal.routing.Outcome;
 import io.murmur.client.internal.routing.Request;
 import io.murmur.client.reply.Reply;
-import java.util.BitSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -24,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A `CompletableFuture<Outcome>` never fails. It completes on the network thread, so users must not get one.
 final class Caller {
-    /// Each needs a connection, so their number is limited.
-    private static final int EXCLUSIVE_LANES_MAX = 256;
-
     /// Nodes keep an operation id for an hour. This leaves room for the longest timeout before and after it.
     private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
@@ -34,9 +28,7 @@ final class Caller {
     private final NearCache cache;
     private final Meters meters;
     private final long timeoutNanos;
-    private final Semaphore room;
-    private final Semaphore laneRoom = new Semaphore(EXCLUSIVE_LANES_MAX);
-    private final BitSet lanes = new BitSet();
+    private final Limits limits;
     /// It is never shut down, because failing calls may still add tasks. Its threads are daemons, and end when
     /// idle.
     private final ForkJoinPool callbacks = new ForkJoinPool(
@@ -50,11 +42,15 @@ final class Caller {
         this.cache = cache;
         this.meters = meters;
         this.timeoutNanos = settings.timeout.toNanos();
-        this.room = new Semaphore(settings.maxInFlight);
+        this.limits = new Limits(settings.maxInFlight);
     }
 
     EventLoopClient loop() {
         return loop;
+    }
+
+    Limits limits() {
+        return limits;
     }
 
     long timeoutNanos() {
@@ -115,17 +111,17 @@ final class Caller {
     private Call start(Request request, long deadlineNanos, @Nullable Identity earlier, Consumer<Outcome> completion) {
         boolean blocks = !request.isTransaction() && request.command().mayBlock();
         boolean needsLane = request.lane() == Request.ANY_LANE && (blocks || request.isTransaction());
-        int lane = needsLane ? takeLane(deadlineNanos) : request.lane();
+        int lane = needsLane ? limits.takeLane(deadlineNanos) : request.lane();
         // The number of exclusive lanes already limits their calls.
-        boolean hasRoom = needsLane ? lane != Request.ANY_LANE : reserve(deadlineNanos);
+        boolean hasRoom = needsLane ? lane != Request.ANY_LANE : limits.reserve(deadlineNanos);
         Call call = callOf(
                 request.inLane(lane),
                 deadlineNanos + (blocks ? BlockingTime.nanosOf(request.command()) : 0),
                 outcome -> {
                     if (hasRoom && needsLane) {
-                        releaseLane(lane);
+                        limits.releaseLane(lane);
                     } else if (hasRoom) {
-                        release();
+                        limits.release();
                     }
                     completion.accept(outcome);
                 });
@@ -135,15 +131,9 @@ final class Caller {
         if (hasRoom) {
             loop.submit(call);
         } else {
-            call.refuse(noRoom());
+            call.refuse(Limits.noRoom());
         }
         return call;
-    }
-
-    static String noRoom() {
-        return Thread.currentThread().isInterrupted()
-                ? "the thread was interrupted"
-                : "the client has too many calls in flight";
     }
 
     /// Sends a request without waiting for room. Any thread may call this.
@@ -160,63 +150,6 @@ final class Caller {
             meters.ended(outcome, System.nanoTime() - startNanos);
             completion.accept(outcome);
         });
-    }
-
-    /// Takes room for one call, which [#release] returns. False at the deadline, or after an interrupt.
-    boolean reserve(long deadlineNanos) {
-        return acquire(room, deadlineNanos);
-    }
-
-    void release() {
-        room.release();
-    }
-
-    /// Takes the lowest free exclusive lane, whose connections are most likely open; [Request#ANY_LANE] if it
-    /// cannot.
-    int takeLane(long deadlineNanos) {
-        if (!acquire(laneRoom, deadlineNanos)) {
-            return Request.ANY_LANE;
-        }
-        synchronized (lanes) {
-            int free = lanes.nextClearBit(0);
-            lanes.set(free);
-            return Link.EXCLUSIVE_FIRST + free;
-        }
-    }
-
-    void releaseLane(int lane) {
-        synchronized (lanes) {
-            lanes.clear(lane - Link.EXCLUSIVE_FIRST);
-        }
-        laneRoom.release();
-    }
-
-    private static boolean acquire(Semaphore semaphore, long deadlineNanos) {
-        if (semaphore.tryAcquire()) {
-            return true;
-        }
-        var waiter = new ForkJoinPool.ManagedBlocker() {
-            private boolean hasAcquired;
-
-            @Override
-            public boolean block() throws InterruptedException {
-                hasAcquired = semaphore.tryAcquire(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-                return true;
-            }
-
-            @Override
-            public boolean isReleasable() {
-                return hasAcquired;
-            }
-        };
-        try {
-            // If a callback waits here, its pool starts another thread for the tasks that free the room.
-            ForkJoinPool.managedBlock(waiter);
-            return waiter.isReleasable();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 
     /// Waits before the next round of a contended operation. False at the deadline, or after an interrupt.

@@ -34,8 +34,8 @@ final class Pipeline implements AsyncCommands {
         }
         Request request = Request.of(command);
         CompletableFuture<Reply> result = new CompletableFuture<>();
-        if (!caller.reserve(caller.deadline())) {
-            caller.deliver(request, Outcome.refused(Caller.noRoom()), result);
+        if (!caller.limits().reserve(caller.deadline())) {
+            caller.deliver(request, Outcome.refused(Limits.noRoom()), result);
             return result;
         }
         List<ByteBuffer> keys =
@@ -46,7 +46,7 @@ final class Pipeline implements AsyncCommands {
                 forget(keys, known);
             }
             known.complete(isKnown);
-            caller.release();
+            caller.limits().release();
             caller.deliver(request, outcome, result);
         };
         CompletableFuture<Boolean> earlier = enqueue(keys, known);

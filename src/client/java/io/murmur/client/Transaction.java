@@ -37,9 +37,9 @@ public final class Transaction {
         long deadlineNanos = caller.deadline();
         int round = 0;
         do {
-            int lane = caller.takeLane(deadlineNanos);
+            int lane = caller.limits().takeLane(deadlineNanos);
             if (lane == Request.ANY_LANE) {
-                throw new NotExecutedException("the transaction", Caller.noRoom(), "");
+                throw new NotExecutedException("the transaction", Limits.noRoom(), "");
             }
             Transaction transaction = new Transaction(caller, lane, deadlineNanos);
             try {
@@ -127,9 +127,9 @@ public final class Transaction {
     private void end() {
         isOver = true;
         if (watchedAt == null) {
-            caller.releaseLane(lane);
+            caller.limits().releaseLane(lane);
         } else {
-            caller.loop().disconnect(watchedAt, () -> caller.releaseLane(lane));
+            caller.loop().disconnect(watchedAt, () -> caller.limits().releaseLane(lane));
         }
     }
 }
