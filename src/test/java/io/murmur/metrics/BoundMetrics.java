@@ -18,6 +18,7 @@ import io.murmur.shard.raft.ElectionReason;
 import io.murmur.shard.raft.RaftFigures;
 import io.murmur.shard.raft.RaftStatistics;
 import io.murmur.storage.rocks.StorageCounters;
+import io.murmur.tracking.Tracking;
 import io.murmur.wire.DropReason;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ final class BoundMetrics {
         metrics.bindAccess(Map.of("tls", () -> 83, "login", () -> 84));
         metrics.bindExchanges(new ExchangeStatistics(Map.of(), () -> 0));
         metrics.bindPurge(new PurgeStatistics());
+        metrics.bindTracking(() -> new Tracking.Figures(1, 2, 3, 4, 5));
         metrics.bindHandoff(() -> 74, new HandoffStatistics());
         metrics.bindScrub(new ScrubStatistics(List.of(), () -> 0));
         NodeId other = new NodeId(0xB);
