@@ -41,6 +41,12 @@ public final class ServerFuzz implements AutoCloseable {
         neighbour = servers.connect();
     }
 
+    /// Called by Jazzer first. Instrumenting the server's classes would otherwise count as the time of the first
+    /// input.
+    public static void fuzzerInitialize() throws IOException {
+        fuzzerTestOneInput(new byte[0]);
+    }
+
     /// Called by Jazzer, in one thread.
     public static void fuzzerTestOneInput(byte[] input) throws IOException {
         if (current == null) {
