@@ -165,8 +165,8 @@ final class NodeMetricsTest {
                 metrics.operations().end(kind, new Outcome.Failed(failure), 1_000);
             }
         }
-        int series = seriesOf(
-                name -> !name.matches("murmur_(raft_|paxos_|transactions).*") && !name.matches(OF_KEYS_AND_CLOCKS));
+        int series = seriesOf(name ->
+                !name.matches("murmur_(raft_|paxos_|transactions|tracking_).*") && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
     }
 
@@ -194,6 +194,11 @@ final class NodeMetricsTest {
     @Test
     void limitsTheNumberOfSeriesOfTransactions() {
         assertEquals(8, seriesOf(name -> name.startsWith("murmur_transactions")));
+    }
+
+    @Test
+    void limitsTheNumberOfSeriesOfTracking() {
+        assertEquals(3, seriesOf(name -> name.startsWith("murmur_tracking_")));
     }
 
     @Test
