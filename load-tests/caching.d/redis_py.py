@@ -20,7 +20,10 @@ print("ready", flush=True)
 while any(values.get(key) != "end" for key in keys):
     for key in keys:
         millis = int(time.time() * 1000)
-        value = db.get(key)
+        try:
+            value = db.get(key)
+        except redis.RedisError:
+            continue
         if values.get(key, value) != value:
             print("served", key, values[key], served_millis[key], flush=True)
         values[key], served_millis[key] = value, millis

@@ -25,14 +25,14 @@ import picocli.CommandLine.Parameters;
 /// The command line of the test of client-side caches. Exit code 0: every cache was used, and none served an old value
 /// for too long; 1: otherwise; 2: wrong options.
 ///
-/// One node takes the writes, a reader is connected to the second, and the third is killed. The reader prints `ready`,
-/// then `served KEY VALUE MILLIS` for the last read that returned each value. It prints `reads COUNT` and ends when all
-/// keys have the value `end`.
+/// One node takes the writes, a reader is connected to the second, and the third is killed. Later the reader's node is
+/// killed, too. The reader prints `ready`, then `served KEY VALUE MILLIS` for the last read that returned each
+/// value. It prints `reads COUNT` and ends when all keys have the value `end`.
 @Command(
         name = "load-tests/caching",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measures how long the caches of client libraries serve old values while a node is killed.")
+        description = "Measures how long the caches of client libraries serve old values while nodes are killed.")
 public final class CachingTest implements Callable<Integer> {
 
     private static final int VICTIM = 0;
@@ -62,9 +62,7 @@ public final class CachingTest implements Callable<Integer> {
         murmur.cluster.partitions = 16
         """;
 
-    @Parameters(
-            paramLabel = "NAME",
-            description = "lettuce, node-redis and redis-py by default. lettuce-unguarded shows the race in Lettuce.")
+    @Parameters(paramLabel = "NAME", description = "lettuce, node-redis and redis-py by default.")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--seconds", description = "Of writing in each phase (default: ${DEFAULT-VALUE}).")
@@ -109,10 +107,9 @@ public final class CachingTest implements Callable<Integer> {
     private static List<String> programOf(String name) {
         String folder = "STORY=load-tests/caching.d/";
         return switch (name) {
-            case "lettuce", "lettuce-unguarded" ->
+            case "lettuce" ->
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Dunguarded=" + name.endsWith("unguarded"),
                         "-cp",
                         System.getProperty("java.class.path"),
                         LettuceReader.class.getName());
@@ -126,7 +123,7 @@ public final class CachingTest implements Callable<Integer> {
             throws IOException, InterruptedException {
         writes.clear();
         writeAll(stage, "start");
-        long callsBefore = getCalls(stage);
+        long misses = -getCalls(stage);
         List<String> command = new ArrayList<>(programOf(name));
         command.add(Integer.toString(port));
         command.addAll(KEYS);
@@ -138,15 +135,21 @@ public final class CachingTest implements Callable<Integer> {
                 fleet.start(VICTIM);
                 writeFor(stage, "3 node restarting");
                 stage.awaitAll();
+                misses += getCalls(stage);
+                fleet.kill(READER);
+                writeFor(stage, "4 its node killed");
+                fleet.start(READER);
+                stage.awaitAll();
+                writeFor(stage, "5 reconnected");
                 for (String key : KEYS) {
-                    write(stage, key, "end", "4 end");
+                    write(stage, key, "end", "6 end");
                 }
             }
             if (reader.awaitEnd(END_SECONDS) != 0) {
                 System.out.println(name + ": FAILED, it has not read the last values\n" + reader.errorOutput());
                 return false;
             }
-            return report(name, reader.lines(), getCalls(stage) - callsBefore);
+            return report(name, reader.lines(), misses + getCalls(stage));
         }
     }
 

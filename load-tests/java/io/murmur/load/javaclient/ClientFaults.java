@@ -41,9 +41,8 @@ public final class ClientFaults implements Callable<Integer> {
 
     @Option(
             names = "--increments",
-            description =
-                    "Least number through Murmur's client in each namespace. The load also lasts until the last fault"
-                            + " has ended (default: ${DEFAULT-VALUE}).")
+            description = "The faults are repeated until Murmur's client has sent so many in each namespace"
+                    + " (default: ${DEFAULT-VALUE}).")
     private int increments = 100_000;
 
     @Option(names = "--rate", description = "Increments per second, client and namespace (default: ${DEFAULT-VALUE}).")
@@ -109,28 +108,32 @@ public final class ClientFaults implements Callable<Integer> {
     }
 
     private void load(Cluster cluster, long faultMillis) throws IOException {
-        try (Driver murmur = new Driver.Murmur(cluster.addresses(), 0);
-                Driver lettuce = new Driver.Lettuce(cluster.addresses())) {
+        List<Driver> lettuces = new ArrayList<>();
+        try (Driver murmur = new Driver.Murmur(cluster.addresses(), 0)) {
             for (Namespace namespace : Namespace.values()) {
+                // On a shared connection, the slowest namespace would hold up the others.
+                Driver lettuce = new Driver.Lettuce(cluster.addresses());
+                lettuces.add(lettuce);
                 loads.add(new Increments(murmur, namespace, rate, () -> stage));
                 loads.add(new Increments(lettuce, namespace, rate, () -> stage));
             }
             try {
-                applyFaults(cluster, faultMillis);
-                during("no fault", () -> {
-                    while (leastSent() < increments) {
-                        Pause.millis(100);
-                    }
-                });
+                during("warm-up", () -> Pause.millis(faultMillis));
+                do {
+                    applyFaults(cluster, faultMillis);
+                } while (leastSent() < increments);
+                during("a node joins", cluster::addSpare);
+                during("the leader leaves", () -> cluster.remove(cluster.leader()));
             } finally {
                 loads.forEach(Increments::stop);
             }
+        } finally {
+            lettuces.forEach(Driver::close);
         }
     }
 
     /// One node is affected at a time, so a majority is always reachable.
     private void applyFaults(Cluster cluster, long millis) throws IOException {
-        during("warm-up", () -> Pause.millis(millis));
         during("leader killed", () -> cluster.hit(Hit.KILLED, cluster.leader(), millis));
         during("leader paused", () -> cluster.hit(Hit.PAUSED, cluster.leader(), millis));
         during("follower killed", () -> cluster.hit(Hit.KILLED, cluster.follower(), millis));
@@ -141,8 +144,6 @@ public final class ClientFaults implements Callable<Integer> {
             during("leader deaf", () -> cluster.hit(Hit.DEAF, cluster.leader(), millis));
             during("follower mute", () -> cluster.hit(Hit.MUTE, cluster.follower(), millis));
         }
-        during("a node joins", cluster::addSpare);
-        during("the leader leaves", () -> cluster.remove(cluster.leader()));
     }
 
     private void during(String name, Event event) throws IOException {

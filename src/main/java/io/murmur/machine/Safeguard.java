@@ -366,5 +366,13 @@ public enum Safeguard {
     COPY_ONLY_CHOSEN,
     /// A majority refuses all earlier ballots before a replica is filled, which may have forgotten promises. Keeps:
     /// durability.
-    NEW_ERA_BEFORE_FILL
+    NEW_ERA_BEFORE_FILL,
+    /// A node invalidates all cached keys when it has missed a change. Keeps: bounded staleness.
+    RESET_AFTER_GAP,
+    /// A node invalidates all cached keys once a second while a member does not answer. Keeps: bounded staleness.
+    RESET_WHILE_SILENT,
+    /// A key that changes during a read is invalidated after the reply. Keeps: bounded staleness.
+    INVALIDATE_AFTER_REPLY,
+    /// A client that can store a reply after its invalidation gets the invalidation twice. Keeps: bounded staleness.
+    REPEAT_INVALIDATION
 }

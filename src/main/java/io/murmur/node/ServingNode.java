@@ -266,7 +266,10 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
 
     private Tracking openTracking() {
         Tracking created = new Tracking(
-                settings.redis().trackingBytesMax(), actors.self().boot(), new TrackingHost(broker, features, clock));
+                settings.redis().trackingBytesMax(),
+                actors.self().boot(),
+                new TrackingHost(broker, features, clock),
+                Safeguards.ALL);
         created.follow(others(_ -> true));
         broker.whenRelayed(created::receive);
         metrics.bindTracking(created::figures);

@@ -18,7 +18,8 @@ public final class Reader {
     /// @param own of the connection itself
     /// @param target the same, or those of the connection that `REDIRECT` names
     /// @param mayRead whether the user of the connection may read a key
-    public record Outlet(Invalidations own, Invalidations target, Predicate<Value> mayRead) {}
+    /// @param needsReminders see [Reminders]
+    public record Outlet(Invalidations own, Invalidations target, Predicate<Value> mayRead, boolean needsReminders) {}
 
     private final Tracking tracking;
     private final long id;
@@ -87,6 +88,11 @@ public final class Reader {
 
     boolean hasStopped() {
         return outlet == null;
+    }
+
+    boolean needsReminders() {
+        Outlet to = outlet;
+        return to != null && to.needsReminders();
     }
 
     boolean skips(long writer) {

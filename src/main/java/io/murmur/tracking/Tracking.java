@@ -4,6 +4,8 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -57,11 +59,13 @@ public final class Tracking {
 
     private final long bytesMax;
     private final Host host;
+    private final Safeguards safeguards;
     private final Feeds feeds;
     private final Coverage coverage = new Coverage();
     private final Set<Reader> readers = new LinkedHashSet<>();
     private final WatchTable watches = new WatchTable();
     private final PrefixTable prefixes = new PrefixTable();
+    private final Reminders reminders = new Reminders();
     private final Expiries expiries;
     private final AtomicLong waitingBytes = new AtomicLong();
 
@@ -83,9 +87,10 @@ public final class Tracking {
 
     /// @param bytesMax memory of the keys that clients have read
     /// @param boot random for each process
-    public Tracking(long bytesMax, long boot, Host host) {
+    public Tracking(long bytesMax, long boot, Host host, Safeguards safeguards) {
         this.bytesMax = bytesMax;
         this.host = host;
+        this.safeguards = safeguards;
         this.feeds = new Feeds(boot, host);
         this.expiries = new Expiries(bytesMax / 2);
         this.lastReader = boot;
@@ -159,7 +164,9 @@ public final class Tracking {
             return;
         }
         Now now = host.now();
-        if (message instanceof TrackingMessage.Numbered numbered && coverage.revealsLoss(from, numbered, now)) {
+        if (message instanceof TrackingMessage.Numbered numbered
+                && coverage.revealsLoss(from, numbered, now)
+                && safeguards.has(Safeguard.RESET_AFTER_GAP)) {
             resetUnsure();
         }
         switch (message) {
@@ -188,8 +195,16 @@ public final class Tracking {
                 // It was not told, so it still relies on hearing of the next change.
                 watches.endRead(watches.beginRead(name), reader);
             } else {
-                reader.invalidate(name);
+                tell(reader, name);
             }
+        }
+    }
+
+    /// Invalidates a key that the reader has read, and that is no longer tracked for it.
+    private void tell(Reader reader, Value name) {
+        reader.invalidate(name);
+        if (reader.needsReminders() && safeguards.has(Safeguard.REPEAT_INVALIDATION)) {
+            reminders.add(reader, name, host.now());
         }
     }
 
@@ -263,6 +278,7 @@ public final class Tracking {
         reader.set(reader.options(), null);
         if (readers.remove(reader) && readers.isEmpty()) {
             reset();
+            reminders.clear();
         }
     }
 
@@ -277,10 +293,10 @@ public final class Tracking {
 
     synchronized void endRead(Reader reader, List<Watch> begun) {
         for (Watch watch : begun) {
-            if (watch.hasEnded) {
-                reader.invalidate(watch.name);
-            } else {
+            if (!watch.hasEnded) {
                 watches.endRead(watch, reader.isBroadcast() || reader.hasStopped() ? null : reader);
+            } else if (safeguards.has(Safeguard.INVALIDATE_AFTER_REPLY)) {
+                tell(reader, watch.name);
             }
         }
         evict();
@@ -304,6 +320,7 @@ public final class Tracking {
     private synchronized void tick() {
         Now now = host.now();
         feeds.endUnused(now);
+        reminders.sendDue(now);
         if (readers.isEmpty() && now.hasReached(lingerNanos) && started != null && started.isDone()) {
             started = null;
         }
@@ -315,7 +332,9 @@ public final class Tracking {
         if (started != null) {
             endStart(now);
             long staleNanos = now.nanosAfterMillis(-STALE_MILLIS_MAX);
-            if (resetNanos - staleNanos <= 0 && !coverage.reaches(staleNanos)) {
+            if (resetNanos - staleNanos <= 0
+                    && !coverage.reaches(staleNanos)
+                    && safeguards.has(Safeguard.RESET_WHILE_SILENT)) {
                 resetUnsure();
             }
             if (++ticks % TICKS_PER_PROBE == 0) {

@@ -2,6 +2,7 @@ package io.murmur.tracking;
 
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.machine.Safeguards;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -11,7 +12,7 @@ public final class LoneHost implements Tracking.Host {
     private LoneHost() {}
 
     public static Tracking tracking() {
-        return new Tracking(32 << 20, 1, new LoneHost());
+        return new Tracking(32 << 20, 1, new LoneHost(), Safeguards.ALL);
     }
 
     @Override

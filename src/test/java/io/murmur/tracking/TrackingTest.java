@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +24,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The tracking of three nodes, with a simulated network and clock. Clients are connected to node 0.
 final class TrackingTest {
@@ -42,6 +47,8 @@ final class TrackingTest {
     private long sent;
     private long boots;
     private boolean isSupported = true;
+    private boolean needsReminders;
+    private Safeguards safeguards = Safeguards.ALL;
 
     /// The delay of the next message; negative to lose it.
     private LongSupplier delay = () -> 1;
@@ -51,31 +58,35 @@ final class TrackingTest {
     }
 
     private void restart(int node) {
-        nodes[node] = new Tracking(BYTES_MAX, ++boots << 50, new Tracking.Host() {
-            @Override
-            public void send(NodeId to, byte[] message) {
-                sent++;
-                long after = delay.getAsLong();
-                if (after >= 0) {
-                    schedule(() -> nodes[(int) to.bits() - 1].receive(new NodeId(node + 1), message), after);
-                }
-            }
+        nodes[node] = new Tracking(
+                BYTES_MAX,
+                ++boots << 50,
+                new Tracking.Host() {
+                    @Override
+                    public void send(NodeId to, byte[] message) {
+                        sent++;
+                        long after = delay.getAsLong();
+                        if (after >= 0) {
+                            schedule(() -> nodes[(int) to.bits() - 1].receive(new NodeId(node + 1), message), after);
+                        }
+                    }
 
-            @Override
-            public boolean isSupportedByAll() {
-                return isSupported;
-            }
+                    @Override
+                    public boolean isSupportedByAll() {
+                        return isSupported;
+                    }
 
-            @Override
-            public Now now() {
-                return new Now(millis * 1_000_000, millis);
-            }
+                    @Override
+                    public Now now() {
+                        return new Now(millis * 1_000_000, millis);
+                    }
 
-            @Override
-            public void schedule(Runnable task, long delayMillis) {
-                tasks.add(new Task(millis + delayMillis, order++, task));
-            }
-        });
+                    @Override
+                    public void schedule(Runnable task, long delayMillis) {
+                        tasks.add(new Task(millis + delayMillis, order++, task));
+                    }
+                },
+                safeguards);
         nodes[node].follow(IntStream.range(0, NODES)
                 .filter(other -> other != node)
                 .mapToObj(other -> new NodeId(other + 1))
@@ -106,11 +117,17 @@ final class TrackingTest {
                     0,
                     skipsOwnWrites,
                     Stream.of(prefixes).map(Value::of).toList());
-            reader = nodes[0].start(null, options, new Reader.Outlet(queue, queue, _ -> true));
+            reader = nodes[0].start(null, options, new Reader.Outlet(queue, queue, _ -> true, needsReminders));
         }
 
         void read(String name) {
-            reader.endRead(reader.beginRead(List.of(Value.of(name))));
+            read(name, () -> {});
+        }
+
+        void read(String name, Runnable meanwhile) {
+            List<Watch> watches = reader.beginRead(List.of(Value.of(name)));
+            meanwhile.run();
+            reader.endRead(watches);
         }
 
         List<String> take() {
@@ -233,37 +250,87 @@ final class TrackingTest {
         assertEquals(List.of("a"), client.take());
     }
 
-    /// Messages are lost, late and reordered, and nodes restart.
     @Test
-    void noCacheIsStaleForLongerThanTheBound() {
+    void repeatsAnInvalidationOnceForAClientThatNeedsIt() {
+        Connection usual = new Connection(false);
+        needsReminders = true;
+        Connection late = new Connection(false);
+        usual.read("a");
+        late.read("a");
+        nodes[0].changed(Key.of("a"), 0);
+        assertEquals(List.of("a"), usual.take());
+        assertEquals(List.of("a"), late.take());
+        pass(Reminders.DELAY_MILLIS + Tracking.TICK_MILLIS);
+        assertEquals(List.of(), usual.take());
+        assertEquals(List.of("a"), late.take());
+        pass(10_000);
+        assertEquals(List.of(), late.take());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noCacheIsStaleForLongerThanTheBound(boolean storesLate) {
+        assertTrue(longestStaleMillis(storesLate) <= BOUND_MILLIS);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESET_AFTER_GAP", "RESET_WHILE_SILENT", "INVALIDATE_AFTER_REPLY", "REPEAT_INVALIDATION"})
+    void aCacheIsStaleForLongerWithout(Safeguard rule) {
+        safeguards = Safeguards.without(rule);
+        IntStream.range(0, NODES).forEach(this::restart);
+        assertTrue(longestStaleMillis(rule == Safeguard.REPEAT_INVALIDATION) > BOUND_MILLIS);
+    }
+
+    /// Messages are lost, late and reordered, nodes restart, and keys change while they are read.
+    ///
+    /// @param storesLate whether the client handles invalidations before it stores the reply that they follow
+    private long longestStaleMillis(boolean storesLate) {
         Random random = new Random(1);
+        needsReminders = storesLate;
         Connection client = new Connection(false);
         Set<String> cached = new TreeSet<>();
         Map<String, Long> staleSince = new TreeMap<>();
+        Runnable invalidate = () -> client.take().forEach(dropped -> {
+            cached.remove(dropped);
+            staleSince.remove(dropped);
+        });
+        long longest = 0;
         for (int step = 0; step < 200_000; step++) {
-            if (random.nextInt(300) == 0) {
-                int lostPercent = List.of(0, 0, 5, 100).get(random.nextInt(4));
-                int delayMax = List.of(1, 1, 50, 4_000).get(random.nextInt(4));
-                delay = () -> random.nextInt(100) < lostPercent ? -1 : random.nextInt(delayMax);
-            }
-            if (random.nextInt(2_000) == 0) {
-                restart(1 + random.nextInt(NODES - 1));
-            }
+            injectFaults(random);
             String name = "key" + random.nextInt(50);
             if (random.nextInt(10) == 0) {
                 nodes[random.nextInt(NODES)].changed(Key.of(name), 0);
                 if (cached.contains(name)) {
                     staleSince.putIfAbsent(name, millis);
                 }
-            } else if (cached.add(name)) {
-                client.read(name);
+            } else if (!cached.contains(name)) {
+                boolean isOvertaken = random.nextInt(10) == 0;
+                client.read(name, isOvertaken ? () -> nodes[0].changed(Key.of(name), 0) : () -> {});
+                if (storesLate) {
+                    invalidate.run();
+                }
+                cached.add(name);
+                if (isOvertaken) {
+                    staleSince.put(name, millis);
+                }
             }
             pass(10);
-            for (String dropped : client.take()) {
-                cached.remove(dropped);
-                staleSince.remove(dropped);
+            invalidate.run();
+            for (long since : staleSince.values()) {
+                longest = Math.max(longest, millis - since);
             }
-            staleSince.forEach((key, since) -> assertTrue(millis - since <= BOUND_MILLIS, key + " at " + millis));
+        }
+        return longest;
+    }
+
+    private void injectFaults(Random random) {
+        if (random.nextInt(300) == 0) {
+            int lostPercent = List.of(0, 0, 5, 100).get(random.nextInt(4));
+            int delayMax = List.of(1, 1, 50, 4_000).get(random.nextInt(4));
+            delay = () -> random.nextInt(100) < lostPercent ? -1 : random.nextInt(delayMax);
+        }
+        if (random.nextInt(2_000) == 0) {
+            restart(1 + random.nextInt(NODES - 1));
         }
     }
 }

@@ -424,7 +424,10 @@ public final class Session {
     /// @param target gets the invalidations
     public void track(Tracking tracking, TrackingOptions options, Session target) {
         var outlet = new Reader.Outlet(
-                invalidationsAt(tracking), target.invalidationsAt(tracking), name -> user.mayRead(name.bytes()));
+                invalidationsAt(tracking),
+                target.invalidationsAt(tracking),
+                name -> user.mayRead(name.bytes()),
+                isNamedLike("Lettuce"));
         if (!isClosed) {
             reader = tracking.start(reader, options, outlet);
         }

@@ -1,0 +1,106 @@
+package io.murmur.client;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// A cluster of one node whose replies a test chooses. Its default namespace is `raft`, and `active` is leaderless.
+final class ScriptedNode implements AutoCloseable {
+
+    /// In place of a reply: the node closes the connection.
+    static final String HANG_UP = "";
+
+    private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private final List<List<String>> received = new CopyOnWriteArrayList<>();
+    private final Function<List<String>, @Nullable String> script;
+
+    /// @param script returns the bytes of the reply to a command, without `KV.ONCE`; null for the usual reply
+    ScriptedNode(Function<List<String>, @Nullable String> script) throws IOException {
+        this.script = script;
+        Thread.startVirtualThread(this::accept);
+    }
+
+    /// The limits of time are long, because the machine may be busy.
+    MurmurClient connect(String options) {
+        return MurmurClient.connect("murmur://127.0.0.1:" + server.getLocalPort()
+                + "?timeout=90s&connect-timeout=60s&silence=60s" + options);
+    }
+
+    /// How often a command has arrived.
+    long count(String... words) {
+        return received.stream()
+                .filter(command -> Collections.indexOfSubList(command, List.of(words)) == 0)
+                .count();
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket socket = server.accept();
+                sockets.add(socket);
+                Thread.startVirtualThread(() -> serve(socket));
+            }
+        } catch (IOException closed) {
+            // The test has ended.
+        }
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            BufferedReader in =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            for (String header = in.readLine(); header != null; header = in.readLine()) {
+                String reply = replyTo(wordsOf(in, Integer.parseInt(header.substring(1))));
+                if (reply.equals(HANG_UP)) {
+                    return;
+                }
+                socket.getOutputStream().write(reply.getBytes(StandardCharsets.UTF_8));
+            }
+        } catch (IOException closed) {
+            // The client has gone.
+        }
+    }
+
+    private static List<String> wordsOf(BufferedReader in, int count) throws IOException {
+        List<String> words = new ArrayList<>();
+        while (words.size() < count) {
+            in.readLine();
+            words.add(in.readLine());
+        }
+        return words.getFirst().equals("KV.ONCE") ? words.subList(4, count) : words;
+    }
+
+    private String replyTo(List<String> command) {
+        received.add(command);
+        return Objects.requireNonNullElse(
+                script.apply(command), command.getFirst().equals("KV.TOPOLOGY") ? topology() : "+OK\r\n");
+    }
+
+    private String topology() {
+        return ("%6 +cluster +one +epoch :1 +features *1 +sequenced-once +replicas *1 *1 :0 +nodes *1"
+                        + " %5 +name +n1 +host +127.0.0.1 +port :" + server.getLocalPort() + " +zone +a +reachable :1"
+                        + " +namespaces *2 %4 +name +default +protocol +raft +conflict +siblings +leaders *1 :0"
+                        + " %4 +name +active +protocol +active +conflict +siblings +leaders *0 ")
+                .replace(" ", "\r\n");
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+    }
+}
