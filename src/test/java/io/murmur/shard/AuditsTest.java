@@ -107,6 +107,16 @@ final class AuditsTest {
     }
 
     @Test
+    void findsChangeToRowThatWasOnlyInTheLogBeforeARestart() throws IOException {
+        shards.restartAll(Integer.MAX_VALUE);
+        write(0, 10);
+        shards.checkpointMillis = 50;
+        shards.spoil(2, PARTITION, Key.of("key7"), null);
+        assertEquals(
+                1, shards.compare(0, true, PARTITION).getFirst().differing().size());
+    }
+
+    @Test
     void saysWhoDoesNotAnswer() {
         write(0, 10);
         shards.kill(2);

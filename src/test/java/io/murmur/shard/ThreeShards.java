@@ -1,5 +1,7 @@
 package io.murmur.shard;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.bytes.BytesReader;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.audit.ComparedReplicas;
@@ -337,28 +339,34 @@ final class ThreeShards implements AutoCloseable {
     /// @param changed null to delete it
     void spoil(int place, int partition, Key key, @Nullable Row changed) throws IOException {
         kill(place);
-        boolean isSettled = false;
-        while (!isSettled) {
-            try (StoredRows rows = new RocksRows(folderOf(place).resolve("rows"), 1 << 20, 1 << 19)) {
-                Row row = rows.find(new GroupId(partition), key);
-                isSettled = row != null;
-                if (row != null) {
-                    Row wrong = changed == null ? null : new Row(changed.item(), row.index());
-                    TreeMap<Key, @Nullable Row> changes = new TreeMap<>();
-                    changes.put(key, wrong);
-                    Checkpoint state = checkpointIn(rows, partition);
-                    rows.write(
-                            List.of(new StoredRows.Changes(new GroupId(partition), changes, state::writeTo)),
-                            rows.knownRecord());
-                    rows.flush();
-                }
-            }
+        // The row may be only in the log so far. Then the node runs until a checkpoint, for longer each time.
+        for (long millis = 4L * checkpointMillis; !changeRow(place, partition, key, changed); millis *= 2) {
+            assertTrue(millis < TIMEOUT_MILLIS, "the node has not written the row");
             start(place);
-            if (!isSettled) {
-                // It has some time to write its rows.
-                ask(place, partition, 1, "GET", "k").join();
-                kill(place);
+            // An idle group applies nothing.
+            ask(place, partition, 1, "GET", "k").join();
+            long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+            await(place, _ -> System.nanoTime() - endNanos >= 0);
+            kill(place);
+        }
+        start(place);
+    }
+
+    /// Returns false if there is no such row.
+    private boolean changeRow(int place, int partition, Key key, @Nullable Row changed) throws IOException {
+        try (StoredRows rows = new RocksRows(folderOf(place).resolve("rows"), 1 << 20, 1 << 19)) {
+            Row row = rows.find(new GroupId(partition), key);
+            if (row == null) {
+                return false;
             }
+            TreeMap<Key, @Nullable Row> changes = new TreeMap<>();
+            changes.put(key, changed == null ? null : new Row(changed.item(), row.index()));
+            Checkpoint state = checkpointIn(rows, partition);
+            rows.write(
+                    List.of(new StoredRows.Changes(new GroupId(partition), changes, state::writeTo)),
+                    rows.knownRecord());
+            rows.flush();
+            return true;
         }
     }
 
