@@ -152,6 +152,12 @@ final class Caller {
         });
     }
 
+    /// Like [#pause], but leaves a fifth of the timeout. A round that began later could end with an unknown outcome
+    /// although no node has failed.
+    boolean pauseBeforeWrite(int round, long deadlineNanos) {
+        return pause(round, deadlineNanos - timeoutNanos / 5);
+    }
+
     /// Waits before the next round of a contended operation. False at the deadline, or after an interrupt.
     static boolean pause(int round, long deadlineNanos) {
         long longest = TimeUnit.MILLISECONDS.toNanos(1L << Math.min(round, 7));

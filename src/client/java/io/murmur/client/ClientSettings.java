@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// ```
 public final class ClientSettings {
     private static final int CONNECTIONS_MAX = 256;
+    private static final int CACHE_BYTES_MIN = 4_096;
     private static final Duration TIMEOUT_MAX = Duration.ofMinutes(10);
+    private static final Duration TIME_MIN = Duration.ofMillis(1);
     private static final Duration TIME_MAX = Duration.ofDays(365);
 
     final List<Address> seeds;
@@ -81,14 +83,14 @@ public final class ClientSettings {
 
     /// A call must not retry for longer than nodes keep its operation id.
     static Duration timeoutOf(Duration time) {
-        if (time.compareTo(TIMEOUT_MAX) > 0) {
-            throw new IllegalArgumentException("timeout must be at most 10 minutes, not " + time);
+        if (time.compareTo(TIME_MIN) < 0 || time.compareTo(TIMEOUT_MAX) > 0) {
+            throw new IllegalArgumentException("timeout must be between 1 ms and 10 minutes, not " + time);
         }
-        return positive("timeout", time);
+        return time;
     }
 
     private static Duration positive(String name, Duration time) {
-        if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(TIME_MAX) > 0) {
+        if (time.compareTo(TIME_MIN) < 0 || time.compareTo(TIME_MAX) > 0) {
             throw new IllegalArgumentException(name + " must be between 1 ms and 365 days, not " + time);
         }
         return time;
@@ -223,8 +225,9 @@ public final class ClientSettings {
 
         /// Turns the near cache on, with about this many bytes of heap. The default is 0, for none.
         public Builder nearCache(long bytes) {
-            if (bytes < 0) {
-                throw new IllegalArgumentException("near-cache must not be negative");
+            if (bytes != 0 && bytes < CACHE_BYTES_MIN) {
+                throw new IllegalArgumentException(
+                        "near-cache must be 0 or at least 4096 bytes, as in 64MiB, not " + bytes);
             }
             cacheBytes = bytes;
             return this;

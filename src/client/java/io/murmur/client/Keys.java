@@ -41,21 +41,21 @@ public final class Keys<T> {
 
     /// Returns the value, with concurrent values merged; null if it is missing.
     public @Nullable T get(String id) {
-        if (hasSiblings(prefix + id)) {
-            return merged(call("KV.GET", prefix + id));
+        if (hasSiblings(keyOf(id))) {
+            return merged(call("KV.GET", keyOf(id)));
         }
-        byte[] bytes = call("GET", prefix + id).asBytes();
+        byte[] bytes = call("GET", keyOf(id)).asBytes();
         return bytes == null ? null : codec.decode(bytes);
     }
 
     /// Replaces the value, whatever it is. Use [#update] if the new value depends on the old one.
     public void put(String id, T value) {
-        call("SET", prefix + id, codec.encode(value));
+        call("SET", keyOf(id), codec.encode(value));
     }
 
     /// Deletes the value.
     public void delete(String id) {
-        call("KV.DEL", prefix + id);
+        call("KV.DEL", keyOf(id));
     }
 
     /// Reads the value, changes it and writes it back, without overwriting a concurrent change. Returns the new
@@ -66,7 +66,7 @@ public final class Keys<T> {
     ///
     /// @param change gets null for a missing value, and returns null to delete it
     public @Nullable T update(String id, Function<@Nullable T, @Nullable T> change) {
-        String key = prefix + id;
+        String key = keyOf(id);
         hasSiblings(key);
         long deadlineNanos = caller.deadline();
         for (int round = 0; ; round++) {
@@ -80,7 +80,7 @@ public final class Keys<T> {
             Outcome outcome = caller.await(write, deadlineNanos);
             boolean hasChanged = outcome.kind() == Outcome.Kind.NOT_EXECUTED
                     && outcome.reply().errorCode().equals("CONFLICT");
-            if (!hasChanged || !Caller.pause(round, deadlineNanos)) {
+            if (!hasChanged || !caller.pauseBeforeWrite(round, deadlineNanos)) {
                 caller.replyOf(write, outcome);
                 return next;
             }
@@ -90,10 +90,17 @@ public final class Keys<T> {
     private @Nullable T merged(Reply read) {
         return read.get("values").asList().stream()
                 .map(value -> codec.decode(Objects.requireNonNull(value.asBytes())))
-                .reduce((one, other) -> Objects.requireNonNull(
-                                merge, "the key has concurrent values, but no merge function")
-                        .apply(one, other))
+                .reduce(this::merged)
                 .orElse(null);
+    }
+
+    private T merged(T one, T other) {
+        Objects.requireNonNull(merge, "the key has concurrent values, but no merge function");
+        return Objects.requireNonNull(merge.apply(one, other), "the merge function has returned null");
+    }
+
+    private String keyOf(String id) {
+        return prefix + Objects.requireNonNull(id, "the id of a value must not be null");
     }
 
     private Reply call(Object... words) {

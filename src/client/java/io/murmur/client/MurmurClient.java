@@ -157,12 +157,12 @@ public final class MurmurClient implements Commands, AutoCloseable {
 
     /// Subscribes to a channel. Messages that are published after this has returned arrive, unless a node fails.
     public Subscription subscribe(String channel, Subscriber subscriber) {
-        return subscriptions.subscribe(channel, false, subscriber);
+        return subscriptions.subscribe(channel, false, Objects.requireNonNull(subscriber, "subscriber"));
     }
 
     /// Subscribes to all channels that match a pattern, such as `news.*`.
     public Subscription subscribePattern(String pattern, Subscriber subscriber) {
-        return subscriptions.subscribe(pattern, true, subscriber);
+        return subscriptions.subscribe(pattern, true, Objects.requireNonNull(subscriber, "subscriber"));
     }
 
     /// Typed values in a namespace without concurrent values.

@@ -137,7 +137,8 @@ final class SettingsText {
                 ? 0
                 : address.group("port") == null ? DEFAULT_PORT : Integer.parseInt(address.group("port"));
         if (port < 1 || port > PORT_MAX) {
-            throw new IllegalArgumentException("the address of a node must look like host, host:7378 or [::1]:7378");
+            throw new IllegalArgumentException("the address of a node must look like host, host:7378 or [::1]:7378."
+                    + " In the password of a URL, write ? as %3F");
         }
         return new Address(Objects.requireNonNullElse(address.group("six"), address.group("host")), port);
     }

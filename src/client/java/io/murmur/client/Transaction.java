@@ -51,7 +51,7 @@ public final class Transaction {
             } finally {
                 transaction.end();
             }
-        } while (Caller.pause(round++, deadlineNanos));
+        } while (caller.pauseBeforeWrite(round++, deadlineNanos));
         throw new NotExecutedException(
                 "the transaction", "the keys that it reads have changed in each of " + round + " runs", "CONFLICT");
     }

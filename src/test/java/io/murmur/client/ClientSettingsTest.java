@@ -63,9 +63,11 @@ final class ClientSettingsTest {
         murmur://db1:70000               | address of a node
         murmur://db1,,db2                | address of a node
         murmur://app:12?secret@db1       | unknown setting
-        murmur://db1?timeout=11m         | at most 10 minutes
+        murmur://db1?timeout=11m         | between 1 ms and 10 minutes
+        murmur://db1?near-cache=64       | as in 64MiB
+        murmur://app:a?b@db1             | write ? as %3F
         murmur://db1?timeout=5           | needs a unit
-        murmur://db1?timeout=-1s         | between 1 ms
+        murmur://db1?timeout=-1s         | between 1 ms and 10 minutes
         murmur://db1?timeout=soon        | timeout
         murmur://db1?connections=0       | at least 1
         murmur://db1?tls-ca=missing.pem  | missing.pem for TLS cannot be read

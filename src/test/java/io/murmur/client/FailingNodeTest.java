@@ -127,4 +127,15 @@ final class FailingNodeTest {
             assertEquals("OK", db.get("next"));
         }
     }
+
+    @Test
+    void refusesNullWhereItWouldFailLaterOrBecomeText() throws IOException {
+        try (ScriptedNode node = new ScriptedNode(_ -> null);
+                MurmurClient db = node.connect("")) {
+            Keys<String> keys = db.keys("names:", Codec.json(String.class));
+            assertThrows(NullPointerException.class, () -> keys.put(null, "ann"));
+            assertThrows(NullPointerException.class, () -> db.subscribe("news", null));
+            assertEquals(0, node.count("SET") + node.count("SUBSCRIBE"));
+        }
+    }
 }

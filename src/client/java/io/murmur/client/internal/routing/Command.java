@@ -111,7 +111,7 @@ public final class Command {
     public Command requireStateless() {
         if (OF_CONNECTIONS.contains(name())) {
             throw new IllegalArgumentException(
-                    name() + " cannot be sent with call(). Use the settings of the client, or its methods for"
+                    name() + " cannot be sent as a command. Use the settings of the client, or its methods for"
                             + " transactions, sessions, subscriptions and tracing. It adds operation ids by itself");
         }
         return this;
