@@ -48,8 +48,11 @@ public final class ClientCompare implements Callable<Integer> {
     @Option(names = "--keys", description = "Keys in each namespace (default: ${DEFAULT-VALUE}).")
     private int keys = 10_000;
 
+    @Option(names = "--warm-up", description = "Unmeasured turns of each client per row (default: ${DEFAULT-VALUE}).")
+    private int warmUps = 6;
+
     @Option(names = "--rounds", description = "Measured turns of each client per row (default: ${DEFAULT-VALUE}).")
-    private int rounds = 5;
+    private int rounds = 8;
 
     @Option(names = "--seconds", description = "Length of a turn (default: ${DEFAULT-VALUE}).")
     private double turnSeconds = 0.5;
@@ -87,7 +90,8 @@ public final class ClientCompare implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Throughput.Plan plan = options.checked(() -> new Throughput.Plan(keys, rounds, (long) (turnSeconds * 1000)));
+        Throughput.Plan plan =
+                options.checked(() -> new Throughput.Plan(keys, warmUps, rounds, (long) (turnSeconds * 1000)));
         Path data = options.newFolder();
         findings.say(Machine.description());
         try (Cluster cluster = new Cluster(hasNetworks, options.program(), data, Map.of())) {

@@ -39,8 +39,8 @@ final class Throughput {
 
     /// The size of a run.
     ///
-    /// @param rounds that are measured, after one that warms up
-    record Plan(int keys, int rounds, long turnMillis) {
+    /// @param warmUps rounds before those that are measured
+    record Plan(int keys, int warmUps, int rounds, long turnMillis) {
         Plan {
             if (keys < 10 || rounds < 1 || turnMillis < 1) {
                 throw new IllegalArgumentException("--keys must be at least 10, and --rounds and --seconds positive");
@@ -143,8 +143,8 @@ final class Throughput {
 
     private void compare(String load, Driver own, double ratioMin, ToDoubleFunction<Driver> turn) {
         List<Driver> drivers = List.of(own, lettuce);
-        for (Driver warming : drivers) {
-            var _ = turn.applyAsDouble(warming);
+        for (int place = 0; place < 2 * plan.warmUps(); place++) {
+            var _ = turn.applyAsDouble(drivers.get(place % 2));
         }
         double[][] rates = new double[2][plan.rounds()];
         for (int round = 0; round < plan.rounds(); round++) {

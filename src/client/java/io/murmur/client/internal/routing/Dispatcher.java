@@ -50,7 +50,7 @@ public final class Dispatcher {
         this.random = random;
         this.wallMillis = wallMillis;
         this.monitor = new Monitor(settings, transport, nowNanos);
-        this.router = new Router(settings, monitor);
+        this.router = new Router(settings, monitor, openAttempts, random.nextInt(1 << 30));
         this.identities = new Identities(random);
         this.silenceNanos = settings.silenceNanos();
         this.hedging = new Hedging(settings.hedgeNanos());
@@ -100,11 +100,11 @@ public final class Dispatcher {
     }
 
     /// A node may answer checks although one of its connections is broken, or although it is cut off from the other
-    /// nodes. A call that can fail over keeps half of its time for that.
+    /// nodes. A call that can fail over keeps half of its remaining time for that.
     private boolean isStuck(Attempt first, long waitedNanos) {
         Call call = Objects.requireNonNull(first.call);
         return call.canFailOver()
-                ? waitedNanos > call.timeoutNanos / 2
+                ? waitedNanos > (call.deadlineNanos - first.sentNanos) / 2
                         || monitor.isCutOff(first.link().address())
                 : waitedNanos > call.timeoutNanos;
     }

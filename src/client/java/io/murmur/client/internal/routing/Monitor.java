@@ -62,12 +62,14 @@ final class Monitor {
         return trouble;
     }
 
-    /// Whether most nodes do not reach the member with this address.
+    /// Whether most nodes do not reach the member with this address, or no member has it any more.
     boolean isCutOff(Address address) {
-        return topology != null
-                && topology.isOfMajority()
-                && topology.nodes().stream()
-                        .anyMatch(node -> !node.isReachable() && node.address().equals(address));
+        return !peers.containsKey(address)
+                || (topology != null
+                        && topology.isOfMajority()
+                        && topology.nodes().stream()
+                                .anyMatch(node ->
+                                        !node.isReachable() && node.address().equals(address)));
     }
 
     void tick(long nowNanos) {
@@ -177,6 +179,7 @@ final class Monitor {
             doubt(nowNanos);
             return true;
         }
+        trouble = known == null ? "no node could be asked in time" : trouble;
         topology = next;
         acceptedNanos = nowNanos;
         for (Topology.Node node : next.nodes()) {

@@ -25,6 +25,11 @@ final class OpenAttempts {
         }
     }
 
+    int countOn(Link link) {
+        Deque<Attempt> queue = byLink.get(link);
+        return queue == null ? 0 : queue.size();
+    }
+
     /// The first attempt of each connection.
     List<Attempt> firsts() {
         byLink.values().removeIf(Deque::isEmpty);

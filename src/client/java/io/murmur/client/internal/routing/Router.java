@@ -13,11 +13,16 @@ import org.jspecify.annotations.Nullable;
 final class Router {
 
     // What counts against a node, from the most important to the least.
-    private static final long TROUBLED = 1 << 12;
-    private static final long NOT_IN_CHARGE = 1 << 11;
-    private static final long NO_REPLICA = 1 << 10;
-    private static final long OTHER_ZONE = 1 << 9;
-    private static final long FARTHER = 1 << 4;
+    private static final long TROUBLED = 1L << 43;
+    private static final long NOT_IN_CHARGE = 1L << 42;
+    private static final long NO_REPLICA = 1L << 41;
+    private static final long OTHER_ZONE = 1L << 40;
+    private static final long FARTHER = 1L << 32;
+
+    private static final int LEADERLESS_LANE = 0;
+
+    /// With so many leaderless calls in flight, a node gains no more from batching, so the next replica gets some.
+    static final int BATCHED_MAX = 512;
 
     /// Round trips below this count as equal. Above it, each doubling is one step farther.
     private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -27,11 +32,16 @@ final class Router {
 
     private final RoutingSettings settings;
     private final Monitor monitor;
+    private final OpenAttempts openAttempts;
+    private final int favorite;
     private int turn;
 
-    Router(RoutingSettings settings, Monitor monitor) {
+    /// @param favorite random for each client, so that clients prefer different nodes
+    Router(RoutingSettings settings, Monitor monitor, OpenAttempts openAttempts, int favorite) {
         this.settings = settings;
         this.monitor = monitor;
+        this.openAttempts = openAttempts;
+        this.favorite = favorite;
     }
 
     /// The best node that is up and that the call has not tried; null if there is none.
@@ -50,8 +60,11 @@ final class Router {
             Topology.Node node = topology.nodes().get(index);
             Peer peer = monitor.peer(node.address());
             if (peer != null && peer.isUp && !call.tried.contains(peer.address)) {
-                long cost =
-                        (index == inCharge ? 0 : NOT_IN_CHARGE) + costOf(node, peer, replicas.indexOf(index), nowNanos);
+                int place = replicas.indexOf(index);
+                if (place >= 0 && namespace != null && namespace.isActive()) {
+                    place = placeInActive(index, peer, topology);
+                }
+                long cost = (index == inCharge ? 0 : NOT_IN_CHARGE) + costOf(node, peer, place, nowNanos);
                 best = cost < lowest ? peer.address : best;
                 lowest = Math.min(cost, lowest);
             }
@@ -79,13 +92,20 @@ final class Router {
         return -1;
     }
 
-    /// @param place among the replicas of the key; -1 if it is none. It decides between equal nodes, which spreads
-    ///     the load
+    /// In `active`, the same node is preferred for all keys, so that commands share system calls and frames. In
+    /// `passive` it depends on the key, so that all clients read from the replica that they write to.
+    private int placeInActive(int index, Peer peer, Topology topology) {
+        int nodes = topology.nodes().size();
+        int batches = openAttempts.countOn(new Link(peer.address, LEADERLESS_LANE)) / BATCHED_MAX;
+        return batches * nodes + Math.floorMod(index - favorite, nodes);
+    }
+
+    /// @param place decides between equal replicas of the key; -1 if the node is none
     private long costOf(Topology.Node node, Peer peer, int place, long nowNanos) {
         boolean isTroubled = !node.isReachable() || nowNanos - peer.avoidedUntilNanos < 0;
         int doublings = Long.SIZE - Long.numberOfLeadingZeros(peer.roundTripNanos / NEAR_NANOS);
         return (isTroubled ? TROUBLED : 0)
-                + (place < 0 ? NO_REPLICA : Math.min(place, FARTHER - 1))
+                + (place < 0 ? NO_REPLICA : place)
                 + (settings.zone().isEmpty() || settings.zone().equals(node.zone()) ? 0 : OTHER_ZONE)
                 + doublings * FARTHER;
     }
@@ -108,10 +128,13 @@ final class Router {
         } else if (namespace == null || (!namespace.isLeaderless() && !call.canFailOver())) {
             // Its connection stays open until its timeout, even if it is broken. Other calls must not wait behind it.
             return 1 + settings.lanes();
+        } else if (namespace.isPaxos() && request.isRead() && request.session() == null) {
+            // The node executes these together, and they share system calls on one connection.
+            return 2 + settings.lanes();
         } else if (namespace.isPaxos() || request.session() != null) {
             return 1 + Math.floorMod(turn++, settings.lanes());
         } else if (namespace.isLeaderless()) {
-            return 0;
+            return LEADERLESS_LANE;
         }
         int group = namespace.name().hashCode() + (namespace.leaders().size() > 1 ? partition : 0);
         return 1 + Math.floorMod(group, settings.lanes());

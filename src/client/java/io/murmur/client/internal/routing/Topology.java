@@ -32,7 +32,11 @@ public record Topology(
     public record Namespace(String name, String protocol, boolean keepsSiblings, List<Integer> leaders) {
 
         public boolean isLeaderless() {
-            return protocol.equals("active") || protocol.equals("passive");
+            return isActive() || protocol.equals("passive");
+        }
+
+        boolean isActive() {
+            return protocol.equals("active");
         }
 
         boolean isPaxos() {

@@ -117,6 +117,25 @@ final class DispatcherTest {
     }
 
     @Test
+    void writeLeavesAnAddressThatNoMemberHasAnyMore() {
+        Attempt attempt = nodes.submit("INCR", "key");
+        nodes.moved = 0;
+        nodes.pass(2_500);
+
+        assertTrue(nodes.closed.contains(attempt.link()));
+    }
+
+    @Test
+    void secondAttemptLeavesTimeForAThird() {
+        Attempt first = nodes.submit("INCR", "key");
+        nodes.pass(ScriptedTransport.TIMEOUT_MILLIS / 2 - 100);
+        nodes.lose(first, true);
+        nodes.pass(ScriptedTransport.TIMEOUT_MILLIS / 4 + 100);
+
+        assertEquals(List.of(nodes.sent.getLast().link()), nodes.closed);
+    }
+
+    @Test
     void refusalOfAQueuedCommandSaysNothingAboutAnEarlierAttempt() {
         var request = new Request(List.of(Command.of("INCR", "key")), true, Request.ANY_LANE, null, null, false);
         nodes.lose(nodes.submit(nodes.callOf(request)), true);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.murmur.client.reply.Reply;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,27 @@ final class RouterTest {
         nodes.pass(10_000);
 
         assertEquals(3, nodeFor("GET", keyIn("active")));
+    }
+
+    @Test
+    void activeKeysShareANodeUntilItHasEnoughToBatch() {
+        int favorite = nodeFor("GET", keyIn("active"));
+        List<Integer> chosen = IntStream.range(0, 3 * Router.BATCHED_MAX)
+                .mapToObj(_ -> ScriptedTransport.nodeOf(nodes.submit("GET", keyIn("active"))))
+                .toList();
+
+        assertEquals(Set.of(favorite), Set.copyOf(chosen.subList(0, Router.BATCHED_MAX)));
+        assertEquals(Set.of(1, 2, 3), Set.copyOf(chosen));
+    }
+
+    @Test
+    void paxosReadsShareAConnectionButWritesDoNot() {
+        assertEquals(
+                nodes.submit("GET", "paxos:a").link(),
+                nodes.submit("GET", "paxos:a").link());
+        assertNotEquals(
+                nodes.submit("INCR", "paxos:a").link(),
+                nodes.submit("INCR", "paxos:a").link());
     }
 
     @ParameterizedTest

@@ -24,6 +24,9 @@ final class ScriptedTransport implements Transport {
     /// The node whose address belongs to another cluster; -1 for none.
     int foreign = -1;
 
+    /// The node that has got a new address; -1 for none.
+    int moved = -1;
+
     private final Timeline time = new Timeline(0);
     private final Dispatcher dispatcher;
 
@@ -82,7 +85,10 @@ final class ScriptedTransport implements Transport {
         }
         List<Topology.Node> nodes = IntStream.range(0, 4)
                 .mapToObj(node -> new Topology.Node(
-                        "n" + node, addressOf(node), "abca".substring(node, node + 1), node != cutOff))
+                        "n" + node,
+                        node == moved ? new Address("new", 7378 + node) : addressOf(node),
+                        "abca".substring(node, node + 1),
+                        node != cutOff))
                 .toList();
         Reply reply = TopologyReplies.of(nodeOf(attempt) == foreign ? "other" : "ours", 1, true, nodes, leader);
         time.after(roundTripMillis[nodeOf(attempt)], () -> answer(attempt, reply));
