@@ -31,15 +31,15 @@ public final class DumpReader {
         this.held = takesAnyType ? new LinkedHashMap<>() : new TreeMap<>();
     }
 
-    /// The content of the payload. The version in the payload is ignored, because newer formats have type numbers of
-    /// their own. Elements are sorted by name. Lists and streams count as [Content.Unserved].
+    /// The content of the payload. Any version is accepted, because newer formats have type numbers of their own.
+    /// Elements are sorted by name. Lists, streams and hashes whose fields expire count as [Content.Unserved].
     ///
     /// @throws MalformedBytes with the error message for the client
     public static Content read(byte[] payload, DumpLimits limits) {
         return read(payload, limits, false);
     }
 
-    /// The same with lists and streams, and with elements in the order of the payload.
+    /// The same with these types, and with elements in the order of the payload.
     public static Content readAnyType(byte[] payload, DumpLimits limits) {
         return read(payload, limits, true);
     }
@@ -51,7 +51,7 @@ public final class DumpReader {
         }
         RdbInput in = new RdbInput(payload, length, limits);
         try {
-            return new DumpReader(in, takesAnyType).content();
+            return new DumpReader(in, takesAnyType).content(versionIn(payload));
         } catch (MalformedBytes _) {
             String excess = in.excess();
             throw new MalformedBytes(excess == null ? "Bad data format" : excess);
@@ -62,8 +62,20 @@ public final class DumpReader {
         return Long.reverseBytes(new BytesReader(payload, payload.length - Long.BYTES, Long.BYTES).i64());
     }
 
-    private Content content() {
+    private static int versionIn(byte[] payload) {
+        BytesReader footer = new BytesReader(payload, payload.length - DumpWriter.FOOTER_BYTES, Short.BYTES);
+        return footer.u8() | (footer.u8() << Byte.SIZE);
+    }
+
+    private Content content(int version) {
         int type = in.type();
+        if (ExpiringHashReader.reads(type, version)) {
+            Content hash = new ExpiringHashReader(in, held).read(type, version);
+            in.expectEnd();
+            return takesAnyType || hash instanceof Content.Elements
+                    ? hash
+                    : new Content.Unserved("a hash whose fields expire");
+        }
         String unserved = unserved(type);
         if (unserved != null) {
             return new Content.Unserved(unserved);
@@ -97,9 +109,8 @@ public final class DumpReader {
             case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3 -> takesAnyType ? null : "a stream";
             case RdbType.MODULE_FIRST, RdbType.MODULE -> "a value of a module";
             default -> {
-                boolean expires = type >= RdbType.HASH_EXPIRING_FIRST && type <= RdbType.HASH_EXPIRING_LAST;
                 boolean isKnown = type <= RdbType.SET_LISTPACK && type != RdbType.MODULE + 1;
-                yield expires ? "a hash whose fields expire" : isKnown ? null : "a value of the unknown type " + type;
+                yield isKnown ? null : "a value of the unknown type " + type;
             }
         };
     }

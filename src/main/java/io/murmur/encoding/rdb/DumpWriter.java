@@ -4,14 +4,18 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Value;
+import java.util.Collections;
 import java.util.SequencedMap;
 
 /// Writes payloads for `RESTORE` of Redis 5 and later. Redis refuses payloads of a newer version than its own, so this
-/// writes version 9 and uses no packed encodings. Only [streams][StreamWriter] need Redis 7.
+/// writes version 9 and uses no packed encodings. [Streams][StreamWriter] need Redis 7, and hashes whose fields
+/// expire need Redis 7.4.
 public final class DumpWriter {
 
     static final int VERSION = 9;
     static final int FOOTER_BYTES = Short.BYTES + Long.BYTES;
+
+    private static final int EXPIRING_HASH_VERSION = 12;
 
     private static final int SHORT_MAX = 1 << 6;
     private static final int MIDDLE_MAX = 1 << 14;
@@ -27,6 +31,7 @@ public final class DumpWriter {
         switch (content) {
             case Content.Text(var value) -> writeText(value, out.u8(RdbType.TEXT));
             case Content.Elements elements -> writeElements(elements, out);
+            case Content.ExpiringHash hash -> writeExpiringHash(hash, out);
             case Content.Items(var items) -> {
                 writeLength(items.size(), out.u8(RdbType.LIST));
                 items.forEach(item -> writeText(item, out));
@@ -34,10 +39,29 @@ public final class DumpWriter {
             case StreamContent stream -> StreamWriter.write(stream, out);
             case Content.Unserved(var what) -> throw new InvariantViolation("no key holds " + what);
         }
-        out.u8(content instanceof StreamContent ? StreamWriter.VERSION : VERSION)
-                .u8(0);
+        out.u8(versionOf(content)).u8(0);
         out.i64(Long.reverseBytes(Crc64.of(out.buffer(), out.size())));
         return out.size() == out.buffer().length ? out.buffer() : out.toByteArray();
+    }
+
+    private static int versionOf(Content content) {
+        return switch (content) {
+            case StreamContent _ -> StreamWriter.VERSION;
+            case Content.ExpiringHash _ -> EXPIRING_HASH_VERSION;
+            case Content.Text _, Content.Elements _, Content.Items _, Content.Unserved _ -> VERSION;
+        };
+    }
+
+    /// Expiry times are written as 1 plus their distance from the earliest one. 0 means that a field does not expire.
+    private static void writeExpiringHash(Content.ExpiringHash hash, BytesWriter out) {
+        long earliest = Collections.min(hash.expiresAt().values());
+        writeLength(hash.held().size(), out.u8(RdbType.HASH_EXPIRING).i64(Long.reverseBytes(earliest)));
+        hash.held().forEach((field, value) -> {
+            Long millis = hash.expiresAt().get(field);
+            writeLength(millis == null ? 0 : millis - earliest + 1, out);
+            writeText(field, out);
+            writeText(value, out);
+        });
     }
 
     private static void writeElements(Content.Elements elements, BytesWriter out) {
@@ -93,7 +117,7 @@ public final class DumpWriter {
                 }
                 yield size;
             }
-            case Content.Items _, StreamContent _, Content.Unserved _ -> 0;
+            case Content.ExpiringHash _, Content.Items _, StreamContent _, Content.Unserved _ -> 0;
         };
     }
 }

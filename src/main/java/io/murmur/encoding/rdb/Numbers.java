@@ -16,6 +16,16 @@ final class Numbers {
         return Long.toString(number).getBytes(StandardCharsets.ISO_8859_1);
     }
 
+    /// Parses an integer of 64 bits.
+    static long whole(Value text) {
+        try {
+            return Long.parseLong(
+                    text.length() > TEXT_MAX ? "" : new String(text.bytes(), StandardCharsets.ISO_8859_1));
+        } catch (NumberFormatException _) {
+            throw new MalformedBytes("a text where an integer should be");
+        }
+    }
+
     /// Parses a score in the form that C's `printf` writes.
     static double real(Value text) {
         String number = text.length() > TEXT_MAX ? "" : new String(text.bytes(), StandardCharsets.ISO_8859_1);

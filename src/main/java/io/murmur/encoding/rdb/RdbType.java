@@ -24,10 +24,17 @@ final class RdbType {
     static final int STREAM_2 = 19;
     static final int SET_LISTPACK = 20;
     static final int STREAM_3 = 21;
-    /// The first of the types up to [#HASH_EXPIRING_LAST]: hashes with fields that expire individually.
-    static final int HASH_EXPIRING_FIRST = 22;
 
-    static final int HASH_EXPIRING_LAST = 25;
+    // Hashes with fields that expire. Only release candidates of Redis 7.4 wrote the first two.
+    static final int HASH_EXPIRING_EARLY = 22;
+    static final int HASH_LISTPACK_EXPIRING_EARLY = 23;
+    static final int HASH_EXPIRING = 24;
+    static final int HASH_LISTPACK_EXPIRING = 25;
+
+    /// From this version on the format is Valkey's, whose types from 22 on differ from those of Redis.
+    static final int VALKEY_VERSION = 80;
+
+    static final int VALKEY_HASH_EXPIRING = 22;
 
     private RdbType() {}
 }

@@ -112,6 +112,9 @@ final class PayloadCommands {
             }
             case Content.Elements(var type, var held) -> filled(call, type, held)::save;
             case StreamContent stream -> StreamPayload.prepare(call.keys(), empty(call, CollectionType.STREAM), stream);
+            case Content.ExpiringHash _ ->
+                throw new CommandError(
+                        "NOTSUPPORTED", "the payload holds a hash whose fields expire, which Murmur does not keep");
             case Content.Unserved(var what) ->
                 throw new CommandError("NOTSUPPORTED", "the payload holds " + what + ", which Murmur does not keep");
         };

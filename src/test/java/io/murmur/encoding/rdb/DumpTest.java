@@ -12,8 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +38,7 @@ final class DumpTest {
     private static String textOf(Content content) {
         return switch (content) {
             case Content.Text(var value) -> new String(value.bytes(), StandardCharsets.ISO_8859_1);
-            case Content.Items _, StreamContent _ -> content.toString();
+            case Content.ExpiringHash _, Content.Items _, StreamContent _ -> content.toString();
             case Content.Unserved(var what) -> "refused: " + what;
             case Content.Elements(var type, var held) -> {
                 StringBuilder textOf = new StringBuilder(type.toString()).append('{');
@@ -62,7 +64,7 @@ final class DumpTest {
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = FIXTURES, delimiter = '|', quoteCharacter = '\'', maxCharsPerColumn = 8_192)
     void writesAgainWhateverItReadsOfAnyType(String form, String held, String dump) {
-        boolean isUnserved = held.matches("refused: (?!a list|a stream).*");
+        boolean isUnserved = held.matches("refused: (?!a list|a stream|a hash).*");
         assertEquals(isUnserved, DumpReader.readAnyType(bytes(dump), LIMITS) instanceof Content.Unserved, form);
         Random random = new Random(1);
         for (int round = 0; round < 300; round++) {
@@ -79,6 +81,17 @@ final class DumpTest {
                 assertEquals(content, DumpReader.readAnyType(DumpWriter.write(content), LIMITS), form);
             }
         }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/redis/expiring-hashes.csv", delimiter = '|')
+    void readsExpiryTimesOfFields(String form, String dump) {
+        SequencedMap<Value, Value> held = new TreeMap<>(
+                Map.of(Value.of("a"), Value.of("1"), Value.of("b"), Value.of("two"), Value.of("c"), Value.of("3")));
+        Content expected = new Content.ExpiringHash(
+                held, Map.of(Value.of("a"), 4_102_444_800_000L, Value.of("c"), 4_102_444_800_500L));
+        assertEquals(expected, DumpReader.readAnyType(bytes(dump), LIMITS), form);
+        writesAgainWhateverItReadsOfAnyType(form, "", dump);
     }
 
     /// Redis 5 and all later versions accept these bytes.

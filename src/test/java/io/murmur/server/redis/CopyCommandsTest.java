@@ -202,7 +202,7 @@ class CopyCommandsTest {
     @ValueSource(
             strings = {
                 "1201020a0a0000000100816102ff0a0009b9edf594ded995",
-                "18000c00598040da551dd5e6",
+                "1800d8c32cbb03000003010161c00141f50163c0030001620374776f0c0022ed8629b1ed164f",
             })
     void refusesToRestoreUnsupportedTypes(String dump) {
         assertFails(

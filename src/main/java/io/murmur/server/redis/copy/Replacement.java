@@ -69,7 +69,7 @@ final class Replacement {
                     replacement.steps.add(new Mutation.Expire(carried.expiry()));
                 }
             }
-            case Content.Items _, StreamContent _, Content.Unserved _ -> {}
+            case Content.ExpiringHash _, Content.Items _, StreamContent _, Content.Unserved _ -> {}
         }
         replacement.next();
     }

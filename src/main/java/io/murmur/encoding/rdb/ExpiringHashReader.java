@@ -1,0 +1,107 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.encoding.KeyType;
+import io.murmur.machine.Value;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+
+/// Reads a hash whose fields can expire, as Redis 7.4 and Valkey 9 write it. Use one instance per value.
+final class ExpiringHashReader {
+
+    /// The latest expiry time that Redis can load. Valkey allows later ones, which are reduced to this.
+    private static final long MILLIS_MAX = (1L << 48) - 1;
+
+    private static final long VALKEY_NEVER = -1;
+
+    private final RdbInput in;
+    private final SequencedMap<Value, Value> held;
+    private final Map<Value, Long> expiresAt = new TreeMap<>();
+
+    /// @param held an empty map, which decides the order of the fields
+    ExpiringHashReader(RdbInput in, SequencedMap<Value, Value> held) {
+        this.in = in;
+        this.held = held;
+    }
+
+    /// Whether a type is such a hash in a payload or file of this version.
+    static boolean reads(int type, int version) {
+        return version >= RdbType.VALKEY_VERSION
+                ? type == RdbType.VALKEY_HASH_EXPIRING
+                : type >= RdbType.HASH_EXPIRING_EARLY && type <= RdbType.HASH_LISTPACK_EXPIRING;
+    }
+
+    /// Returns [Content.Elements] if no field has an expiry time. Redis keeps the type after `HPERSIST`.
+    Content read(int type, int version) {
+        if (version >= RdbType.VALKEY_VERSION) {
+            readValkeyTable();
+        } else if (type == RdbType.HASH_EXPIRING_EARLY) {
+            readTable(0);
+        } else if (type == RdbType.HASH_EXPIRING) {
+            readTable(millis() - 1);
+        } else {
+            if (type == RdbType.HASH_LISTPACK_EXPIRING) {
+                // The earliest expiry time, which the listpack repeats.
+                millis();
+            }
+            readPacked(new Listpack(in.bytes()));
+        }
+        if (held.isEmpty()) {
+            throw new MalformedBytes("a collection of nothing");
+        }
+        return expiresAt.isEmpty()
+                ? new Content.Elements(KeyType.HASH, held)
+                : new Content.ExpiringHash(held, expiresAt);
+    }
+
+    /// Each field follows its expiry time, which counts from `base`. 0 means that it does not expire.
+    private void readTable(long base) {
+        for (long left = in.count(); left > 0; left--) {
+            long distance = in.count();
+            Value field = add(in.text(), in.text());
+            if (distance != 0) {
+                expire(field, base + distance);
+            }
+        }
+    }
+
+    private void readValkeyTable() {
+        for (long left = in.count(); left > 0; left--) {
+            Value field = add(in.text(), in.text());
+            long millis = millis();
+            if (millis != VALKEY_NEVER) {
+                expire(field, millis);
+            }
+        }
+    }
+
+    private void readPacked(PackedEntries entries) {
+        for (Value field = entries.next(); field != null; field = entries.next()) {
+            add(field, entries.required());
+            long millis = Numbers.whole(entries.required());
+            if (millis != 0) {
+                expire(field, millis);
+            }
+        }
+    }
+
+    private long millis() {
+        return Long.reverseBytes(in.i64());
+    }
+
+    private Value add(Value field, Value value) {
+        if (held.put(field, value) != null) {
+            throw new MalformedBytes("an element that is there twice");
+        }
+        in.countElement();
+        return field;
+    }
+
+    private void expire(Value field, long millis) {
+        if (millis < 0) {
+            throw new MalformedBytes("an expiry time before 1970");
+        }
+        expiresAt.put(field, Math.min(millis, MILLIS_MAX));
+    }
+}
