@@ -1,5 +1,6 @@
 package io.murmur.cli.command;
 
+import io.murmur.cli.redis.RedisLogin;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
 import java.io.IOException;
@@ -83,6 +84,16 @@ public final class NodeClient implements AutoCloseable {
 
     public NodeStatus status() {
         return status;
+    }
+
+    /// How long to wait for each answer.
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /// The same user and encryption for the Redis ports.
+    public RedisLogin redisLogin() {
+        return http.redisLogin();
     }
 
     /// The response of the node at `path`.

@@ -1,5 +1,6 @@
 package io.murmur.cli.command;
 
+import io.murmur.cli.redis.RedisLogin;
 import io.murmur.tls.Certificates;
 import java.io.EOFException;
 import java.net.ProtocolException;
@@ -25,22 +26,30 @@ public final class NodeHttp {
 
     private final @Nullable Certificates certificates;
     private final @Nullable String authorization;
+    private final RedisLogin redisLogin;
 
-    private NodeHttp(@Nullable Certificates certificates, @Nullable String authorization) {
+    private NodeHttp(@Nullable Certificates certificates, @Nullable String user, @Nullable String password) {
+        byte[] login = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
         this.certificates = certificates;
-        this.authorization = authorization;
+        this.authorization =
+                password == null ? null : "Basic " + Base64.getEncoder().encodeToString(login);
+        this.redisLogin = new RedisLogin(certificates == null ? null : certificates.context(), user, password);
     }
 
     /// Without a user.
     ///
     /// @param certificates null for plain connections
     public static NodeHttp anonymous(@Nullable Certificates certificates) {
-        return new NodeHttp(certificates, null);
+        return new NodeHttp(certificates, null, null);
     }
 
     static NodeHttp of(@Nullable Certificates certificates, String user, String password) {
-        byte[] login = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
-        return new NodeHttp(certificates, "Basic " + Base64.getEncoder().encodeToString(login));
+        return new NodeHttp(certificates, user, password);
+    }
+
+    /// The same user and encryption for the Redis ports.
+    RedisLogin redisLogin() {
+        return redisLogin;
     }
 
     public HttpClient client(Duration connectTimeout) {

@@ -1,6 +1,7 @@
 package io.murmur.cli.probe;
 
 import io.murmur.cli.local.DevNode;
+import io.murmur.cli.redis.RedisConnection;
 import io.murmur.machine.trace.Stage;
 import io.murmur.machine.trace.TimeKind;
 import io.murmur.resp.Replies;
@@ -197,12 +198,8 @@ public final class Client implements AutoCloseable {
     /// Closes the connection. The next command opens a new one.
     @Override
     public void close() {
-        try {
-            if (connection != null) {
-                connection.close();
-            }
-        } catch (IOException _) {
-            // The socket is closed even then.
+        if (connection != null) {
+            connection.close();
         }
         connection = null;
     }

@@ -3,6 +3,7 @@ package io.murmur.cli.probe;
 import io.murmur.cli.command.Address;
 import io.murmur.cli.command.NodeHttp;
 import io.murmur.cli.local.DevNode;
+import io.murmur.cli.redis.RedisConnection;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.resp.Reply;
 import io.murmur.server.http.status.Explanation;

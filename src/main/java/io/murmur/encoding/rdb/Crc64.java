@@ -32,8 +32,35 @@ final class Crc64 {
 
     /// The checksum of the first `length` bytes.
     static long of(byte[] bytes, int length) {
-        BytesReader in = new BytesReader(bytes, 0, length);
-        long crc = 0;
+        return continued(0, bytes, 0, length);
+    }
+
+    /// The checksum of two parts, from their own checksums. The first is multiplied by x for each bit of the second.
+    static long joined(long first, long second, long secondLength) {
+        long shifted = first;
+        // Bit 63 stands for 1, so this is x to the power of 8.
+        long power = Long.MIN_VALUE >>> Byte.SIZE;
+        for (long left = secondLength; left != 0; left >>>= 1) {
+            shifted = (left & 1) == 0 ? shifted : product(shifted, power);
+            power = product(power, power);
+        }
+        return shifted ^ second;
+    }
+
+    private static long product(long left, long right) {
+        long product = 0;
+        long term = right;
+        for (long bits = left; bits != 0; bits <<= 1) {
+            product ^= bits < 0 ? term : 0;
+            term = (term & 1) == 0 ? term >>> 1 : (term >>> 1) ^ POLYNOMIAL;
+        }
+        return product;
+    }
+
+    /// The checksum of earlier bytes, whose checksum is `before`, and these.
+    static long continued(long before, byte[] bytes, int offset, int length) {
+        BytesReader in = new BytesReader(bytes, offset, length);
+        long crc = before;
         while (in.remaining() >= Long.BYTES) {
             long mixed = crc ^ Long.reverseBytes(in.i64());
             crc = 0;

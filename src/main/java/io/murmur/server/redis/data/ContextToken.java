@@ -15,11 +15,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Layout: `src/docs/formats.md`, "Context token". The checksum detects damage, not forgery. The replica that creates
 /// the write checks whether the events in the context exist.
-final class ContextToken {
+public final class ContextToken {
 
     private static final TokenFormat FORMAT = new TokenFormat(1, "the context", "KV.GET");
 
     private ContextToken() {}
+
+    /// A token that has seen nothing. A write with it becomes a sibling of all values of the key.
+    public static byte[] empty(Key key) {
+        return encode(key, CausalPast.NOTHING);
+    }
 
     static byte[] encode(Key key, CausalPast past) {
         BytesWriter out = FORMAT.begin().i64(key.hash());

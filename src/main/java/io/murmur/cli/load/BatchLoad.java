@@ -1,0 +1,168 @@
+package io.murmur.cli.load;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.redis.Words;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.data.ContextToken;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Loads one batch of keys over one session. Most keys take one `RESTORE`. A key with siblings, or one that is too
+/// large for a command, is created by a `RESTORE` of its first part, and completed by further commands.
+final class BatchLoad {
+
+    private final TargetCluster cluster;
+    private final TargetSession session;
+    private final boolean replaces;
+    private final Tally tally;
+
+    BatchLoad(TargetCluster cluster, TargetSession session, boolean replaces, Tally tally) {
+        this.cluster = cluster;
+        this.session = session;
+        this.replaces = replaces;
+        this.tally = tally;
+    }
+
+    void load(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
+        List<DumpedKey> whole = new ArrayList<>(keys.size());
+        for (DumpedKey key : keys) {
+            if (key.payload().length() > cluster.valueBytesMax()) {
+                count(key, loadInPieces(key), false);
+            } else if (!key.siblings().isEmpty() && isLeaderless(key)) {
+                count(key, loadWithSiblings(key), true);
+            } else {
+                whole.add(key);
+            }
+        }
+        List<TargetSession.Answer> answers =
+                session.sendAll(whole.stream().map(this::restoreOf).toList());
+        for (int i = 0; i < whole.size(); i++) {
+            Reply reply = settled(whole.get(i), answers.get(i));
+            boolean isTooLarge =
+                    isTooLarge(reply) && cluster.namespaceOf(whole.get(i).key()).isRaft();
+            count(whole.get(i), isTooLarge ? loadInPieces(whole.get(i)) : reply, false);
+        }
+    }
+
+    private boolean isLeaderless(DumpedKey key) {
+        return cluster.namespaceOf(key.key()).isLeaderless();
+    }
+
+    private TargetCommand restoreOf(DumpedKey key) {
+        long end = key.expiresAt() == DumpedKey.NEVER ? 0 : key.expiresAt();
+        return replaces
+                ? TargetCommand.on(key.key(), "RESTORE", end, key.payload(), "ABSTTL", "REPLACE")
+                : TargetCommand.on(key.key(), "RESTORE", end, key.payload(), "ABSTTL");
+    }
+
+    private Reply restore(DumpedKey key) throws CommandFailed, InterruptedException {
+        return settled(key, session.sendAll(List.of(restoreOf(key))).getFirst());
+    }
+
+    /// After a lost reply, `BUSYKEY` can be about the key that the first attempt has written. Its value tells.
+    private Reply settled(DumpedKey key, TargetSession.Answer answer) throws CommandFailed, InterruptedException {
+        boolean isOwn = answer.isRepeated()
+                && hasCode(answer.reply(), "BUSYKEY")
+                && session.send(TargetCommand.on(key.key(), "DUMP")) instanceof Reply.Bulk found
+                && Payloads.haveSameContent(found.bytes(), key.payload().bytes());
+        if (!isOwn) {
+            return answer.reply();
+        }
+        // A leaderless collection gets its expiry time in a second step, which may be missing.
+        return isLeaderless(key) ? expire(key) : Replies.OK;
+    }
+
+    private Reply expire(DumpedKey key) throws CommandFailed, InterruptedException {
+        return key.expiresAt() == DumpedKey.NEVER
+                ? Replies.OK
+                : session.send(TargetCommand.on(key.key(), "PEXPIREAT", key.expiresAt()));
+    }
+
+    private static boolean hasCode(Reply reply, String code) {
+        return reply instanceof Reply.Failure failure && failure.code().equals(code);
+    }
+
+    private static boolean isTooLarge(Reply reply) {
+        return hasCode(reply, "TOOLARGE")
+                || (reply instanceof Reply.Failure(_, var sentence)
+                        && (sentence.startsWith("the value ") || sentence.startsWith("string exceeds")));
+    }
+
+    /// A write whose context is empty replaces no value. `GET` shows the newest one, so the payload comes last.
+    private Reply loadWithSiblings(DumpedKey key) throws CommandFailed, InterruptedException {
+        if (!(Payloads.contentOrNull(key.payload().bytes()) instanceof Content.Text(var shown))) {
+            return restore(key);
+        }
+        List<Value> values = new ArrayList<>(key.siblings());
+        values.add(shown);
+        Reply reply =
+                restore(new DumpedKey(key.key(), key.expiresAt(), payloadOf(new Content.Text(values.getFirst()))));
+        byte[] context = ContextToken.empty(key.key());
+        for (int i = 1; i < values.size() && !(reply instanceof Reply.Failure); i++) {
+            long millisLeft = Math.max(1, key.expiresAt() - System.currentTimeMillis());
+            reply = session.send(
+                    key.expiresAt() == DumpedKey.NEVER
+                            ? TargetCommand.on(key.key(), "KV.SET", values.get(i), "CONTEXT", context)
+                            : TargetCommand.on(
+                                    key.key(), "KV.SET", values.get(i), "CONTEXT", context, "PX", millisLeft));
+        }
+        return reply;
+    }
+
+    private static Value payloadOf(Content content) {
+        return Value.ofOwned(DumpWriter.write(content));
+    }
+
+    private Reply loadInPieces(DumpedKey key) throws CommandFailed, InterruptedException {
+        Pieces pieces;
+        try {
+            pieces = new Pieces(key.key(), Payloads.content(key.payload().bytes()), cluster.valueBytesMax());
+        } catch (MalformedBytes malformed) {
+            return Reply.error(String.valueOf(malformed.getMessage()));
+        }
+        Reply reply = restore(new DumpedKey(key.key(), DumpedKey.NEVER, payloadOf(pieces.first())));
+        if (reply instanceof Reply.Failure) {
+            return reply;
+        }
+        boolean isRaft = cluster.namespaceOf(key.key()).isRaft();
+        for (List<TargetCommand> piece = pieces.next(); !piece.isEmpty(); piece = pieces.next()) {
+            reply = isRaft ? session.transaction(piece) : sendEach(piece, isLeaderless(key));
+            reply = Words.elements(reply).stream()
+                    .filter(Reply.Failure.class::isInstance)
+                    .findFirst()
+                    .orElse(reply);
+            if (reply instanceof Reply.Failure) {
+                // A part of a value must not pass for the whole.
+                session.send(TargetCommand.on(key.key(), "DEL"));
+                return reply;
+            }
+        }
+        return expire(key);
+    }
+
+    /// The commands for the pieces of leaderless types are safe to execute twice.
+    private Reply sendEach(List<TargetCommand> commands, boolean isLeaderless)
+            throws CommandFailed, InterruptedException {
+        List<Reply> replies = new ArrayList<>();
+        for (TargetCommand command : commands) {
+            replies.add(isLeaderless ? session.send(command) : session.once(command));
+        }
+        return new Reply.Listing(replies);
+    }
+
+    private void count(DumpedKey key, Reply reply, boolean keepsSiblings) {
+        if (hasCode(reply, "BUSYKEY")) {
+            tally.existed();
+        } else if (reply instanceof Reply.Failure failure) {
+            tally.refused(key, failure.text());
+        } else {
+            tally.loaded(key, keepsSiblings);
+        }
+    }
+}

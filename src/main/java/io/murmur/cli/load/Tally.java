@@ -1,0 +1,43 @@
+package io.murmur.cli.load;
+
+import io.murmur.encoding.rdb.DumpedKey;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Counts what becomes of keys. Thread-safe.
+final class Tally {
+
+    private static final int REFUSALS_MAX = 100;
+
+    private final List<LoadResult.Refusal> refusals = new ArrayList<>();
+    private long loaded;
+    private long existed;
+    private long expired;
+    private long refused;
+    private long withoutSiblings;
+    private long bytes;
+
+    synchronized void loaded(DumpedKey key, boolean keepsSiblings) {
+        loaded++;
+        bytes += key.payload().length();
+        withoutSiblings += keepsSiblings || key.siblings().isEmpty() ? 0 : 1;
+    }
+
+    synchronized void existed() {
+        existed++;
+    }
+
+    synchronized void expired() {
+        expired++;
+    }
+
+    synchronized void refused(DumpedKey key, String reason) {
+        if (refused++ < REFUSALS_MAX) {
+            refusals.add(new LoadResult.Refusal(key.key().toString(), reason));
+        }
+    }
+
+    synchronized LoadResult result() {
+        return new LoadResult(loaded, existed, expired, refused, withoutSiblings, bytes, refusals);
+    }
+}

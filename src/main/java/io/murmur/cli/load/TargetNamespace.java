@@ -1,0 +1,17 @@
+package io.murmur.cli.load;
+
+/// A namespace of the cluster that keys are loaded into.
+///
+/// @param protocol active, passive, raft or paxos
+/// @param together whether one Raft group has all its keys
+/// @param commitsAcrossGroups whether a transaction may use keys of several Raft groups
+public record TargetNamespace(String name, String protocol, boolean together, boolean commitsAcrossGroups) {
+
+    public boolean isRaft() {
+        return protocol.equals("raft");
+    }
+
+    public boolean isLeaderless() {
+        return !isRaft() && !protocol.equals("paxos");
+    }
+}

@@ -1,0 +1,24 @@
+package io.murmur.encoding.rdb;
+
+/// The bytes that begin those entries of a snapshot file that are no keys.
+final class RdbOpcode {
+
+    /// Valkey 9: slots that are being imported.
+    static final int SLOT_IMPORT = 243;
+    /// Redis 8.6: what modules have attached to the next key.
+    static final int KEY_METADATA = 243;
+
+    static final int SLOT_SIZES = 244;
+    static final int FUNCTIONS = 245;
+    static final int MODULE_DATA = 247;
+    static final int IDLE_TIME = 248;
+    static final int FREQUENCY = 249;
+    static final int PROPERTY = 250;
+    static final int TABLE_SIZES = 251;
+    static final int EXPIRY_MILLIS = 252;
+    static final int EXPIRY_SECONDS = 253;
+    static final int SELECT = 254;
+    static final int END = 255;
+
+    private RdbOpcode() {}
+}

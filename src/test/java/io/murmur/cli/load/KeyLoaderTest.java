@@ -1,0 +1,221 @@
+package io.murmur.cli.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cli.command.Address;
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.redis.RedisLogin;
+import io.murmur.cli.redis.Words;
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpReader;
+import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.encoding.rdb.StreamContent.StreamId;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Loads keys into a real node.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+@Timeout(300)
+final class KeyLoaderTest {
+
+    private static final long FAR = 4_000_000_000_000L;
+    /// So many elements of 500 bytes exceed the limit of a value.
+    private static final int MANY = 2_500;
+
+    private TargetNode node;
+    private TargetCluster cluster;
+    private TargetSession session;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        node = new TargetNode(folder);
+        cluster = node.cluster(node.plainPort());
+        session = cluster.session();
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        session.close();
+        node.close();
+    }
+
+    private static DumpedKey key(int database, String name, long expiresAt, Content content) {
+        return new DumpedKey(
+                Key.in(database, name.getBytes(StandardCharsets.UTF_8)),
+                expiresAt,
+                Value.ofOwned(DumpWriter.write(content)));
+    }
+
+    private static Content text(String text) {
+        return new Content.Text(Value.of(text));
+    }
+
+    private static Value element(int number) {
+        return Value.of(number + "x".repeat(500));
+    }
+
+    private static Content many(KeyType type) {
+        SequencedMap<Value, Value> held = new LinkedHashMap<>();
+        for (int i = 0; i < MANY; i++) {
+            Value value = type == KeyType.HASH ? Value.of("v" + i) : DumpReader.score(i / 3.0);
+            held.put(element(i), type == KeyType.SET ? Value.EMPTY : value);
+        }
+        return new Content.Elements(type, held);
+    }
+
+    private static Content longList() {
+        return new Content.Items(
+                IntStream.range(0, MANY).mapToObj(KeyLoaderTest::element).toList());
+    }
+
+    private static LoadResult load(TargetCluster into, boolean replaces, List<DumpedKey> keys) throws Exception {
+        try (KeyLoader loader = new KeyLoader(into, replaces)) {
+            for (DumpedKey key : keys) {
+                loader.add(key);
+            }
+            return loader.finish();
+        }
+    }
+
+    private void assertHolds(DumpedKey key) throws Exception {
+        Reply found = session.send(TargetCommand.on(key.key(), "DUMP"));
+        assertTrue(
+                found instanceof Reply.Bulk bulk
+                        && Payloads.haveSameContent(bulk.bytes(), key.payload().bytes()),
+                key.key().toString());
+        assertEquals(
+                Reply.number(key.expiresAt() == DumpedKey.NEVER ? -1 : key.expiresAt()),
+                session.send(TargetCommand.on(key.key(), "PEXPIRETIME")));
+    }
+
+    @Test
+    void loadsIntoAllNamespacesAndDatabasesAndOverwritesOnlyWhenTold() throws Exception {
+        List<String> prefixes = List.of("", "spread:", "paxos:", "active:");
+        List<DumpedKey> keys = IntStream.range(0, 600)
+                .mapToObj(i -> key(i % 3, prefixes.get(i % 4) + i, i % 5 == 0 ? FAR : DumpedKey.NEVER, text("v" + i)))
+                .toList();
+        session.require(1, "SET", "spread:1", "old");
+        assertEquals(
+                List.of(keys.get(1).key()),
+                session.existing(keys.stream().map(DumpedKey::key).toList()));
+
+        LoadResult first = load(cluster, false, keys);
+        assertEquals(List.of(599L, 1L), List.of(first.loaded(), first.existed()));
+        assertEquals("old", Words.text(session.send(1, "GET", "spread:1")));
+
+        assertEquals(20, load(cluster, true, keys.subList(0, 20)).loaded());
+        for (DumpedKey key : keys) {
+            assertHolds(key);
+        }
+    }
+
+    @Test
+    void countsExpiredAndRefusedKeys() throws Exception {
+        LoadResult result = load(
+                cluster,
+                false,
+                List.of(
+                        key(0, "gone", 1, text("v")),
+                        key(0, "active:list", DumpedKey.NEVER, new Content.Items(List.of(Value.of("a")))),
+                        key(0, "paxos:large", DumpedKey.NEVER, text("x".repeat(3 << 20)))));
+        assertEquals(List.of(0L, 1L, 2L), List.of(result.loaded(), result.expired(), result.refused()));
+        assertTrue(result.refusals().toString().contains("active:list, reason=NOTSUPPORTED"), result.toString());
+        assertEquals(Reply.number(0), session.send(0, "EXISTS", "paxos:large"));
+    }
+
+    @Test
+    void loadsLargeValuesInPieces() throws Exception {
+        List<StreamContent.Entry> entries = IntStream.range(0, MANY)
+                .mapToObj(i -> new StreamContent.Entry(new StreamId(10 + i, 1), List.of(Value.of("f"), element(i))))
+                .toList();
+        var consumer = new StreamContent.Consumer(
+                Value.of("c"), 5, 5, List.of(new StreamContent.Pending(new StreamId(3, 0), 77, 2)));
+        var group = new StreamContent.Group(Value.of("g"), new StreamId(20, 1), 12, List.of(consumer));
+        var stream = new StreamContent(entries, new StreamId(90_000, 0), new StreamId(3, 0), MANY + 2, List.of(group));
+        List<DumpedKey> keys = List.of(
+                key(2, "large-list", FAR, longList()),
+                key(0, "large-hash", DumpedKey.NEVER, many(KeyType.HASH)),
+                key(0, "active:large-set", FAR, many(KeyType.SET)),
+                key(0, "spread:large-ranking", FAR, many(KeyType.SORTED_SET)),
+                key(0, "large-stream", FAR, stream),
+                key(0, "active:largest-text", FAR, text("x".repeat(1 << 20))),
+                key(0, "large-text", FAR, text("0123456789".repeat(250_000))));
+        assertEquals(List.of(), load(cluster, false, keys).refusals());
+        for (DumpedKey key : keys) {
+            assertHolds(key);
+        }
+        assertEquals(keys.size(), load(cluster, false, keys).existed());
+    }
+
+    @Test
+    void keepsSiblingsInLeaderlessNamespaces() throws Exception {
+        Value shown = key(0, "", FAR, text("shown")).payload();
+        List<Value> siblings = List.of(Value.of("a"), Value.of("b"));
+        LoadResult result = load(
+                cluster,
+                false,
+                List.of(
+                        new DumpedKey(Key.of("active:siblings"), FAR, shown, siblings),
+                        new DumpedKey(Key.of("siblings"), FAR, shown, siblings)));
+        assertEquals(List.of(2L, 1L), List.of(result.loaded(), result.withoutSiblings()));
+        assertEquals(
+                List.of("a", "b", "shown"),
+                Words.elements(Words.field(session.send(0, "KV.GET", "active:siblings"), "values")).stream()
+                        .map(Words::text)
+                        .sorted()
+                        .toList());
+        assertEquals("shown", Words.text(session.send(0, "GET", "active:siblings")));
+    }
+
+    @Test
+    void loadsEachKeyOnceAlthoughRepliesAreLost() throws Exception {
+        List<DumpedKey> keys = IntStream.range(0, 40)
+                .mapToObj(i -> key(0, "lost-" + i, FAR, i == 0 ? longList() : text("v" + i)))
+                .toList();
+        try (CuttingRelay relay = new CuttingRelay(node.plainPort())) {
+            TargetCluster behindRelay = node.cluster(relay.port());
+            relay.cutEvery(3);
+            LoadResult result = load(behindRelay, false, keys);
+            assertEquals(List.of(40L, 0L), List.of(result.loaded(), result.existed()));
+            assertTrue(relay.cuts() > 0);
+        }
+        for (DumpedKey key : keys) {
+            assertHolds(key);
+        }
+    }
+
+    @Test
+    void namesAWrongPassword() {
+        CommandFailed failed = assertThrows(
+                CommandFailed.class,
+                () -> TargetCluster.at(
+                        new Address("127.0.0.1", node.plainPort()),
+                        new RedisLogin(null, "nobody", "wrong"),
+                        Duration.ofSeconds(60),
+                        1));
+        assertTrue(String.valueOf(failed.getMessage()).contains("WRONGPASS"), failed.getMessage());
+    }
+}
