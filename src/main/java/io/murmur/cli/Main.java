@@ -72,7 +72,7 @@ public final class Main {
                 .addSubcommand(new TransactionsCommand(environment))
                 .addSubcommand(new ConfigCommand(environment))
                 .addSubcommand(new CertificatesCommand())
-                .addSubcommand(new BackupCommand())
+                .addSubcommand(new BackupCommand(environment))
                 .addSubcommand(new RecoverCommand(environment))
                 .addSubcommand(new TrainingCommand(launcher))
                 .registerConverter(Path.class, new PathConverter())

@@ -1,14 +1,17 @@
 package io.murmur.cli.backup;
 
+import io.murmur.cli.archive.ArchiveOptions;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.storage.Backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -43,18 +46,33 @@ public final class BackupCommand implements Callable<Integer> {
             description = "Where the copy goes: a folder that does not exist yet, or an empty one.")
     private @Nullable Path target;
 
-    @Option(names = "--verify", paramLabel = "DIR", description = "Only check the copy that is there.")
-    private @Nullable Path copy;
+    @Mixin
+    private final ArchiveActionOptions actions = new ArchiveActionOptions();
+
+    @Mixin
+    private final ArchiveOptions archives;
+
+    /// @param environment the environment variables
+    public BackupCommand(Map<String, String> environment) {
+        this.archives = new ArchiveOptions(environment);
+    }
 
     @Override
     public Integer call() throws IOException, CommandFailed {
-        if (copy != null && data == null && target == null) {
-            return tell(Backup.verify(copy), copy);
+        if (actions.isOneAction() && data == null && target == null) {
+            Path copy = actions.copyToVerify();
+            if (copy != null) {
+                return tell(Backup.verify(copy), copy);
+            }
+            actions.run(archives, spec.commandLine().getOut());
+            return ExitCode.OK;
         }
-        if (copy == null && data != null && target != null) {
+        if (!actions.isGiven() && data != null && target != null) {
             return tell(Backup.copy(data, target), target);
         }
-        throw new ParameterException(spec.commandLine(), "Give --data and --to, or --verify alone.");
+        throw new ParameterException(
+                spec.commandLine(),
+                "Give --data and --to, or --verify alone. Or give --list alone, or --prune and --keep.");
     }
 
     private int tell(Backup.Outcome outcome, Path where) throws CommandFailed {

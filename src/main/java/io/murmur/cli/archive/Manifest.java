@@ -1,0 +1,63 @@
+package io.murmur.cli.archive;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The description of one backup. It lists all chunks that a restore needs.
+///
+/// @param name unique in its archive; later backups have greater names
+/// @param sequence one more than that of the backup which this one was compared with
+/// @param uploadedBytes what this backup added to the target, after compression
+/// @param parts only those that have keys
+public record Manifest(
+        String name, String clusterId, long sequence, ClusterState state, long uploadedBytes, List<Part> parts) {
+
+    /// The keys of one partition of a namespace.
+    ///
+    /// @param bytes of keys and values, before compression
+    /// @param layers oldest first; an entry replaces those of its key in earlier layers
+    public record Part(String namespace, int partition, long keys, long bytes, List<Layer> layers) {
+
+        public Part {
+            layers = List.copyOf(layers);
+        }
+    }
+
+    /// Keys and deletions in ascending order.
+    ///
+    /// @param bytes the length of all its chunks, before compression
+    /// @param chunks their hashes
+    public record Layer(long bytes, List<String> chunks) {
+
+        private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+
+        public Layer {
+            chunks = List.copyOf(chunks);
+            if (chunks.isEmpty() || !chunks.stream().allMatch(HASH.asMatchPredicate())) {
+                throw new IllegalArgumentException("a layer needs chunks that are named by hashes");
+            }
+        }
+    }
+
+    public Manifest {
+        parts = List.copyOf(parts);
+    }
+
+    public long keys() {
+        return parts.stream().mapToLong(Part::keys).sum();
+    }
+
+    /// The size of all keys and values, before compression.
+    public long bytes() {
+        return parts.stream().mapToLong(Part::bytes).sum();
+    }
+
+    /// The names of all chunk files.
+    Stream<String> files() {
+        return parts.stream()
+                .flatMap(part -> part.layers().stream())
+                .flatMap(layer -> layer.chunks().stream())
+                .map(SealedFiles::chunkFile);
+    }
+}
