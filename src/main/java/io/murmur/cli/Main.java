@@ -20,6 +20,7 @@ import io.murmur.cli.plan.PlanCommand;
 import io.murmur.cli.process.HostNames;
 import io.murmur.cli.process.ProcessControl;
 import io.murmur.cli.recover.RecoverCommand;
+import io.murmur.cli.restore.RestoreCommand;
 import io.murmur.cli.status.StatusCommand;
 import io.murmur.cli.training.TrainingCommand;
 import io.murmur.cli.transactions.TransactionsCommand;
@@ -73,6 +74,7 @@ public final class Main {
                 .addSubcommand(new ConfigCommand(environment))
                 .addSubcommand(new CertificatesCommand())
                 .addSubcommand(new BackupCommand(environment))
+                .addSubcommand(new RestoreCommand(environment, isTerminal()))
                 .addSubcommand(new RecoverCommand(environment))
                 .addSubcommand(new TrainingCommand(launcher))
                 .registerConverter(Path.class, new PathConverter())

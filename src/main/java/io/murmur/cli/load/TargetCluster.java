@@ -102,6 +102,27 @@ public final class TargetCluster {
         return new TargetSession(ports, login, patience);
     }
 
+    /// The time of the node whose clock is furthest behind, among those that answer, in microseconds since 1970.
+    public long earliestClockMicros() throws CommandFailed, InterruptedException {
+        long earliest;
+        try (TargetSession any = session()) {
+            earliest = microsIn(any.require(0, "TIME"));
+        }
+        for (Address port : ports) {
+            try (TargetSession one = new TargetSession(List.of(port), login, patience)) {
+                Reply time = one.attempt(List.of(new TargetCommand(0, Words.request("TIME"))))
+                        .getFirst();
+                earliest = time instanceof Reply.Failure ? earliest : Math.min(earliest, microsIn(time));
+            }
+        }
+        return earliest;
+    }
+
+    private static long microsIn(Reply time) {
+        List<Reply> parts = Words.elements(time);
+        return Words.number(parts.getFirst(), 0) * 1_000_000 + Words.number(parts.getLast(), 0);
+    }
+
     /// All namespaces, the default one first.
     public List<TargetNamespace> namespaces() {
         return namespaces;

@@ -1,0 +1,94 @@
+package io.murmur.cli.restore;
+
+import io.murmur.cli.archive.Archive;
+import io.murmur.cli.archive.ArchiveOptions;
+import io.murmur.cli.archive.DamagedFile;
+import io.murmur.cli.archive.Manifest;
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.cli.command.NodeClient;
+import io.murmur.cli.load.ProgressLine;
+import io.murmur.cli.load.TargetCluster;
+import io.murmur.server.http.status.NodeStatus;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `murmur restore`. Exit code 0 when all selected keys are restored or were there, 1 when some are not, 2 when the
+/// command is wrong, 3 when the backup is damaged.
+@Command(
+        name = "restore",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Loads an online backup into a running cluster: all keys, users and scripts, or only some keys.",
+            "It checks the backup and the cluster before it writes, and overwrites nothing without --replace."
+        })
+public final class RestoreCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "TARGET",
+            description = "A directory or s3://BUCKET/PREFIX with online backups.")
+    private String target = "";
+
+    @Option(names = "--backup", paramLabel = "NAME", description = "A name from backup --list. Default: the newest.")
+    private @Nullable String name;
+
+    @Mixin
+    private final SelectionOptions selecting = new SelectionOptions();
+
+    @Mixin
+    private final RestoreOptions options = new RestoreOptions();
+
+    @Mixin
+    private final ArchiveOptions archives;
+
+    @Mixin
+    private final NodeAddressOptions servers;
+
+    private final boolean isTerminal;
+
+    /// @param environment the environment variables
+    /// @param isTerminal whether a line can be drawn anew
+    public RestoreCommand(Map<String, String> environment, boolean isTerminal) {
+        this.archives = new ArchiveOptions(environment);
+        this.servers = new NodeAddressOptions(environment);
+        this.isTerminal = isTerminal;
+    }
+
+    @Override
+    public Integer call() throws IOException, CommandFailed, InterruptedException {
+        selecting.check(spec.commandLine());
+        PrintWriter out = spec.commandLine().getOut();
+        try (Archive archive = archives.open(target);
+                NodeClient node = servers.open()) {
+            Manifest backup = archive.find(name);
+            out.println("Backup " + backup.name() + " of cluster " + backup.clusterId() + ", started at "
+                    + backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS) + ".");
+            out.flush();
+            NodeStatus.Cluster cluster = node.status().cluster();
+            boolean isSameCluster = cluster != null && cluster.id().equals(backup.clusterId());
+            SelectedKeys keys = new SelectedKeys(archive, backup, selecting.of(backup.state()));
+            new Restore(keys, TargetCluster.of(node), options, out, new ProgressLine(out, isTerminal))
+                    .run(isSameCluster);
+            return ExitCode.OK;
+        } catch (DamagedFile damaged) {
+            throw new CommandFailed(ExitCode.REFUSED, damaged.getMessage() + "; choose another backup with --backup");
+        } finally {
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.murmur.cli.restore;
+
+import picocli.CommandLine.Option;
+
+/// The options that say what a restore may do.
+final class RestoreOptions {
+
+    @Option(names = "--replace", description = "Overwrite keys and users that exist. Nothing else is deleted.")
+    boolean replaces;
+
+    @Option(names = "--dry-run", description = "Check the backup and the cluster, and write nothing.")
+    boolean isDryRun;
+
+    @Option(names = "--skip-users", description = "Do not restore users.")
+    boolean skipsUsers;
+
+    @Option(names = "--skip-unsupported", description = "Restore the rest if some keys or scripts do not fit.")
+    boolean skipsUnsupported;
+
+    @Option(
+            names = "--into-default",
+            description = "Put the keys of namespaces that the cluster lacks into its default namespace.")
+    boolean allowsDefault;
+
+    @Option(
+            names = "--allow-lower-tokens",
+            description = "Restore even if new fencing tokens would be lower than those in the backup.")
+    boolean allowsLowerTokens;
+}

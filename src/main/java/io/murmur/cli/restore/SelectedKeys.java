@@ -1,0 +1,47 @@
+package io.murmur.cli.restore;
+
+import io.murmur.cli.archive.Archive;
+import io.murmur.cli.archive.ClusterState;
+import io.murmur.cli.archive.Manifest;
+import io.murmur.cli.archive.PartReader;
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.encoding.rdb.DumpedKey;
+import java.io.IOException;
+import java.util.List;
+
+/// The keys of a backup that are to be restored.
+record SelectedKeys(Archive archive, Manifest backup, Selection selection) {
+
+    /// Takes a key under its new name, with the namespace that it had.
+    interface Visitor {
+        void visit(ClusterState.Namespace source, DumpedKey key) throws CommandFailed, InterruptedException;
+    }
+
+    /// The namespaces of the backup that can have selected keys.
+    List<ClusterState.Namespace> namespaces() {
+        return backup.state().namespaces().stream()
+                .filter(namespace -> selection.namespaces().contains(namespace.name()))
+                .toList();
+    }
+
+    /// Reads the keys from the archive.
+    void forEach(Visitor visitor) throws IOException, CommandFailed, InterruptedException {
+        for (ClusterState.Namespace namespace : namespaces()) {
+            for (Manifest.Part part : backup.parts()) {
+                if (part.namespace().equals(namespace.name())) {
+                    visit(namespace, archive.read(part), visitor);
+                }
+            }
+        }
+    }
+
+    private void visit(ClusterState.Namespace namespace, PartReader part, Visitor visitor)
+            throws IOException, CommandFailed, InterruptedException {
+        for (DumpedKey stored = part.next(); stored != null; stored = part.next()) {
+            DumpedKey key = selection.apply(stored);
+            if (key != null) {
+                visitor.visit(namespace, key);
+            }
+        }
+    }
+}

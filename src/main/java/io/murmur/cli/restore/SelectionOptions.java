@@ -1,0 +1,92 @@
+package io.murmur.cli.restore;
+
+import io.murmur.cli.archive.ClusterState;
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/// The options that select keys, and give them new names.
+final class SelectionOptions {
+
+    @Option(names = "--namespace", paramLabel = "NAME", description = "Only the keys of this namespace of the backup.")
+    private @Nullable String namespace;
+
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only the keys that start with TEXT.")
+    private @Nullable String prefix;
+
+    @Option(names = "--key", paramLabel = "KEY", description = "Only this key.")
+    private @Nullable String key;
+
+    @Option(names = "--as", paramLabel = "NEW", description = "Replace the namespace, prefix or key with NEW.")
+    private @Nullable String renamed;
+
+    @Option(
+            names = "--database",
+            paramLabel = "N",
+            description = "Only the keys of this numbered database. Default: all.")
+    private @Nullable Integer database;
+
+    void check(CommandLine command) {
+        long given = Stream.of(namespace, prefix, key).filter(Objects::nonNull).count();
+        if (given > 1) {
+            throw new ParameterException(command, "Give only one of --namespace, --prefix and --key.");
+        } else if (given == 0 && renamed != null) {
+            throw new ParameterException(command, "--as needs --namespace, --prefix or --key.");
+        } else if (namespace != null && renamed != null && (renamed.isEmpty() || renamed.contains(":"))) {
+            throw new ParameterException(
+                    command, "With --namespace, --as takes the name of a namespace, without a colon.");
+        } else if (database != null && (database < 0 || database >= Key.DATABASES)) {
+            throw new ParameterException(command, "--database must be from 0 to " + (Key.DATABASES - 1) + ".");
+        }
+    }
+
+    Selection of(ClusterState backup) throws CommandFailed {
+        int databases = database == null ? Key.ALL_DATABASES : 1 << database;
+        List<String> all =
+                backup.namespaces().stream().map(ClusterState.Namespace::name).toList();
+        if (namespace != null) {
+            if (!all.contains(namespace)) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "the backup has no namespace " + namespace + ", only " + String.join(", ", all));
+            }
+            String to = Objects.requireNonNullElse(renamed, namespace);
+            return new Selection(
+                    Selection.Kind.NAMESPACE,
+                    List.of(namespace),
+                    Selection.prefixOf(namespace),
+                    Selection.prefixOf(to),
+                    databases);
+        }
+        String start = key == null ? prefix : key;
+        if (start == null) {
+            return new Selection(Selection.Kind.ALL, all, Value.EMPTY, Value.EMPTY, databases);
+        }
+        return new Selection(
+                key == null ? Selection.Kind.PREFIX : Selection.Kind.KEY,
+                namespacesWith(start, all),
+                Value.of(start),
+                Value.of(Objects.requireNonNullElse(renamed, start)),
+                databases);
+    }
+
+    /// The namespaces that can have keys which begin with `start`.
+    private static List<String> namespacesWith(String start, List<String> all) {
+        int colon = start.indexOf(':');
+        if (colon >= 0) {
+            String named = start.substring(0, colon);
+            return List.of(all.contains(named) ? named : Selection.DEFAULT);
+        }
+        return all.stream()
+                .filter(name -> name.equals(Selection.DEFAULT) || name.startsWith(start))
+                .toList();
+    }
+}

@@ -1,0 +1,261 @@
+package io.murmur.cli.restore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cli.archive.Archive;
+import io.murmur.cli.archive.ArchiveOptions;
+import io.murmur.cli.archive.BackupWriter;
+import io.murmur.cli.archive.ClusterState;
+import io.murmur.cli.archive.Manifest;
+import io.murmur.cli.command.ErrorMessages;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.load.TargetNode;
+import io.murmur.cli.load.TargetSession;
+import io.murmur.cli.redis.Words;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import picocli.CommandLine;
+
+/// Restores made-up backups into a real node. Each test has keys and users of its own.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+@Timeout(300)
+final class RestoreCommandTest {
+
+    private static final long FAR = 4_000_000_000_000L;
+
+    private TargetNode node;
+    private TargetSession session;
+    private Path directory;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        node = new TargetNode(folder);
+        session = node.cluster(node.plainPort()).session();
+    }
+
+    @BeforeEach
+    void chooseTarget(@TempDir Path folder) {
+        directory = folder;
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        session.close();
+        node.close();
+    }
+
+    private static DumpedKey text(String name, String value) {
+        return key(Key.of(name), DumpedKey.NEVER, new Content.Text(Value.of(value)));
+    }
+
+    private static DumpedKey key(Key key, long expiresAt, Content content) {
+        return new DumpedKey(key, expiresAt, Value.ofOwned(DumpWriter.write(content)));
+    }
+
+    private Manifest backUp(DumpedKey... keys) throws Exception {
+        return backUp(List.of(), List.of(), 0, keys);
+    }
+
+    /// The text before a colon is the namespace of a key.
+    private Manifest backUp(List<String> users, List<String> scripts, long token, DumpedKey... keys) throws Exception {
+        Map<String, List<DumpedKey>> parts = Stream.of(keys)
+                .sorted(Comparator.comparing(DumpedKey::key))
+                .collect(Collectors.groupingBy(key -> namespaceOf(key.key().toString())));
+        try (Archive archive = new ArchiveOptions(Map.of()).openOrCreate(directory.toString());
+                BackupWriter writer = archive.begin("another cluster")) {
+            List<ClusterState.Namespace> namespaces = new ArrayList<>();
+            for (Map.Entry<String, List<DumpedKey>> namespace : parts.entrySet()) {
+                namespaces.add(new ClusterState.Namespace(
+                        namespace.getKey(), "raft", List.of(namespace.getKey(), "protocol=raft")));
+                BackupWriter.Part part = writer.part(namespace.getKey(), 0);
+                for (DumpedKey key : namespace.getValue()) {
+                    part.add(key);
+                }
+                part.finish();
+            }
+            return writer.commit(new ClusterState(Instant.now(), namespaces, users, scripts, Map.of("default", token)));
+        }
+    }
+
+    private static String namespaceOf(String key) {
+        return key.contains(":") ? key.substring(0, key.indexOf(':')) : "default";
+    }
+
+    private String restore(int exitCode, String... options) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output, true);
+        String[] arguments = Stream.concat(
+                        Stream.of("--from", directory.toString(), "--address", node.address()), Stream.of(options))
+                .toArray(String[]::new);
+        int actual = new CommandLine(new RestoreCommand(Map.of(), false))
+                .setExecutionExceptionHandler(new ErrorMessages())
+                .setOut(writer)
+                .setErr(writer)
+                .execute(arguments);
+        assertEquals(exitCode, actual, output::toString);
+        return output.toString();
+    }
+
+    private String ask(Object... words) throws Exception {
+        return Words.text(session.require(0, words));
+    }
+
+    private static void assertSays(String expected, String output) {
+        assertTrue(output.contains(expected), output);
+    }
+
+    @Test
+    void restoresEverythingAndOverwritesOnlyWhenTold() throws Exception {
+        Content value = new Content.Text(Value.of("old"));
+        backUp(
+                List.of("user added on nopass ~a* resetchannels +get", "user changed off resetchannels -@all"),
+                List.of("return 'restored'"),
+                0,
+                text("full", "old"),
+                text("active:full", "old"),
+                text("paxos:full", "old"),
+                key(Key.of("full-expired"), 1, value),
+                key(Key.in(2, Value.of("full").bytes()), FAR, value));
+        ask("SET", "full", "new");
+        ask("ACL", "SETUSER", "changed", "on");
+
+        assertSays("1 keys exist, and would be left", restore(ExitCode.OK, "--dry-run"));
+        assertEquals("0", ask("EXISTS", "active:full"));
+        assertFalse(users().contains("added"));
+
+        assertSays("Restored 3 keys", restore(ExitCode.OK));
+        assertEquals(
+                List.of("new", "old", "old"),
+                List.of(ask("GET", "full"), ask("GET", "active:full"), ask("GET", "paxos:full")));
+        assertEquals(Reply.number(FAR), session.send(2, "PEXPIRETIME", "full"));
+        assertEquals("0", ask("EXISTS", "full-expired"));
+        byte[] hash = MessageDigest.getInstance("SHA-1")
+                .digest(Value.of("return 'restored'").bytes());
+        assertEquals("restored", ask("EVALSHA", HexFormat.of().formatHex(hash), 0));
+        assertSays("user added on nopass ~a*", users());
+        assertSays("user changed on", users());
+
+        restore(ExitCode.OK, "--replace", "--skip-users");
+        assertEquals("old", ask("GET", "full"));
+        assertSays("user changed on", users());
+        restore(ExitCode.OK, "--replace");
+        assertSays("user changed off", users());
+    }
+
+    private String users() throws Exception {
+        return Words.elements(session.require(0, "ACL", "LIST")).stream()
+                .map(Words::text)
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Test
+    void restoresSomeKeysUnderOtherNames() throws Exception {
+        String older = backUp(text("some1", "older")).name();
+        backUp(text("some1", "a"), text("some12", "b"), text("somebody", "c"), text("spread:some", "d"));
+
+        assertSays("Restored 1 keys", restore(ExitCode.OK, "--key", "some1", "--as", "one", "--backup", older));
+        assertSays("Restored 2 keys", restore(ExitCode.OK, "--prefix", "some1", "--as", "active:p"));
+        assertSays("Restored 1 keys", restore(ExitCode.OK, "--namespace", "spread", "--as", "paxos"));
+        assertSays("Restored 3 keys", restore(ExitCode.OK, "--namespace", "default", "--as", "spread"));
+        assertEquals(
+                List.of("older", "b", "d", "c"),
+                List.of(
+                        ask("GET", "one"),
+                        ask("GET", "active:p2"),
+                        ask("GET", "paxos:some"),
+                        ask("GET", "spread:somebody")));
+        assertEquals("0", ask("EXISTS", "some1"));
+
+        assertSays("no key that matches", restore(ExitCode.FAILURE, "--key", "some"));
+        assertSays("no key that matches", restore(ExitCode.FAILURE, "--key", "some1", "--database", "1"));
+        assertSays("has no namespace other", restore(ExitCode.FAILURE, "--namespace", "other"));
+        restore(ExitCode.USAGE, "--as", "x");
+        restore(ExitCode.USAGE, "--key", "a", "--prefix", "b");
+    }
+
+    @Test
+    void printsThePlanForMissingNamespace() throws Exception {
+        backUp(text("shop:1", "a"), text("beside-shop", "b"));
+        assertSays("bin/murmur plan namespace shop protocol=raft\n", restore(ExitCode.FAILURE));
+        assertSays("bin/murmur plan namespace shop", restore(ExitCode.FAILURE, "--prefix", "sh"));
+        assertSays(
+                "bin/murmur plan namespace store", restore(ExitCode.FAILURE, "--namespace", "shop", "--as", "store"));
+        assertEquals("0", ask("EXISTS", "shop:1", "beside-shop"));
+        restore(ExitCode.OK, "--into-default");
+        assertEquals("a", ask("GET", "shop:1"));
+    }
+
+    @Test
+    void reportsWhatDoesNotFitBeforeItWrites() throws Exception {
+        backUp(
+                text("active:fits", "a"),
+                key(Key.of("active:list"), DumpedKey.NEVER, new Content.Items(List.of(Value.of("x")))));
+        assertSays(
+                "1 keys are lists, which the active namespace active cannot store (active:list)",
+                restore(ExitCode.FAILURE));
+        assertEquals("0", ask("EXISTS", "active:fits"));
+        restore(ExitCode.OK, "--skip-unsupported");
+        assertEquals("a", ask("GET", "active:fits"));
+    }
+
+    @Test
+    void failsIfTheClusterRefusesKey() throws Exception {
+        backUp(text("k".repeat(5000), "too long a name"));
+        assertSays("the cluster has refused 1 keys", restore(ExitCode.FAILURE));
+    }
+
+    @Test
+    void writesNothingFromDamagedBackup() throws Exception {
+        Manifest backup = backUp(IntStream.range(0, 3000)
+                .mapToObj(i -> text("damaged" + i, "x".repeat(500)))
+                .toArray(DumpedKey[]::new));
+        String last = backup.parts().getFirst().layers().getFirst().chunks().getLast();
+        Files.delete(directory.resolve("chunks/" + last.substring(0, 2) + "/" + last));
+        assertSays(last + " is missing", restore(ExitCode.REFUSED));
+        assertEquals(List.of(), Words.elements(session.require(0, "KEYS", "damaged*")));
+    }
+
+    @Test
+    void keepsFencingTokensGrowing() throws Exception {
+        backUp(List.of(), List.of(), FAR * 1000, text("fenced", "a"));
+        assertSays("new fencing tokens would be lower", restore(ExitCode.FAILURE));
+        assertEquals("0", ask("EXISTS", "fenced"));
+        restore(ExitCode.OK, "--allow-lower-tokens");
+
+        long soon = (System.currentTimeMillis() + 1500) * 1000;
+        backUp(List.of(), List.of(), soon, text("fenced", "a"));
+        restore(ExitCode.OK);
+        assertTrue(Long.parseLong(ask("KV.LOCK", "lock", "me", 1000)) > soon);
+    }
+}

@@ -1,0 +1,5 @@
+/// Tests of `murmur restore`.
+@NullMarked
+package io.murmur.cli.restore;
+
+import org.jspecify.annotations.NullMarked;
