@@ -167,3 +167,21 @@ spec:
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} must fill {{ $value }} Paxos replicas and receives no keys"
             runbook: src/docs/runbooks.md#a-paxos-replica-is-not-filled
+    - name: murmur-backup
+      rules:
+        - alert: MurmurBackupOld
+          expr: min by (namespace) (murmur_backup_age_seconds) > 26 * 3600
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the last complete backup is {{ $value | humanizeDuration }} old"
+            runbook: src/docs/backup.md#watch-the-age-of-the-last-backup
+        - alert: MurmurBackupMissing
+          expr: count by (namespace) (murmur_ready) unless count by (namespace) (murmur_backup_age_seconds)
+          for: 1d
+          labels:
+            severity: warning
+          annotations:
+            summary: "the cluster has no online backup"
+            runbook: src/docs/backup.md#watch-the-age-of-the-last-backup

@@ -9,6 +9,7 @@ import io.murmur.cli.config.ConfigCommand;
 import io.murmur.cli.databases.DatabasesCommand;
 import io.murmur.cli.dev.DevCommand;
 import io.murmur.cli.explain.ExplainCommand;
+import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.lab.LabCommand;
 import io.murmur.cli.local.Surroundings;
 import io.murmur.cli.node.LogSetup;
@@ -73,8 +74,9 @@ public final class Main {
                 .addSubcommand(new TransactionsCommand(environment))
                 .addSubcommand(new ConfigCommand(environment))
                 .addSubcommand(new CertificatesCommand())
-                .addSubcommand(new BackupCommand(environment))
+                .addSubcommand(new BackupCommand(environment, isTerminal()))
                 .addSubcommand(new RestoreCommand(environment, isTerminal()))
+                .addSubcommand(new ExportCommand(environment, isTerminal()))
                 .addSubcommand(new RecoverCommand(environment))
                 .addSubcommand(new TrainingCommand(launcher))
                 .registerConverter(Path.class, new PathConverter())

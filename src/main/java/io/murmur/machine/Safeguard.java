@@ -343,6 +343,9 @@ public enum Safeguard {
     /// The home group keeps a decision until all participants have applied it. Keeps: atomicity.
     KEEP_DECISION,
 
+    /// No group applies a commit between the two rounds of a backup's cut. Keeps: whole transactions in backups.
+    HOLD_COMMITS_FOR_CUT,
+
     /// The coordinator of a two-phase commit replies only when the decision is on its disk. Keeps: durability.
     DECISION_IS_SYNCED,
 

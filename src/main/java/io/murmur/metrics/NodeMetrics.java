@@ -190,6 +190,11 @@ public final class NodeMetrics implements AutoCloseable {
                 "murmur.gossip.oldest", "Since the node that was heard of longest ago said how it is", oldestSeconds);
     }
 
+    /// Registers the age of the last backup.
+    public void bindBackup(DoubleSupplier ageSeconds) {
+        bindings.seconds("murmur.backup.age", "Since the last online backup of the cluster was complete", ageSeconds);
+    }
+
     /// Registers the signs that the time of the whole cluster is or was wrong.
     public void bindClockWatch(DoubleSupplier jumpedSeconds, DoubleSupplier writtenAheadSeconds) {
         bindings.seconds(

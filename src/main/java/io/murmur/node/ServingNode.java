@@ -366,6 +366,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         broker,
                         tracking,
                         new NodeStatistics(metrics.keys(), actors.statistics()::bytesIn, actors.statistics()::bytesOut),
+                        new LastBackup(opened.dataDirectory(), metrics)::noteComplete,
                         tls,
                         raftServices()),
                 new SecureRandom());

@@ -2,6 +2,7 @@ package io.murmur.script;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keys.ListingCommands;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.WorkLimits;
@@ -42,6 +43,10 @@ public final class ScriptCommands implements Engine.Extension {
         commands.put("EVALSHA", call -> runStored(call, engine, false));
         commands.put("EVALSHA_RO", call -> runStored(call, engine, true));
         commands.put("SCRIPT", this::manage);
+        commands.put(
+                ListingCommands.LOADED_SCRIPTS,
+                call -> new Reply.Listing(new StoredScripts(call.keys())
+                        .loaded().stream().map(Reply::bulk).toList()));
     }
 
     private Reply runSource(Invocation call, Engine engine, boolean isReadOnly) {

@@ -8,6 +8,7 @@ import io.murmur.machine.Key;
 import io.murmur.script.lua.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The sources of scripts in one partition, as hidden keys named by their digests.
@@ -70,6 +71,13 @@ final class StoredScripts {
         }
         write(listOf(digest), sent);
         keys.put(key(digest), Item.text(source).until(keys.wallMillis() + LIFETIME_MILLIS));
+    }
+
+    /// The sources that [#keep] has stored.
+    List<byte[]> loaded() {
+        return read(LOADED).stream()
+                .map(digest -> Objects.requireNonNull(use(digest)))
+                .toList();
     }
 
     void clear() {

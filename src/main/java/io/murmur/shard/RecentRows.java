@@ -1,5 +1,6 @@
 package io.murmur.shard;
 
+import io.murmur.consensus.group.FrozenRows;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.KeyedRow;
 import io.murmur.consensus.group.Row;
@@ -282,6 +283,15 @@ final class RecentRows implements Rows {
             wanted = end == null ? null : wanted.behind(end);
         }
         return first(found, first.limit());
+    }
+
+    @Override
+    public FrozenRows freeze() {
+        FrozenRows frozen = new FrozenRows(stored.freeze(group));
+        for (ChangedRows recent : List.of(writing, changed)) {
+            recent.all().forEach((key, row) -> frozen.change(key, row == null ? null : row.item()));
+        }
+        return frozen;
     }
 
     /// A page of rows for another thread, see [DetachedPage].

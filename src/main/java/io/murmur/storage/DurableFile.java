@@ -66,7 +66,8 @@ public final class DurableFile {
         syncFolder(path.toAbsolutePath().getParent());
     }
 
-    static void syncFolder(@Nullable Path folder) throws IOException {
+    /// Makes the names of the files in a directory durable.
+    public static void syncFolder(@Nullable Path folder) throws IOException {
         if (folder != null) {
             try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
                 channel.force(true);

@@ -66,7 +66,9 @@ final class MainTest {
 
     @Test
     void backupRequiresSourceAndTarget(@TempDir Path folder) {
-        assertEquals(ExitCode.USAGE, run("backup", "--to", folder.toString()));
+        assertEquals(ExitCode.USAGE, run("backup", "--data", folder.toString()));
+        assertEquals(ExitCode.USAGE, run("backup", "--data", folder.toString(), "--to", "s3://bucket/copy"));
+        assertEquals(ExitCode.USAGE, run("backup", "--data", folder.toString(), "--to", "b", "--key-file", "key"));
         assertEquals(ExitCode.USAGE, run("backup", "--verify", "a", "--to", "b"));
         assertTrue(err.toString().contains("Give --data and --to, or --verify alone."), err::toString);
     }

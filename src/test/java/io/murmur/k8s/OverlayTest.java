@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.typesafe.config.ConfigFactory;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.murmur.cli.backup.BackupCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /// Checks the rendered overlays, and that alerts and dashboard ask for metrics that exist.
 final class OverlayTest {
@@ -96,6 +98,26 @@ final class OverlayTest {
                 .objects()
                 .getFirst();
         assertEquals(Set.of(last, own), claims(shell.getSpec()), "volumes of the shell");
+    }
+
+    /// The job runs beside the nodes, and its arguments are those of the program.
+    @Test
+    void onlineBackupUsesNoVolumeOfANode() {
+        Manifests backup = Manifests.strictly(rendered(Path.of("k8s/online-backup")));
+        var template = backup.backupJob().getSpec().getJobTemplate().getSpec().getTemplate();
+        V1PodSpec pod = template.getSpec();
+        assertEquals(Set.of(backup.volumes().getFirst().getMetadata().getName()), claims(pod));
+        assertTrue(template.getMetadata() == null || template.getMetadata().getLabels() == null);
+        for (var container :
+                List.of(pod.getInitContainers().getFirst(), pod.getContainers().getFirst())) {
+            assertEquals(manifests("raft").pod().getContainers().getFirst().getImage(), container.getImage());
+            String[] arguments = container.getArgs().stream()
+                    .skip(1)
+                    .map(word -> word.replace("$(POD_NAMESPACE)", "prod"))
+                    .toArray(String[]::new);
+            var command = new CommandLine(new BackupCommand(Map.of(), false));
+            assertEquals(List.of(), command.parseArgs(arguments).unmatched());
+        }
     }
 
     private static Set<String> claims(V1PodSpec pod) {

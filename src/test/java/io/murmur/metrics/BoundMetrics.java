@@ -42,6 +42,7 @@ final class BoundMetrics {
         metrics.bindPaxos(decided());
         metrics.bindTransactions(CommitCounts::new);
         metrics.bindGossip(() -> 81);
+        metrics.bindBackup(() -> 86);
         metrics.bindClockWatch(() -> 82, () -> 83);
         metrics.bindCertificates(() -> 82, () -> true);
         metrics.bindNodeTls(Map.of("expired", () -> 85));

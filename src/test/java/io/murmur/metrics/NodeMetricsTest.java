@@ -165,8 +165,8 @@ final class NodeMetricsTest {
                 metrics.operations().end(kind, new Outcome.Failed(failure), 1_000);
             }
         }
-        int series = seriesOf(name ->
-                !name.matches("murmur_(raft_|paxos_|transactions|tracking_).*") && !name.matches(OF_KEYS_AND_CLOCKS));
+        int series = seriesOf(name -> !name.matches("murmur_(raft_|paxos_|transactions|tracking_|backup_).*")
+                && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
     }
 
@@ -199,6 +199,12 @@ final class NodeMetricsTest {
     @Test
     void limitsTheNumberOfSeriesOfTracking() {
         assertEquals(3, seriesOf(name -> name.startsWith("murmur_tracking_")));
+    }
+
+    @Test
+    void showsBackupsInOneSeries() {
+        assertSample("murmur_backup_age_seconds", 86);
+        assertEquals(1, seriesOf(name -> name.startsWith("murmur_backup_")));
     }
 
     @Test

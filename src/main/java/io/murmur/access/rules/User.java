@@ -160,7 +160,8 @@ public record User(
         return false;
     }
 
-    private boolean mayUseAllKeys() {
+    /// Whether the key rules allow everything.
+    public boolean mayUseAllKeys() {
         return !keys.isEmpty() && keys.getFirst().isAll();
     }
 

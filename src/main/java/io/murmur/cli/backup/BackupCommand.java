@@ -1,10 +1,16 @@
 package io.murmur.cli.backup;
 
+import io.murmur.cli.archive.Archive;
 import io.murmur.cli.archive.ArchiveOptions;
+import io.murmur.cli.archive.Manifest;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.export.ClusterReader;
+import io.murmur.cli.export.ReadOptions;
+import io.murmur.cli.load.ProgressLine;
 import io.murmur.storage.Backup;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -17,14 +23,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// Copies the data directory of a stopped node and verifies the copy, or verifies an existing copy.
+/// `murmur backup`: backs up a running cluster or copies the data directory of a stopped node, and manages backups.
 @Command(
         name = "backup",
         description = {
-            "Copies the data directory of a stopped node and checks every block of the copy; or, with --verify, checks"
-                    + " a copy made before.",
-            "A copy put back in place of a data directory lacks what was written since: start that node with"
-                    + " --accept-loss."
+            "Backs up a running cluster to a directory or an S3 bucket. Later backups to the same target upload only"
+                    + " what has changed. 'murmur restore' loads them into any cluster.",
+            "With --data, it copies the data directory of a stopped node instead. Such a copy lacks what was written"
+                    + " since: start a node from it with --accept-loss."
         },
         mixinStandardHelpOptions = true)
 public final class BackupCommand implements Callable<Integer> {
@@ -42,9 +48,9 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Option(
             names = "--to",
-            paramLabel = "DIR",
-            description = "Where the copy goes: a folder that does not exist yet, or an empty one.")
-    private @Nullable Path target;
+            paramLabel = "TARGET",
+            description = "A directory or s3://BUCKET/PREFIX. With --data: a directory that is empty or absent.")
+    private @Nullable String target;
 
     @Mixin
     private final ArchiveActionOptions actions = new ArchiveActionOptions();
@@ -52,27 +58,65 @@ public final class BackupCommand implements Callable<Integer> {
     @Mixin
     private final ArchiveOptions archives;
 
+    @Mixin
+    private final ReadOptions source;
+
+    private final boolean isTerminal;
+
     /// @param environment the environment variables
-    public BackupCommand(Map<String, String> environment) {
+    public BackupCommand(Map<String, String> environment, boolean isTerminal) {
+        this.source = new ReadOptions(environment);
+        this.isTerminal = isTerminal;
         this.archives = new ArchiveOptions(environment);
     }
 
     @Override
-    public Integer call() throws IOException, CommandFailed {
+    public Integer call() throws IOException, CommandFailed, InterruptedException {
         if (actions.isOneAction() && data == null && target == null) {
-            Path copy = actions.copyToVerify();
-            if (copy != null) {
-                return tell(Backup.verify(copy), copy);
+            Path existing = actions.copyToVerify();
+            if (existing != null) {
+                return tell(Backup.verify(existing), existing);
             }
             actions.run(archives, spec.commandLine().getOut());
             return ExitCode.OK;
         }
-        if (!actions.isGiven() && data != null && target != null) {
-            return tell(Backup.copy(data, target), target);
+        if (!actions.isGiven() && data == null && target != null) {
+            return backUpCluster(target);
+        }
+        // A copy is never encrypted or uploaded, so it must not accept the options for that.
+        boolean hasOthers = spec.commandLine().getParseResult().matchedOptions().size() > 2;
+        Path copy = target == null || hasOthers ? null : ArchiveOptions.directoryOf(target);
+        if (data != null && copy != null) {
+            return tell(Backup.copy(data, copy), copy);
         }
         throw new ParameterException(
                 spec.commandLine(),
-                "Give --data and --to, or --verify alone. Or give --list alone, or --prune and --keep.");
+                "Give --data and --to, or --verify alone. For a running cluster, give --to without --data, --list"
+                        + " alone, or --prune and --keep. A copy with --data goes to a directory, and takes no other"
+                        + " option.");
+    }
+
+    private int backUpCluster(String to) throws IOException, CommandFailed, InterruptedException {
+        ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), isTerminal);
+        try (ClusterReader cluster = source.open(progress);
+                Archive archive = archives.openOrCreate(to)) {
+            Manifest backup = OnlineBackup.make(cluster, archive);
+            progress.clear();
+            PrintWriter out = spec.commandLine().getOut();
+            out.printf(
+                    Locale.ROOT,
+                    "Backup %s in %s is complete: %d keys, %.1f MiB. Uploaded %.1f MiB.%n",
+                    backup.name(),
+                    archive.location(),
+                    backup.keys(),
+                    backup.bytes() / MEBI,
+                    backup.uploadedBytes() / MEBI);
+            cluster.warnings().forEach(out::println);
+            out.flush();
+            return ExitCode.OK;
+        } finally {
+            progress.clear();
+        }
     }
 
     private int tell(Backup.Outcome outcome, Path where) throws CommandFailed {

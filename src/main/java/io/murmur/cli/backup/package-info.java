@@ -1,4 +1,4 @@
-/// `murmur backup`: copies and verifies the data directory of a stopped node.
+/// `murmur backup`: backs up a running cluster or the data directory of a stopped node, and manages backups.
 @NullMarked
 package io.murmur.cli.backup;
 

@@ -55,7 +55,7 @@ public final class TargetCluster {
         if (port == null) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    status.node().name() + " has no plain Redis port, which is needed to load keys; set"
+                    status.node().name() + " has no plain Redis port, which this command needs; set"
                             + " murmur.ports.single, and wait until the node is ready");
         }
         int databases = status.databases() != null && status.databases().on() ? Key.DATABASES : 1;
@@ -108,8 +108,8 @@ public final class TargetCluster {
         try (TargetSession any = session()) {
             earliest = microsIn(any.require(0, "TIME"));
         }
-        for (Address port : ports) {
-            try (TargetSession one = new TargetSession(List.of(port), login, patience)) {
+        for (TargetSession one : sessionPerNode()) {
+            try (one) {
                 Reply time = one.attempt(List.of(new TargetCommand(0, Words.request("TIME"))))
                         .getFirst();
                 earliest = time instanceof Reply.Failure ? earliest : Math.min(earliest, microsIn(time));
@@ -121,6 +121,13 @@ public final class TargetCluster {
     private static long microsIn(Reply time) {
         List<Reply> parts = Words.elements(time);
         return Words.number(parts.getFirst(), 0) * 1_000_000 + Words.number(parts.getLast(), 0);
+    }
+
+    /// A session for each node, which stays at that node.
+    public List<TargetSession> sessionPerNode() {
+        return ports.stream()
+                .map(port -> new TargetSession(List.of(port), login, patience))
+                .toList();
     }
 
     /// All namespaces, the default one first.

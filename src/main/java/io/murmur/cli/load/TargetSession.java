@@ -174,7 +174,7 @@ public final class TargetSession implements AutoCloseable {
     }
 
     /// Sends commands once. Those whose reply is lost with the connection get `UNKNOWN`.
-    List<Reply> attempt(List<TargetCommand> commands) throws CommandFailed {
+    public List<Reply> attempt(List<TargetCommand> commands) throws CommandFailed {
         List<Reply> replies = new ArrayList<>(commands.size());
         String code = "CLUSTERDOWN";
         try {

@@ -13,6 +13,7 @@ public sealed interface GroupOperation
                 GroupOperation.Transaction,
                 GroupOperation.Watch,
                 GroupOperation.Walk,
+                GroupOperation.Cut,
                 TransactionStep,
                 CrossGroup {
 
@@ -59,12 +60,16 @@ public sealed interface GroupOperation
         }
     }
 
+    /// A [CutStep] of a backup. Clients cannot send it.
+    record Cut(Request command) implements GroupOperation {}
+
     /// The commands of the operation. Except for steps of transactions, it is sent between nodes in this form.
     default List<Request> commands() {
         return switch (this) {
             case Command(var command) -> List.of(command);
             case Transaction(var commands, _) -> commands;
             case Watch(var command) -> List.of(command);
+            case Cut(var command) -> List.of(command);
             case TransactionStep.Prepare prepare -> prepare.part().commands();
             case TransactionStep _ -> List.of();
             case CrossGroup across ->
@@ -95,6 +100,8 @@ public sealed interface GroupOperation
         Request only = commands.getFirst();
         if (only.is(0, "WATCH")) {
             return new Watch(only);
+        } else if (only.is(0, CutStep.COMMAND) && only.size() > 2) {
+            return new Cut(only);
         } else if (only.is(0, "KV.LIST") && only.size() == 4) {
             return new ListKeys(only.number(1), only.number(2), only.number(3));
         } else if (only.is(0, "KV.COUNT") && only.size() == 3) {

@@ -178,6 +178,7 @@ final class LeaderTerm {
     private final PendingReplies replies;
     private final LockTable locks;
     private final Participant participant;
+    private final Cuts cuts;
     private final Writers writers = new Writers();
 
     // The open batch.
@@ -226,6 +227,7 @@ final class LeaderTerm {
         this.replies = new PendingReplies(raft, settings);
         this.locks = new LockTable(safeguards, now);
         this.participant = new Participant(locks, safeguards);
+        this.cuts = new Cuts(locks, this::freezeNewest, safeguards);
         if (settings.surroundings().mayShareTransactions()) {
             locks.load(rows);
         }
@@ -275,6 +277,7 @@ final class LeaderTerm {
     /// Continues commands whose locks are free or whose time is over, and reports transactions that do not end.
     void watchLocks(GroupStep step) {
         locks.report(Objects.requireNonNull(raft.leader()), step);
+        cuts.expire(step.now());
         resumeUnlocked(step);
     }
 
@@ -344,7 +347,10 @@ final class LeaderTerm {
             }
             return;
         }
-        if (raft.isHandingOver(step) || !isInTurn(submit) || !hasRoomForAnswer(submit)) {
+        if (raft.isHandingOver(step)
+                || !isInTurn(submit)
+                || !hasRoomForAnswer(submit)
+                || cuts.holdsBack(submit.operation(), step.now())) {
             step.send(name.caller().node(), new Declined(name, false, raft.leader()));
             return;
         }
@@ -360,7 +366,7 @@ final class LeaderTerm {
         Reply earlier = safeguards.has(Safeguard.RUN_ONCE_PER_TERM) ? seen.unloggedReply(name, term) : null;
         Reply reply;
         try {
-            reply = earlier != null ? earlier : answer(submit, stored, keys);
+            reply = earlier != null ? earlier : answer(command, stored, keys);
             checkLocks(command, stored, keys);
             keys.requireRoom(Replies.weightOf(reply));
         } catch (KeyLocked locked) {
@@ -458,7 +464,8 @@ final class LeaderTerm {
         return new Workspace(stored, now(stored.step), settings.surroundings(), random, bytesMax);
     }
 
-    private Reply answer(Submit submit, NewestKeys stored, Workspace keys) {
+    private Reply answer(Arrived arrived, NewestKeys stored, Workspace keys) {
+        Submit submit = arrived.submit();
         Blocked behind = submit.waiter() == null
                 ? null
                 : lines.behindOthers(submit.name().caller().node(), submit.waiter());
@@ -477,7 +484,21 @@ final class LeaderTerm {
                 awaitReservedKeys(keys);
                 yield KeyPages.answer(walk, rows, keys);
             }
+            case GroupOperation.Cut(var command) -> {
+                seenIndex = Math.max(seenIndex, locks.lastIndex());
+                yield cuts.answer(command, arrived.sequence(), keys, stored.step.now());
+            }
         };
+    }
+
+    /// The reply to the command at work then waits until all of this is committed.
+    private FrozenRows freezeNewest() {
+        FrozenRows frozen = rows.freeze();
+        newest.forEach((key, changed) -> {
+            frozen.change(key, changed.item());
+            seenIndex = Math.max(seenIndex, changed.index());
+        });
+        return frozen;
     }
 
     private Participant.Leader leaderFor(NewestKeys logged, Client client) {
@@ -630,7 +651,7 @@ final class LeaderTerm {
 
     /// Whether [#endBatch] has something to do when time has passed.
     boolean needsTicks() {
-        return lines.needsTicks() || locks.needsTicks() || (isResumeDue && !held.isEmpty());
+        return lines.needsTicks() || locks.needsTicks() || cuts.needsTicks() || (isResumeDue && !held.isEmpty());
     }
 
     /// Another replica asks for rows.
@@ -681,6 +702,7 @@ final class LeaderTerm {
         replies.decline(step);
         held.clear().forEach(name -> step.send(name.caller().node(), new Declined(name, false, raft.leader())));
         lines.wakeAll(step);
+        cuts.releaseAll();
     }
 
     /// A new leader works on all that its log has, committed or not.

@@ -229,6 +229,24 @@ final class LockTable {
         }
     }
 
+    /// Checks that no two-phase transaction is still prepared that was prepared when a command arrived.
+    ///
+    /// @param arrived the [#sequence] when it arrived
+    /// @throws KeyLocked if it has to wait
+    void checkPreparedTwoPhase(long arrived) {
+        for (Open open : bySlot.values()) {
+            if (open.sequence <= arrived
+                    && open.part.header().isTwoPhase()
+                    && !open.part.changes().rows().isEmpty()) {
+                throw new KeyLocked(open.part.id());
+            }
+        }
+    }
+
+    List<Participation> participations() {
+        return bySlot.values().stream().map(open -> open.part).toList();
+    }
+
     /// Whether waiting commands should look again. It is true once after each change.
     boolean takeNews() {
         boolean had = hasNews;

@@ -43,4 +43,7 @@ public interface Rows {
     ///
     /// @throws RowOnDisk when the page has to be read first
     List<KeyedRow> afterInMemory(WantedRows page);
+
+    /// The rows as they are now. The caller releases them.
+    FrozenRows freeze();
 }

@@ -17,6 +17,9 @@ public final class RdbFileWriter {
         void put(byte[] bytes, int offset, int length);
     }
 
+    /// See [#mark].
+    public record Mark(int version, int database, long bodyBytes, long bodyChecksum) {}
+
     private static final int HEADER_BYTES = 9;
     private static final int REDIS_7_0 = 10;
     private static final int REDIS_7_2 = 11;
@@ -64,6 +67,19 @@ public final class RdbFileWriter {
         bodyChecksum = Crc64.continued(bodyChecksum, bytes, offset, length);
         bodyBytes += length;
         sink.put(bytes, offset, length);
+    }
+
+    /// The state after the keys so far.
+    public Mark mark() {
+        return new Mark(version, database, bodyBytes, bodyChecksum);
+    }
+
+    /// Continues from an earlier state. The caller drops the bytes that the sink has got since.
+    public void rewind(Mark mark) {
+        version = mark.version();
+        database = mark.database();
+        bodyBytes = mark.bodyBytes();
+        bodyChecksum = mark.bodyChecksum();
     }
 
     /// The version that the keys so far need: 9 for Redis 5, 10 for 7.0, 11 for 7.2 or 12 for 7.4.

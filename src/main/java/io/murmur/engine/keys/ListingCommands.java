@@ -28,6 +28,10 @@ public final class ListingCommands {
     /// Nodes send it for `FLUSHDB`; clients cannot.
     public static final String FLUSH_PAGE = "KV.FLUSHPAGE";
 
+    /// Replies with the sources of `SCRIPT LOAD`, if the engine runs scripts. Nodes send it for backups; clients
+    /// cannot.
+    public static final String LOADED_SCRIPTS = "KV.SCRIPTS";
+
     private static final GlobPattern ANY = new GlobPattern(new byte[] {'*'});
     private static final int PAGE_ROWS = 1_000;
     private static final int COUNT_DEFAULT = 10;

@@ -6,8 +6,10 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The rows that hold the pages of large collections.
@@ -176,6 +178,19 @@ public record Pages(Workspace keys, Key owner) {
             }
         }
         return rows;
+    }
+
+    /// How many levels of pages an item has below it.
+    public static int levelsBelow(Item item) {
+        return item.content().hasPages() ? Page.of(item.content().value()).height : 0;
+    }
+
+    /// The rows of the children of an item, or of a page that is not in the lowest level.
+    public static List<Key> rowsBelow(Item parent) {
+        Page page = Page.of(parent.content().value());
+        return IntStream.range(0, page.children.size())
+                .mapToObj(at -> HiddenKeys.page(page.children.get(at).number))
+                .toList();
     }
 
     /// Returns how much of `room` is left, which is negative if it was too little.

@@ -203,8 +203,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                 }
             }
             case ClientOperation.OfKey ofKey -> forward(target, ticket, ofKey, cannotForward(ticket), now);
-            case ClientOperation.List _ ->
-                look(target, ticket, new ScanMachine.Look(operation, listReplicas(target), reachable), now);
+            case ClientOperation.List list ->
+                look(target, ticket, new ScanMachine.Look(operation, listReplicas(list, target), reachable), now);
             case ClientOperation.Count _ -> look(target, ticket, new ScanMachine.Look(operation, 1, reachable), now);
             case ClientOperation.Confirm confirm ->
                 start(target, new WaitMachine(target, ticket, confirm, limits), now);
@@ -252,9 +252,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     }
 
     /// A page may hold keys of all namespaces, so it needs the greatest read quorum of any of them.
-    private int listReplicas(Target target) {
+    private int listReplicas(ClientOperation.List list, Target target) {
         boolean asksEnough = settings.safeguards().has(Safeguard.LIST_FROM_ENOUGH);
-        return asksEnough ? targets.readQuorumMax(target) : 1;
+        int wanted = Math.min(list.readQuorum(), target.voters().size());
+        return asksEnough ? Math.max(wanted, targets.readQuorumMax(target)) : 1;
     }
 
     private void look(Target target, Ticket ticket, ScanMachine.Look look, Now now) {

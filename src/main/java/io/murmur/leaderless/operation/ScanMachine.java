@@ -80,7 +80,7 @@ final class ScanMachine implements RequestMachine {
         NodeId replica = preferred.get(next % preferred.size());
         next++;
         ReplicaRequest request = switch (look.operation()) {
-            case ClientOperation.List(_, var fromHash, var limit, var database) ->
+            case ClientOperation.List(_, var fromHash, var limit, var database, _) ->
                 new ReplicaRequest.ListRows(target.routing(0), fromHash, limit, wallMillis, database);
             case ClientOperation.Count _ -> new ReplicaRequest.Count(target.routing(0));
             case ClientOperation.OfKey _, ClientOperation.Confirm _ -> throw new IllegalStateException("not a look");

@@ -93,6 +93,7 @@ public final class RedisServer {
             Broker broker,
             Tracking tracking,
             NodeStatistics statistics,
+            Runnable backedUp,
             @Nullable ServerTls tls,
             @Nullable RaftServices raft) {}
 

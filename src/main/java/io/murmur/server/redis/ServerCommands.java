@@ -4,6 +4,8 @@ import io.murmur.resp.CommandTable;
 import io.murmur.server.redis.admin.AdminCommands;
 import io.murmur.server.redis.admin.ServerFacts;
 import io.murmur.server.redis.admin.TrackingCommands;
+import io.murmur.server.redis.backup.BackupCommands;
+import io.murmur.server.redis.backup.GroupQueries;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.collection.CollectionCommands;
@@ -113,6 +115,10 @@ final class ServerCommands {
         }
         new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), keys.arguments()).register();
         new TransactionCommands(transactions).writeInto(registry);
+        GroupQueries queries = raft == null
+                ? null
+                : new GroupQueries(raft.plan(), raft.commands(), (int) settings.commandTimeoutMillis());
+        new BackupCommands(keys, server, queries, services.backedUp()).writeInto(registry);
         return registry.complete((facts, call) -> NamespaceErrors.needsLeader(facts, call, keys));
     }
 

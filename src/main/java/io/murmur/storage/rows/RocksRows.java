@@ -2,6 +2,7 @@ package io.murmur.storage.rows;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.FrozenRows;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.KeyedRow;
 import io.murmur.consensus.group.Row;
@@ -24,7 +25,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -46,6 +49,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Snapshot;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -93,6 +97,7 @@ public final class RocksRows implements StoredRows {
     private volatile int usedDatabases;
 
     private final PagedKeys paged;
+    private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final ReadLatency latency = new ReadLatency();
     private final AtomicLong writes = new AtomicLong();
     private final ReadOptions reading;
@@ -526,10 +531,45 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
+    public FrozenRows.Stored freeze(GroupId group) {
+        Snapshot snapshot = rocks.getSnapshot();
+        snapshots.add(snapshot);
+        return new FrozenRows.Stored() {
+            @Override
+            public @Nullable Row find(Key key) {
+                try (ReadOptions options = new ReadOptions().setSnapshot(snapshot)) {
+                    byte[] bytes = rocks.get(options, RowKeys.row(group.number(), key));
+                    return bytes == null ? null : rowOf(bytes);
+                } catch (RocksDBException failed) {
+                    throw unreadable(failed);
+                }
+            }
+
+            @Override
+            public List<KeyedRow> after(WantedRows page) {
+                return pageOf(group, page, snapshot);
+            }
+
+            @Override
+            public void release() {
+                if (snapshots.remove(snapshot)) {
+                    rocks.releaseSnapshot(snapshot);
+                }
+            }
+        };
+    }
+
+    @Override
     public List<KeyedRow> after(GroupId group, WantedRows page) {
+        return pageOf(group, page, null);
+    }
+
+    /// @param snapshot null for the current rows
+    private List<KeyedRow> pageOf(GroupId group, WantedRows page, @Nullable Snapshot snapshot) {
         List<RowCursor> cursors = new ArrayList<>();
         try {
-            databasesIn(page.databases()).forEach(database -> cursors.add(behind(group, database, page.key())));
+            databasesIn(page.databases())
+                    .forEach(database -> cursors.add(behind(group, database, page.key(), snapshot)));
             List<KeyedRow> found = new ArrayList<>();
             int bytes = 0;
             for (RowCursor first = firstOf(cursors); first != null; first = firstOf(cursors)) {
@@ -548,14 +588,15 @@ public final class RocksRows implements StoredRows {
     }
 
     /// The rows of a database behind a key, which may belong to another database.
-    private RowCursor behind(GroupId group, int database, @Nullable Key key) {
+    private RowCursor behind(GroupId group, int database, @Nullable Key key, @Nullable Snapshot snapshot) {
         int kind = RowKeys.kindOf(database);
         return new RowCursor(
                 rocks,
                 key == null
                         ? prefix(group, kind)
                         // The smallest greater key is one zero longer.
-                        : RowKeys.of(group.number(), kind, key.hash(), Arrays.copyOf(key.bytes(), key.length() + 1)));
+                        : RowKeys.of(group.number(), kind, key.hash(), Arrays.copyOf(key.bytes(), key.length() + 1)),
+                snapshot);
     }
 
     private static @Nullable RowCursor firstOf(List<RowCursor> cursors) {
@@ -613,6 +654,8 @@ public final class RocksRows implements StoredRows {
         try {
             isClosed = true;
             checkpoint.close();
+            snapshots.forEach(rocks::releaseSnapshot);
+            snapshots.clear();
             owned.reversed().forEach(AbstractImmutableNativeReference::close);
         } finally {
             loading.writeLock().unlock();

@@ -11,6 +11,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 
 /// Goes through the entries of RocksDB that have one prefix of [RowKeys]. It does not look beyond them, since deleted
 /// entries there would take long to step over. Not thread-safe.
@@ -25,8 +26,13 @@ final class RowCursor implements AutoCloseable {
 
     /// @param from the first key, which begins with the prefix
     RowCursor(RocksDB rocks, byte[] from) {
+        this(rocks, from, null);
+    }
+
+    /// @param snapshot null for the current entries
+    RowCursor(RocksDB rocks, byte[] from, @Nullable Snapshot snapshot) {
         bound = new Slice(RowKeys.behind(from));
-        options = new ReadOptions().setIterateUpperBound(bound);
+        options = new ReadOptions().setIterateUpperBound(bound).setSnapshot(snapshot);
         entries = rocks.newIterator(options);
         entries.seek(from);
         place = entries.isValid() ? entries.key() : null;

@@ -1,6 +1,7 @@
 package io.murmur.storage.rows;
 
 import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.FrozenRows;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.KeyedRow;
 import io.murmur.consensus.group.Row;
@@ -163,6 +164,9 @@ public interface StoredRows extends AutoCloseable {
 
     /// A page of rows, see [Rows#after].
     List<KeyedRow> after(GroupId group, WantedRows page);
+
+    /// The rows of a group as they are now, until they are released or closed. For the thread that closes them.
+    FrozenRows.Stored freeze(GroupId group);
 
     /// Keys that have expired by `wallMillis`, the longest ended first.
     ///

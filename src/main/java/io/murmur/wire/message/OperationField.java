@@ -43,7 +43,7 @@ final class OperationField {
                 seen.writeTo(out.u8(IN_SESSION));
                 write(inner, out);
             }
-            case ClientOperation.List(var partition, var fromHash, var limit, var database) -> {
+            case ClientOperation.List(var partition, var fromHash, var limit, var database, _) -> {
                 out.u8(LIST).varint(partition).i64(fromHash);
                 Fields.writeAmount(limit, out);
                 Fields.writeDatabase(database, out);

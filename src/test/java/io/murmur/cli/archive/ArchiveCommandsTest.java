@@ -27,7 +27,7 @@ final class ArchiveCommandsTest {
     private String backup(int exitCode, String action, String... more) {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        CommandLine command = new CommandLine(new BackupCommand(Map.of()))
+        CommandLine command = new CommandLine(new BackupCommand(Map.of(), false))
                 .setExecutionExceptionHandler(new ErrorMessages())
                 .setOut(writer)
                 .setErr(writer);

@@ -10,6 +10,7 @@ import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupFormat;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupReplica;
 import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.GroupSettings;
@@ -22,6 +23,7 @@ import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.machine.Key;
@@ -70,6 +72,7 @@ final class Scene {
 
     private static final int CLIENT = 0;
     private static final int NODES = 4;
+    private static final NodeId BACKUP = new NodeId(NODES);
     private static final int STEP_MILLIS = 100;
     private static final int TIMEOUT_MILLIS = 3_000;
     private static final Engine ENGINE = new Engine(1 << 10);
@@ -88,6 +91,7 @@ final class Scene {
     private final ArrayDeque<Delivery> queue = new ArrayDeque<>();
     private final List<Delivery> delayed = new ArrayList<>();
     private final List<Delivery> stalled = new ArrayList<>();
+    private long backupCommands;
     private boolean isDiskStalled;
     private long millis;
     private boolean isPartitioned;
@@ -106,6 +110,12 @@ final class Scene {
 
     /// Whether a node has listed the transaction as blocked by then.
     boolean wasListed;
+
+    /// The replies to commands of a backup that nobody has taken.
+    final ArrayDeque<Reply> backupReplies = new ArrayDeque<>();
+
+    /// Runs before each delivery and each step of time.
+    Runnable betweenEvents = () -> {};
 
     Scene(Safeguards safeguards) {
         this.safeguards = safeguards;
@@ -171,6 +181,17 @@ final class Scene {
         return outcomes;
     }
 
+    /// Sends a command of a backup to a group, without delay.
+    ///
+    /// @param group 0 to 2
+    boolean isAnsweredAtOnce(int group, Request command) {
+        var name = new GroupMessage.Name(new Caller(BACKUP, 1), ++backupCommands, 1);
+        groups.get(group)
+                .submit(new GroupMessage.Submit(
+                        name, backupCommands, 0, false, Client.in(0), null, new GroupOperation.Cut(command)));
+        return !backupReplies.isEmpty();
+    }
+
     /// The sum over all nodes.
     long count(CommitMeter.Event event) {
         return nodes.stream().mapToLong(node -> node.counts.of(event)).sum();
@@ -195,6 +216,7 @@ final class Scene {
     private void pass(int duration, Map<Integer, Fault> faults) {
         for (int passed = 0; passed < duration; passed += STEP_MILLIS) {
             deliver(faults);
+            betweenEvents.run();
             millis += STEP_MILLIS;
             groups.forEach(Group::endBatch);
             nodes.stream().filter(node -> node.isUp).forEach(Node::tick);
@@ -204,6 +226,7 @@ final class Scene {
 
     private void deliver(Map<Integer, Fault> faults) {
         for (Delivery next = queue.poll(); next != null; next = queue.poll()) {
+            betweenEvents.run();
             Fault fault = faults.get(deliveries++);
             isPartitioned |= fault == Fault.PARTITION;
             nodes.get(CLIENT).isUp &= fault != Fault.CRASH;
@@ -420,6 +443,10 @@ final class Scene {
 
         @Override
         public void send(NodeId to, Message message) {
+            if (to.equals(BACKUP)) {
+                backupReplies.add(((GroupMessage.Answered) message).reply());
+                return;
+            }
             Node node = nodes.get((int) to.bits());
             queue.add(new Delivery(place, node.place, () -> node.receive(message)));
         }

@@ -4,6 +4,7 @@ import io.murmur.machine.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -72,5 +73,31 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
             throw new RowOnDisk(page);
         }
         return after(page);
+    }
+
+    @Override
+    public FrozenRows freeze() {
+        return new FrozenRows(copyOf(rows));
+    }
+
+    /// Rows that do not follow later changes of `rows`.
+    public static FrozenRows.Stored copyOf(NavigableMap<Key, Row> rows) {
+        MemoryRows copy = new MemoryRows(new TreeMap<>(rows));
+        return new FrozenRows.Stored() {
+            @Override
+            public @Nullable Row find(Key key) {
+                return copy.find(key);
+            }
+
+            @Override
+            public List<KeyedRow> after(WantedRows page) {
+                return copy.after(page);
+            }
+
+            @Override
+            public void release() {
+                copy.rows().clear();
+            }
+        };
     }
 }

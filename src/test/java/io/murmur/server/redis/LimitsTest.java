@@ -97,6 +97,7 @@ class LimitsTest {
                         MemoryHost.alone(BrokerSettings.DEFAULT),
                         LoneHost.tracking(),
                         new NodeStatistics(new KeyStatistics(), () -> 0, () -> 0),
+                        () -> {},
                         null,
                         null),
                 new Random(1));

@@ -1,8 +1,10 @@
 package io.murmur.sim.raft;
 
 import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.FrozenRows;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.KeyedRow;
+import io.murmur.consensus.group.MemoryRows;
 import io.murmur.consensus.group.Row;
 import io.murmur.consensus.group.RowOnDisk;
 import io.murmur.consensus.group.WantedRows;
@@ -288,4 +290,9 @@ final class SimRows implements StoredRows {
 
     @Override
     public void close() {}
+
+    @Override
+    public FrozenRows.Stored freeze(GroupId group) {
+        return MemoryRows.copyOf(rowsOf(group));
+    }
 }

@@ -134,7 +134,14 @@ public sealed interface ClientOperation extends Message {
     ///
     /// @param limit maximum number of keys that each replica lists; the merged list may be longer
     /// @param database whose keys are listed
-    record List(int partition, long fromHash, int limit, int database) implements ClientOperation {}
+    /// @param readQuorum if not 0, at least so many replicas are asked, and only leaderless keys are listed. It
+    ///     does not leave the node
+    record List(int partition, long fromHash, int limit, int database, int readQuorum) implements ClientOperation {
+
+        public List(int partition, long fromHash, int limit, int database) {
+            this(partition, fromHash, limit, database, 0);
+        }
+    }
 
     /// Count the keys of a partition that have a visible value.
     ///

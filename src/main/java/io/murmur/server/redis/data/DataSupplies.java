@@ -117,7 +117,7 @@ public record DataSupplies(
     }
 
     /// The concurrent values of a key, the one that `GET` returns first. The key must not hold a collection.
-    List<Sibling> visible(Key key, StoredObject object) {
+    public List<Sibling> visible(Key key, StoredObject object) {
         return object.visible(namespaces.of(key).conflict(), expiryOptions.now());
     }
 

@@ -65,7 +65,8 @@ public final class GroupListing implements ClientOperations {
         }
         int timeout = (int) timeoutMillis;
         switch (operation) {
-            case ClientOperation.List list -> {
+            case ClientOperation.List list
+            when list.readQuorum() == 0 -> {
                 List<GroupId> groups = plan.at(list.partition());
                 MergedPages pages = new MergedPages(1 + groups.size(), outcome -> receiver.answered(outcome, null));
                 if (plan.hasOthers()) {
@@ -101,15 +102,20 @@ public final class GroupListing implements ClientOperations {
         var request = new GroupOperation.ListKeys(list.fromHash(), list.limit(), list.database());
         ask(group, 0, request, timeout, (reply, failure) -> {
             if (reply instanceof Reply.Listing(var parts)) {
-                List<Key> keys = new ArrayList<>();
-                for (Reply part : parts.subList(2, parts.size())) {
-                    keys.add(Key.ofOwned(((Reply.Bulk) part).bytes()));
-                }
-                pages.add(new Outcome.Listed(keys, numberIn(parts.get(0)), isLast(parts)));
+                pages.add(listedIn(parts));
             } else {
                 pages.add(new Outcome.Failed(failure));
             }
         });
+    }
+
+    /// The page in the reply to a [GroupOperation.ListKeys].
+    public static Outcome listedIn(List<Reply> parts) {
+        List<Key> keys = new ArrayList<>();
+        for (Reply part : parts.subList(2, parts.size())) {
+            keys.add(Key.ofOwned(((Reply.Bulk) part).bytes()));
+        }
+        return new Outcome.Listed(keys, numberIn(parts.get(0)), isLast(parts));
     }
 
     private void count(

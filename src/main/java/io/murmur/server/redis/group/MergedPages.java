@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A source may have stopped early. So the page ends where the first one did; what others have behind that comes
 /// with the next page.
-final class MergedPages {
+public final class MergedPages {
 
     private final int sources;
     private final Consumer<Outcome> then;
@@ -20,12 +20,12 @@ final class MergedPages {
     private Outcome.@Nullable Failed failed;
     private int answered;
 
-    MergedPages(int sources, Consumer<Outcome> then) {
+    public MergedPages(int sources, Consumer<Outcome> then) {
         this.sources = sources;
         this.then = then;
     }
 
-    void add(Outcome outcome) {
+    public void add(Outcome outcome) {
         Outcome whole;
         synchronized (this) {
             answered++;

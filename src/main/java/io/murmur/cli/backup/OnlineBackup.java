@@ -1,0 +1,72 @@
+package io.murmur.cli.backup;
+
+import io.murmur.cli.archive.Archive;
+import io.murmur.cli.archive.BackupWriter;
+import io.murmur.cli.archive.ClusterState;
+import io.murmur.cli.archive.Manifest;
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.export.ClusterReader;
+import io.murmur.cli.export.KeySink;
+import io.murmur.encoding.rdb.DumpedKey;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the keys of a running cluster to a backup. Not thread-safe.
+final class OnlineBackup implements KeySink {
+
+    private final BackupWriter writer;
+    private BackupWriter.@Nullable Part part;
+
+    private OnlineBackup(BackupWriter writer) {
+        this.writer = writer;
+    }
+
+    /// Makes a complete backup, and tells the nodes about it.
+    static Manifest make(ClusterReader cluster, Archive archive)
+            throws IOException, CommandFailed, InterruptedException {
+        try (BackupWriter writer = archive.begin(cluster.layout().clusterId())) {
+            Instant startedAt = Instant.now();
+            // First what is quick, so that a missing permission shows at once.
+            List<String> users = cluster.users();
+            List<String> scripts = cluster.scripts();
+            cluster.read(new OnlineBackup(writer));
+            List<ClusterState.Namespace> namespaces = cluster.layout().namespaces().stream()
+                    .map(space -> new ClusterState.Namespace(
+                            space.name(),
+                            space.setting("protocol"),
+                            Stream.concat(Stream.of(space.name()), space.settings().stream())
+                                    .toList()))
+                    .toList();
+            Manifest backup =
+                    writer.commit(new ClusterState(startedAt, namespaces, users, scripts, cluster.fencingTokens()));
+            cluster.reportBackup();
+            return backup;
+        }
+    }
+
+    @Override
+    public void mark() {}
+
+    /// A part that begins again replaces the earlier one by itself.
+    @Override
+    public void rewind() {}
+
+    @Override
+    public void beginPart(String namespace, int number) {
+        part = writer.part(namespace, number);
+    }
+
+    @Override
+    public void add(DumpedKey key) throws IOException {
+        Objects.requireNonNull(part).add(key);
+    }
+
+    @Override
+    public void endPart() throws IOException {
+        Objects.requireNonNull(part).finish();
+    }
+}

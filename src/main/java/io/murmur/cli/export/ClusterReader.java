@@ -1,0 +1,141 @@
+package io.murmur.cli.export;
+
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.load.TargetCluster;
+import io.murmur.cli.load.TargetSession;
+import io.murmur.cli.redis.Words;
+import io.murmur.cluster.namespace.CommitProtocol;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Reads all keys of a running cluster, one namespace after the other. They include every write that was acknowledged
+/// before [#read] was called. Not thread-safe.
+public final class ClusterReader implements AutoCloseable {
+
+    private static final int CUTS_MAX = 10;
+
+    private final TargetCluster cluster;
+    private final TargetSession session;
+    private final BackupCalls calls;
+    private final Pace pace;
+    private final Layout layout;
+    private final Map<String, Long> tokens = new TreeMap<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    ClusterReader(TargetCluster cluster, Pace pace) throws CommandFailed, InterruptedException {
+        this.cluster = cluster;
+        this.session = cluster.session();
+        this.calls = new BackupCalls(session);
+        this.pace = pace;
+        this.layout = Layout.of(calls.send("LAYOUT"));
+    }
+
+    public Layout layout() {
+        return layout;
+    }
+
+    /// The highest fencing token of each `raft` namespace that was read.
+    public Map<String, Long> fencingTokens() {
+        return Map.copyOf(tokens);
+    }
+
+    /// What the keys that were read may lack, as sentences.
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    public void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        // All at first: a coordinator that fails later must not block the backup with newer transactions.
+        for (Layout.Space space : layout.namespaces()) {
+            if (space.isRaft()) {
+                new CutReader(calls, space, space.groups(), pace).drain();
+            }
+        }
+        for (Layout.Space space : layout.namespaces()) {
+            if (space.isRaft()) {
+                readRaft(space, sink);
+            } else {
+                readPaged(space, sink);
+            }
+        }
+        if (!Layout.of(calls.send("LAYOUT")).equals(layout)) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE, "a plan has changed the namespaces or replicas meanwhile; run the command again");
+        }
+    }
+
+    private void readPaged(Layout.Space space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        PagedReader reader = new PagedReader(calls, layout, space, pace);
+        reader.read(sink);
+        if (reader.hasMissedReplicas()) {
+            warnings.add("Not all replicas of namespace " + space.name()
+                    + " were reachable. Writes that only those replicas have are missing.");
+        }
+    }
+
+    /// Groups that share no transactions have a cut each, so that a new leader causes less to be read again.
+    private void readRaft(Layout.Space space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        List<List<Long>> cuts = space.setting("commit").equals(CommitProtocol.OFF.word())
+                ? space.groups().stream().map(List::of).toList()
+                : List.of(space.groups());
+        for (List<Long> groups : cuts) {
+            tokens.merge(space.name(), readCut(space, groups, sink), Math::max);
+        }
+    }
+
+    private long readCut(Layout.Space space, List<Long> groups, KeySink sink)
+            throws IOException, CommandFailed, InterruptedException {
+        sink.mark();
+        for (int cuts = 0; cuts < CUTS_MAX; cuts++) {
+            try {
+                return new CutReader(calls, space, groups, pace).read(sink);
+            } catch (BackupCalls.CutLost lost) {
+                sink.rewind();
+            }
+        }
+        throw new CommandFailed(
+                ExitCode.FAILURE,
+                "the leaders of namespace " + space.name() + " have changed or stalled " + CUTS_MAX
+                        + " times while it was read; check murmur status, and run the command again");
+    }
+
+    /// The users, as `ACL LIST` shows them.
+    public List<String> users() throws CommandFailed, InterruptedException {
+        return Words.elements(session.require(0, "ACL", "LIST")).stream()
+                .map(Words::text)
+                .toList();
+    }
+
+    /// The sources of `SCRIPT LOAD`, with one character for each byte. All groups of a namespace have the same ones.
+    public List<String> scripts() throws CommandFailed, InterruptedException {
+        Set<String> sources = new LinkedHashSet<>();
+        for (Layout.Space space : layout.namespaces()) {
+            if (!space.groups().isEmpty()) {
+                Words.elements(calls.send("SCRIPTS", space.groups().getFirst()))
+                        .forEach(one -> sources.add(new String(BackupCalls.bytesOf(one), StandardCharsets.ISO_8859_1)));
+            }
+        }
+        return List.copyOf(sources);
+    }
+
+    /// Tells each node that is reachable that a backup is complete.
+    public void reportBackup() throws CommandFailed {
+        for (TargetSession node : cluster.sessionPerNode()) {
+            try (node) {
+                var _ = new BackupCalls(node).attempt("DONE");
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}

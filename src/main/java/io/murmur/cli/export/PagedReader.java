@@ -1,0 +1,94 @@
+package io.murmur.cli.export;
+
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.process.Pause;
+import io.murmur.cli.redis.Words;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.machine.dialogue.Quorums;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.io.IOException;
+import java.util.List;
+
+/// Reads a leaderless or `paxos` namespace key by key. Each key is as it was when it was read. Not thread-safe.
+final class PagedReader {
+
+    private static final int READS_AT_ONCE = 64;
+
+    /// So long a page is asked of more replicas than a majority, before one fewer will do.
+    private static final int ATTEMPTS_PER_QUORUM = 10;
+
+    private static final int PAUSE_MILLIS = 500;
+
+    private final BackupCalls calls;
+    private final Layout layout;
+    private final Layout.Space space;
+    private final Pace pace;
+
+    /// So many replicas include one that has any acknowledged write.
+    private final int fullQuorum;
+
+    private int quorum;
+
+    PagedReader(BackupCalls calls, Layout layout, Layout.Space space, Pace pace) {
+        this.calls = calls;
+        this.layout = layout;
+        this.space = space;
+        this.pace = pace;
+        String writeQuorum = space.setting("write-quorum");
+        this.fullQuorum =
+                writeQuorum.isEmpty() ? 1 : Math.max(1, layout.replicas() - Integer.parseInt(writeQuorum) + 1);
+        this.quorum = fullQuorum;
+    }
+
+    /// Whether replicas were missing that may have had the only copy of a write.
+    boolean hasMissedReplicas() {
+        return quorum < fullQuorum;
+    }
+
+    void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        int parts =
+                space.groups().isEmpty() ? layout.partitions() : space.groups().size();
+        for (int part = 0; part < parts; part++) {
+            sink.beginPart(space.name(), part);
+            for (Reply from = Replies.ZERO; from instanceof Reply.Whole(var hash); ) {
+                pace.beforePage(space.name(), part, parts, hash);
+                List<Reply> page = Words.elements(
+                        page(space.groups().isEmpty() ? part : space.groups().get(part), hash));
+                addAll(Words.elements(page.get(1)), sink);
+                from = page.getFirst();
+            }
+            sink.endPart();
+        }
+    }
+
+    private void addAll(List<Reply> keys, KeySink sink) throws IOException {
+        for (Reply one : keys) {
+            List<Reply> fields = Words.elements(one);
+            DumpedKey key = new DumpedKey(
+                    Key.ofOwned(BackupCalls.bytesOf(fields.get(0))),
+                    Words.number(fields.get(1), DumpedKey.NEVER),
+                    Value.ofOwned(BackupCalls.bytesOf(fields.get(2))),
+                    Words.elements(fields.get(3)).stream()
+                            .map(sibling -> Value.ofOwned(BackupCalls.bytesOf(sibling)))
+                            .toList());
+            pace.count(key);
+            sink.add(key);
+        }
+    }
+
+    /// After an error the keys are read one at a time, since they may be too large to be read together.
+    private Reply page(long part, long hash) throws CommandFailed, InterruptedException {
+        Reply reply = calls.attempt("KEYS", space.name(), part, hash, quorum, READS_AT_ONCE);
+        for (int attempts = 1;
+                reply instanceof Reply.Failure && quorum > Quorums.majorityOf(layout.replicas());
+                attempts++) {
+            Pause.millis(PAUSE_MILLIS);
+            quorum -= attempts % ATTEMPTS_PER_QUORUM == 0 ? 1 : 0;
+            reply = calls.attempt("KEYS", space.name(), part, hash, quorum, 1);
+        }
+        return reply instanceof Reply.Failure ? calls.send("KEYS", space.name(), part, hash, quorum, 1) : reply;
+    }
+}

@@ -1,0 +1,245 @@
+package io.murmur.consensus.group;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Pages;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The cuts that a leader keeps for backups. A *cut* is the frozen rows of some groups, in which each transaction
+/// across groups is whole or absent. Belongs to a leader for one term. Not thread-safe.
+///
+/// A backup first has all groups hold back their commits, and then freezes each. A transaction is thus either
+/// committed in its home group before any group is frozen, or in no frozen group. In the first case the home group
+/// still remembers it, unless all participants have applied it. See `src/docs/design-backup.md`.
+final class Cuts {
+
+    /// Commits wait for so long at the most. Their coordinators give up a second later.
+    private static final int HOLD_MILLIS = 2_000;
+
+    /// The cut of a backup that was killed is released after this time.
+    private static final int UNUSED_MILLIS = 300_000;
+
+    private static final int CUTS_MAX = 4;
+    private static final int PAGE_ROWS = 1_000;
+    private static final int PAGE_BYTES = 128 << 10;
+    private static final int ARGUMENT_AT = 3;
+
+    private static final class Cut {
+        private final long mark;
+        private long endNanos;
+        private @Nullable FrozenRows rows;
+        private List<Participation> open = List.of();
+        private Reply frozen = Replies.NULL;
+
+        private Cut(long mark, long endNanos) {
+            this.mark = mark;
+            this.endNanos = endNanos;
+        }
+    }
+
+    private final LockTable locks;
+    private final Supplier<FrozenRows> newest;
+    private final Safeguards safeguards;
+
+    /// By id, the oldest first.
+    private final LinkedHashMap<String, Cut> cuts = new LinkedHashMap<>();
+
+    /// @param newest freezes the rows with all changes that the leader has made, committed or not
+    Cuts(LockTable locks, Supplier<FrozenRows> newest, Safeguards safeguards) {
+        this.locks = locks;
+        this.newest = newest;
+        this.safeguards = safeguards;
+    }
+
+    /// Whether an operation has to be sent again later, because it would apply or forget a commit.
+    boolean holdsBack(GroupOperation operation, Now now) {
+        return !cuts.isEmpty()
+                && (operation instanceof TransactionStep.Decide
+                        || operation instanceof TransactionStep.Finish
+                        || operation instanceof TransactionStep.Forget)
+                && safeguards.has(Safeguard.HOLD_COMMITS_FOR_CUT)
+                && cuts.values().stream().anyMatch(cut -> cut.rows == null && !now.hasReached(cut.endNanos));
+    }
+
+    /// @param arrived the [LockTable#sequence] when the command arrived
+    /// @throws KeyLocked if the command has to wait
+    Reply answer(Request command, long arrived, Workspace keys, Now now) {
+        expire(now);
+        try {
+            return run(command, arrived, keys, now);
+        } catch (MalformedBytes fault) {
+            return Reply.error(String.valueOf(fault.getMessage()));
+        }
+    }
+
+    private Reply run(Request command, long arrived, Workspace keys, Now now) {
+        String id = command.text(2);
+        Cut cut = cuts.get(id);
+        if (cut != null && cut.rows != null) {
+            cut.endNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+        }
+        byte[] argument = command.size() > ARGUMENT_AT ? command.at(ARGUMENT_AT) : new byte[0];
+        return switch (CutStep.of(command)) {
+            case DRAIN -> {
+                locks.checkPreparedTwoPhase(arrived);
+                yield Replies.OK;
+            }
+            case KEEP -> Replies.OK;
+            case HOLD -> Reply.number((cut == null ? hold(id, keys, now) : cut).mark);
+            case FREEZE -> freeze(known(cut), keys.wallMillis(), now);
+            case COMMIT -> commit(known(cut), new BytesReader(argument));
+            case PAGE -> page(rowsOf(cut), command.size() > ARGUMENT_AT ? Key.ofOwned(argument) : null);
+            case ROWS -> rows(rowsOf(cut), new BytesReader(argument));
+            case END -> {
+                release(cuts.remove(id));
+                yield Replies.OK;
+            }
+        };
+    }
+
+    private Cut hold(String id, Workspace keys, Now now) {
+        if (cuts.size() == CUTS_MAX) {
+            release(cuts.pollFirstEntry().getValue());
+        }
+        Cut cut = new Cut(keys.random().nextLong(), now.nanosAfterMillis(HOLD_MILLIS));
+        cuts.put(id, cut);
+        return cut;
+    }
+
+    private static Cut known(@Nullable Cut cut) {
+        if (cut == null) {
+            throw lost();
+        }
+        return cut;
+    }
+
+    private static FrozenRows rowsOf(@Nullable Cut cut) {
+        FrozenRows rows = known(cut).rows;
+        if (rows == null) {
+            throw lost();
+        }
+        return rows;
+    }
+
+    private static Aborted lost() {
+        return new Aborted(CutStep.LOST, "the group has a new leader, or the backup was too slow");
+    }
+
+    private Reply freeze(Cut cut, long wallMillis, Now now) {
+        if (cut.rows == null) {
+            FrozenRows rows = newest.get();
+            cut.rows = rows;
+            cut.open = locks.participations();
+            cut.endNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+            cut.frozen = new FrozenGroup(
+                            cut.mark,
+                            wallMillis,
+                            Pages.numberIn(rows.find(HiddenKeys.LAST_TOKEN)),
+                            idsIn(cut, Participation.State.PREPARED),
+                            idsIn(cut, Participation.State.COMMITTED))
+                    .asReply();
+        }
+        return cut.frozen;
+    }
+
+    private static List<TransactionId> idsIn(Cut cut, Participation.State state) {
+        return cut.open.stream()
+                .filter(part -> part.state() == state)
+                .map(Participation::id)
+                .toList();
+    }
+
+    private static Reply commit(Cut cut, BytesReader ids) {
+        FrozenRows rows = rowsOf(cut);
+        while (!ids.isAtEnd()) {
+            TransactionId id = TransactionId.readFrom(ids);
+            cut.open.stream()
+                    .filter(part -> part.id().equals(id))
+                    .forEach(part -> part.changes().rows().forEach(rows::change));
+        }
+        return Replies.OK;
+    }
+
+    private static Reply page(FrozenRows rows, @Nullable Key after) {
+        BytesWriter out = new BytesWriter(PAGE_BYTES / 4);
+        Workspace keys = new Workspace(rows::find, Long.MIN_VALUE);
+        Key last = null;
+        long bytes = 0;
+        for (var row : rows.pageAfter(after, PAGE_ROWS).entrySet()) {
+            last = row.getKey();
+            Item item = row.getValue();
+            if (item != null) {
+                for (var page : new Pages(keys, last).all(item, 1, PAGE_BYTES).entrySet()) {
+                    bytes += write(page.getKey(), page.getValue(), out);
+                }
+                bytes += write(last, item, out);
+            }
+            if (bytes >= PAGE_BYTES) {
+                break;
+            }
+        }
+        return last == null ? Replies.NULL : Reply.listing(Reply.bulk(last.bytes()), Reply.bulk(out.toByteArray()));
+    }
+
+    private static long write(Key key, Item item, BytesWriter out) {
+        item.writeTo(out.bytes(key.bytes()));
+        return key.length() + item.weight();
+    }
+
+    private static Reply rows(FrozenRows rows, BytesReader keys) {
+        BytesWriter out = new BytesWriter(PAGE_BYTES / 4);
+        long bytes = 0;
+        while (!keys.isAtEnd() && bytes < PAGE_BYTES) {
+            Key key = Key.ofOwned(keys.bytes());
+            Item item = rows.find(key);
+            if (item == null) {
+                throw new MalformedBytes("a page of a collection is missing");
+            }
+            bytes += write(key, item, out);
+        }
+        return Reply.bulk(out.toByteArray());
+    }
+
+    boolean needsTicks() {
+        return !cuts.isEmpty();
+    }
+
+    /// Ends holds and cuts whose time is over.
+    void expire(Now now) {
+        if (cuts.isEmpty()) {
+            return;
+        }
+        for (String id : List.copyOf(cuts.keySet())) {
+            if (now.hasReached(Objects.requireNonNull(cuts.get(id)).endNanos)) {
+                release(cuts.remove(id));
+            }
+        }
+    }
+
+    void releaseAll() {
+        cuts.values().forEach(Cuts::release);
+        cuts.clear();
+    }
+
+    private static void release(@Nullable Cut cut) {
+        if (cut != null && cut.rows != null) {
+            cut.rows.release();
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.murmur.consensus.group;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// The reply of a group to [CutStep#FREEZE].
+///
+/// @param mark the reply to the [CutStep#HOLD] that lasted until then
+/// @param wallMillis the group's time, which decides what has expired
+/// @param lastToken the last fencing token that the group has issued, or 0
+public record FrozenGroup(
+        long mark, long wallMillis, long lastToken, List<TransactionId> prepared, List<TransactionId> committed) {
+
+    Reply asReply() {
+        BytesWriter out = new BytesWriter(0).i64(mark).i64(wallMillis).i64(lastToken);
+        write(prepared, out);
+        write(committed, out);
+        return Reply.bulk(out.toByteArray());
+    }
+
+    private static void write(List<TransactionId> ids, BytesWriter out) {
+        out.varint(ids.size());
+        ids.forEach(id -> id.writeTo(out));
+    }
+
+    /// Reads the bytes of a reply.
+    public static FrozenGroup of(byte[] reply) {
+        BytesReader in = new BytesReader(reply);
+        return new FrozenGroup(
+                in.i64(),
+                in.i64(),
+                in.i64(),
+                StepFormat.readList(in, TransactionId::readFrom),
+                StepFormat.readList(in, TransactionId::readFrom));
+    }
+
+    /// For each group of a cut, the argument of its [CutStep#COMMIT]: its prepared transactions that their home
+    /// groups have committed. It is empty if there are none.
+    public static List<Value> commitsOf(List<FrozenGroup> groups) {
+        Set<TransactionId> committed = new LinkedHashSet<>();
+        groups.forEach(group -> committed.addAll(group.committed()));
+        return groups.stream()
+                .map(group -> {
+                    BytesWriter ids = new BytesWriter(0);
+                    group.prepared().stream().filter(committed::contains).forEach(id -> id.writeTo(ids));
+                    return Value.ofOwned(ids.toByteArray());
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,53 @@
+package io.murmur.node;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.metrics.NodeMetrics;
+import io.murmur.storage.DataDirectory;
+import io.murmur.storage.StateFile;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// When `bin/murmur backup` last told this node that a backup of the cluster is complete. Thread-safe.
+final class LastBackup {
+
+    private static final int FORMAT = 1;
+    private static final long NEVER = 0;
+
+    private final StateFile<Long> file;
+    private final NodeMetrics metrics;
+    private final AtomicLong wallMillis = new AtomicLong(NEVER);
+
+    LastBackup(DataDirectory data, NodeMetrics metrics) {
+        this.metrics = metrics;
+        this.file = new StateFile<>(
+                data.file("last-backup"),
+                new StateFile.Form<>(
+                        NEVER,
+                        millis -> new BytesWriter(0).u8(FORMAT).i64(millis).toByteArray(),
+                        LastBackup::decode,
+                        "this node does not know the time of the last backup"));
+        show(file.read());
+    }
+
+    private static long decode(byte[] bytes) {
+        BytesReader in = new BytesReader(bytes);
+        if (in.u8() != FORMAT) {
+            throw new MalformedBytes("its format is unknown");
+        }
+        return in.i64();
+    }
+
+    void noteComplete() {
+        long now = System.currentTimeMillis();
+        file.keep(now);
+        show(now);
+    }
+
+    /// The metric exists only once there is a backup, so that an alert can tell the two cases apart.
+    private void show(long millis) {
+        if (millis != NEVER && wallMillis.getAndSet(millis) == NEVER) {
+            metrics.bindBackup(() -> Math.max(0, System.currentTimeMillis() - wallMillis.get()) / 1e3);
+        }
+    }
+}

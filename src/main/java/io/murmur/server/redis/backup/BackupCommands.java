@@ -1,0 +1,204 @@
+package io.murmur.server.redis.backup;
+
+import io.murmur.access.rules.User;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.NamespaceKind;
+import io.murmur.consensus.group.CutStep;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.engine.keys.ListingCommands;
+import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.admin.ServerFacts;
+import io.murmur.server.redis.cluster.Topology;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandHandler;
+import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.shard.GroupPlan;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Registers the subcommands of `KV.BACKUP`.
+public final class BackupCommands {
+
+    private static final int READS_AT_ONCE_MAX = 256;
+    private static final int CUT_STEP_AT = 3;
+    private static final Reply NEEDS_ALL_KEYS =
+            new Reply.Failure("NOPERM", "a backup reads all keys, so its user needs the rule allkeys");
+
+    private final DataSupplies supplies;
+    private final ServerFacts server;
+    private final @Nullable GroupQueries queries;
+    private final Runnable backedUp;
+
+    /// Commands for one start of the server.
+    ///
+    /// @param queries null if the node runs no groups
+    /// @param backedUp notes that a backup is complete
+    public BackupCommands(
+            DataSupplies supplies, ServerFacts server, @Nullable GroupQueries queries, Runnable backedUp) {
+        this.supplies = supplies;
+        this.server = server;
+        this.queries = queries;
+        this.backedUp = backedUp;
+    }
+
+    /// Registers them.
+    public void writeInto(CommandRegistry registry) {
+        registry.serve("KV.BACKUP LAYOUT", guarded(this::layout))
+                .serve("KV.BACKUP CUT", guarded(this::cut))
+                .serveAfterEarlier("KV.BACKUP KEYS", guarded(this::keys))
+                .serve("KV.BACKUP SCRIPTS", guarded(this::scripts))
+                .serve("KV.BACKUP DONE", guarded(call -> {
+                    backedUp.run();
+                    call.answer(Replies.OK);
+                }));
+    }
+
+    private static CommandHandler guarded(CommandHandler handler) {
+        return call -> {
+            User user = call.session().checked();
+            if (user == null || user.mayUseAllKeys()) {
+                handler.handle(call);
+            } else {
+                call.answer(NEEDS_ALL_KEYS);
+            }
+        };
+    }
+
+    /// Replies with the cluster's id, its partitions, their replicas, and each namespace: its name, its settings, and
+    /// its groups.
+    private void layout(Call call) {
+        Topology topology = server.topology().topology();
+        int replicas = topology.replicas().stream().mapToInt(List::size).min().orElse(1);
+        call.answer(Reply.listing(
+                Reply.bulk(topology.clusterId()),
+                Reply.number(topology.replicas().size()),
+                Reply.number(replicas),
+                new Reply.Listing(supplies.namespaces().current().all().stream()
+                        .map(namespace -> Reply.listing(
+                                Reply.bulk(namespace.name()),
+                                Reply.texts(settingsOf(namespace)),
+                                new Reply.Listing(groupsOf(namespace).stream()
+                                        .map(group -> Reply.number(group.number()))
+                                        .toList())))
+                        .toList())));
+    }
+
+    /// The words of `bin/murmur plan namespace`.
+    private static List<String> settingsOf(Namespace namespace) {
+        String protocol = "protocol=" + namespace.protocol().word();
+        return switch (namespace.kind()) {
+            case NamespaceKind.Raft(var together) ->
+                List.of(
+                        protocol,
+                        "together=" + (together ? "on" : "off"),
+                        "commit=" + namespace.commit().word());
+            case NamespaceKind.Paxos _ -> List.of(protocol);
+            case NamespaceKind.Leaderless _ ->
+                List.of(
+                        protocol,
+                        "write-quorum=" + namespace.writeQuorum(),
+                        "read-quorum=" + namespace.readQuorum(),
+                        "conflict=" + word(namespace.conflict()),
+                        "durability=" + (namespace.synced() ? "fsync" : "os"),
+                        "read-repair=" + word(namespace.repair()),
+                        "sloppy=" + (namespace.sloppy() ? "on" : "off"));
+        };
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private List<GroupId> groupsOf(Namespace namespace) {
+        if (namespace.isLeaderless()) {
+            return List.of();
+        }
+        GroupPlan plan = queries().plan();
+        return plan.replicas().keySet().stream()
+                .filter(group -> plan.namespaceOf(group).name().equals(namespace.name()))
+                .toList();
+    }
+
+    private GroupQueries queries() {
+        if (queries == null) {
+            throw new MalformedBytes("this node has no raft or paxos namespace");
+        }
+        return queries;
+    }
+
+    private GroupId group(String number) {
+        GroupId group = new GroupId(Request.of(number).number(0, 0, Integer.MAX_VALUE));
+        if (!queries().plan().replicas().containsKey(group)) {
+            throw new MalformedBytes("there is no group " + group);
+        }
+        return group;
+    }
+
+    /// `CUT group,... step id [argument]` sends a [CutStep] to the leaders of groups, and lists their replies.
+    private void cut(Call call) {
+        Request request = call.request();
+        Stream<byte[]> words = Stream.concat(
+                Stream.of(Value.of(CutStep.COMMAND).bytes()),
+                IntStream.range(CUT_STEP_AT, request.size()).mapToObj(request::at));
+        var step = new GroupOperation.Cut(Request.ofBytes(words.toArray(byte[][]::new)));
+        List<GroupId> groups = Stream.of(request.text(2).split(",", -1))
+                .map(this::group)
+                .distinct()
+                .toList();
+        if (groups.stream()
+                .anyMatch(group -> queries().plan().namespaceOf(group).isPaxos())) {
+            throw new MalformedBytes("only the groups of raft namespaces have cuts");
+        }
+        call.await(
+                GroupQueries.all(groups.stream()
+                        .map(group -> queries().ask(group, 0, step))
+                        .toList()),
+                call::answer);
+    }
+
+    /// `KEYS namespace part hash read-quorum reads-at-once`, where a part is a partition, or a group of `paxos`.
+    private void keys(Call call) {
+        Request request = call.request();
+        String name = request.text(2);
+        Namespace namespace = supplies.namespaces().current().all().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new MalformedBytes("there is no such namespace"));
+        KeyPage.Source source = switch (namespace.kind()) {
+            case NamespaceKind.Leaderless _ ->
+                new LeaderlessKeys(
+                        call,
+                        supplies,
+                        name,
+                        request.number(
+                                3,
+                                0,
+                                server.cluster()
+                                                .current()
+                                                .snapshot()
+                                                .partitions()
+                                                .count()
+                                        - 1),
+                        request.number(5, 1, Byte.MAX_VALUE));
+            case NamespaceKind.Paxos _ -> new PaxosKeys(call, queries(), group(request.text(3)));
+            case NamespaceKind.Raft _ -> throw new MalformedBytes("a raft namespace is read from a cut");
+        };
+        new KeyPage(call, source, request.number(6, 1, READS_AT_ONCE_MAX))
+                .answer(server.cluster().databases(), request.number(4));
+    }
+
+    /// `SCRIPTS group` lists the sources of `SCRIPT LOAD`.
+    private void scripts(Call call) {
+        var command = new GroupOperation.Command(Request.of(ListingCommands.LOADED_SCRIPTS));
+        call.await(queries().ask(group(call.request().text(2)), 0, command), call::answer);
+    }
+}

@@ -1,0 +1,99 @@
+package io.murmur.server.redis.backup;
+
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.group.MergedPages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/// Answers `KV.BACKUP KEYS`: lists a page of one partition of a leaderless or `paxos` namespace, in all databases, and
+/// reads each key. For the thread of its connection.
+final class KeyPage {
+
+    private static final int LISTED_KEYS = 500;
+    private static final int PAGE_BYTES = 256 << 10;
+
+    /// The steps that differ between the protocols.
+    interface Source {
+
+        /// Completes with an [Outcome.Listed] or a failure.
+        void list(int database, long fromHash, int limit, Consumer<Outcome> then);
+
+        /// Whether a listed key belongs to the namespace.
+        boolean wants(Key key);
+
+        /// Completes with the key as [KeyPage#replyOf] has it, nil if it does not exist, or an error.
+        CompletableFuture<Reply> read(Key key);
+    }
+
+    private final Call call;
+    private final Source source;
+    private final int readsAtOnce;
+    private final List<Reply> found = new ArrayList<>();
+    private long bytes;
+
+    KeyPage(Call call, Source source, int readsAtOnce) {
+        this.call = call;
+        this.source = source;
+        this.readsAtOnce = readsAtOnce;
+    }
+
+    static Reply replyOf(DumpedKey dumped) {
+        return Reply.listing(
+                Reply.bulk(dumped.key().bytes()),
+                Reply.number(dumped.expiresAt()),
+                Reply.bulk(dumped.payload().bytes()),
+                new Reply.Listing(dumped.siblings().stream()
+                        .map(sibling -> Reply.bulk(sibling.bytes()))
+                        .toList()));
+    }
+
+    /// Replies with the hash at which the next page begins, or nil, and with the keys in ascending order.
+    void answer(int databases, long fromHash) {
+        MergedPages pages = new MergedPages(databases, outcome -> {
+            if (outcome instanceof Outcome.Listed(var keys, var next, var isLast)) {
+                read(keys.stream().filter(source::wants).toList(), isLast ? Replies.NULL : Reply.number(next));
+            } else {
+                call.answer(FailureReplies.of(outcome));
+            }
+        });
+        for (int database = 0; database < databases; database++) {
+            source.list(database, fromHash, LISTED_KEYS, pages::add);
+        }
+    }
+
+    private void read(List<Key> keys, Reply next) {
+        if (keys.isEmpty() || bytes >= PAGE_BYTES || !call.renew()) {
+            Reply from = keys.isEmpty() ? next : Reply.number(keys.getFirst().hash());
+            call.answer(Reply.listing(from, new Reply.Listing(found)));
+            return;
+        }
+        // A page cannot end between keys with the same hash.
+        int count = Math.min(readsAtOnce, keys.size());
+        while (count < keys.size()
+                && keys.get(count).hash() == keys.get(count - 1).hash()) {
+            count++;
+        }
+        List<Key> rest = keys.subList(count, keys.size());
+        call.await(
+                GroupQueries.all(
+                        keys.subList(0, count).stream().map(source::read).toList()),
+                reply -> {
+                    if (reply instanceof Reply.Listing(var read)) {
+                        read.stream().filter(Reply.Listing.class::isInstance).forEach(found::add);
+                        bytes += Replies.weightOf(reply);
+                        call.keepOnly(bytes);
+                        read(rest, next);
+                    } else {
+                        call.answer(reply);
+                    }
+                });
+    }
+}

@@ -1,0 +1,45 @@
+package io.murmur.server.redis.backup;
+
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.copy.DumpedKeys;
+import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.FailureReplies;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/// One partition of an `active` or `passive` namespace.
+///
+/// @param readQuorum how many replicas are merged
+record LeaderlessKeys(Call call, DataSupplies supplies, String namespace, int partition, int readQuorum)
+        implements KeyPage.Source {
+
+    @Override
+    public void list(int database, long fromHash, int limit, Consumer<Outcome> then) {
+        call.submit(new ClientOperation.List(partition, fromHash, limit, database, readQuorum), then);
+    }
+
+    @Override
+    public boolean wants(Key key) {
+        return supplies.namespaces().of(key).name().equals(namespace);
+    }
+
+    @Override
+    public CompletableFuture<Reply> read(Key key) {
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+        call.submit(new ClientOperation.Get(key, readQuorum), outcome -> {
+            if (outcome instanceof Outcome.Read(var object)) {
+                DumpedKey dumped = DumpedKeys.of(key, object, supplies);
+                reply.complete(dumped == null ? Replies.NULL : KeyPage.replyOf(dumped));
+            } else {
+                reply.complete(FailureReplies.of(outcome));
+            }
+        });
+        return reply;
+    }
+}

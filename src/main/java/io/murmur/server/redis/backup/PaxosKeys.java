@@ -1,0 +1,53 @@
+package io.murmur.server.redis.backup;
+
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.engine.keyspace.Lookups;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.group.GroupListing;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/// One group of a `paxos` namespace.
+record PaxosKeys(Call call, GroupQueries queries, GroupId group) implements KeyPage.Source {
+
+    @Override
+    public void list(int database, long fromHash, int limit, Consumer<Outcome> then) {
+        call.await(
+                queries.ask(group, 0, new GroupOperation.ListKeys(fromHash, limit, database)),
+                reply -> then.accept(
+                        reply instanceof Reply.Listing(var parts)
+                                ? GroupListing.listedIn(parts)
+                                : new Outcome.Failed(Failure.TRY_AGAIN)));
+    }
+
+    @Override
+    public boolean wants(Key key) {
+        return true;
+    }
+
+    @Override
+    public CompletableFuture<Reply> read(Key key) {
+        List<Request> commands = List.of(
+                Request.ofBytes(Value.of("DUMP").bytes(), key.name()),
+                Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()),
+                Lookups.UNCOUNTED);
+        return queries.ask(group, key.database(), new GroupOperation.Transaction(commands, List.of()))
+                .thenApply(reply -> reply instanceof Reply.Listing(var parts) ? dumped(key, parts) : reply);
+    }
+
+    private static Reply dumped(Key key, List<Reply> parts) {
+        return parts.get(0) instanceof Reply.Bulk payload && parts.get(1) instanceof Reply.Whole(var expiresAt)
+                ? KeyPage.replyOf(
+                        new DumpedKey(key, expiresAt < 0 ? DumpedKey.NEVER : expiresAt, Value.ofOwned(payload.bytes())))
+                : parts.getFirst();
+    }
+}

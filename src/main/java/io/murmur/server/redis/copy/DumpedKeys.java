@@ -1,0 +1,40 @@
+package io.murmur.server.redis.copy;
+
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.server.redis.data.DataSupplies;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Converts leaderless keys to the form that backups have.
+public final class DumpedKeys {
+
+    private DumpedKeys() {}
+
+    /// The key with all its concurrent values; null if it does not exist.
+    public static @Nullable DumpedKey of(Key key, StoredObject object, DataSupplies supplies) {
+        KeyContent held = KeyContent.of(key, object, supplies);
+        if (held == null) {
+            return null;
+        }
+        List<Value> siblings = held.content() instanceof Content.Text
+                ? supplies.visible(key, object).stream()
+                        .skip(1)
+                        .map(Sibling::value)
+                        .filter(Objects::nonNull)
+                        .toList()
+                : List.of();
+        return new DumpedKey(
+                key,
+                held.expiry() == Lifetime.PLAIN ? DumpedKey.NEVER : held.expiry(),
+                Value.ofOwned(DumpWriter.write(held.content())),
+                siblings);
+    }
+}
