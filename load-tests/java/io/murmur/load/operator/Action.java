@@ -18,7 +18,8 @@ enum Action {
     ROLL_BACK(true),
     RESTORE(true),
     RESTORE_ALL(true),
-    RECOVER(true);
+    RECOVER(true),
+    ONLINE_BACKUP(true);
 
     private final boolean movesData;
 

@@ -68,10 +68,14 @@ final class Client implements AutoCloseable {
 
     /// Reads a page and lets the ledger judge it.
     String read(int page) {
+        return read(page, ledger.now());
+    }
+
+    /// The same for a copy of the data, which must have the writes that were answered before the time `began`.
+    String read(int page, long began) {
         if (!caller.connect()) {
             return NO_CONNECTION;
         }
-        long began = ledger.now();
         try {
             List<String> words =
                     String.valueOf(caller.call("HGETALL", keyOf(page))).lines().toList();

@@ -130,6 +130,7 @@ final class OperatorDrill implements AutoCloseable {
             case RESTORE -> losses.restoreOne(random);
             case RESTORE_ALL -> losses.restoreAll(random);
             case RECOVER -> losses.loseMajority(random);
+            case ONLINE_BACKUP -> new OnlineBackups(cluster, ledgers, writers, inspection).backUpAndRestore(random);
         }
     }
 

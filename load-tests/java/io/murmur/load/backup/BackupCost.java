@@ -1,0 +1,231 @@
+package io.murmur.load.backup;
+
+import io.murmur.load.bench.Machine;
+import io.murmur.load.drill.DrillOptions;
+import io.murmur.load.drill.Findings;
+import io.murmur.load.drill.Questions;
+import io.murmur.load.scene.Commands;
+import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Pause;
+import io.murmur.load.target.RespClient;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// Measures `backup --to` and `restore` on three nodes.
+@Command(
+        name = "load-tests/backup-cost",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Loads strings of 100 random bytes with redis-cli --pipe, backs them up beside a client, changes 1 %% of"
+                    + " them, backs them up again, and restores them into a new cluster. Needs Linux."
+        },
+        footer = {
+            "",
+            "Exit code 0: the restore was complete and as fast as redis-cli --pipe, and the second backup uploaded less"
+                    + " than a tenth of the first; 1: otherwise; 2: wrong options."
+        })
+public final class BackupCost implements Callable<Integer> {
+
+    private static final int VALUE_BYTES = 100;
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final long LIMIT_MILLIS = 180_000;
+    private static final int BASELINE_SECONDS = 10;
+    private static final Pattern UPLOADED = Pattern.compile("Uploaded ([0-9.]+) MiB");
+    private static final Pattern PEAK = Pattern.compile("VmHWM:\\s*(\\d+) kB");
+
+    private final Findings findings = new Findings();
+
+    @Option(names = "--keys", description = "How many (default: ${DEFAULT-VALUE}).")
+    private int keys = 1_000_000;
+
+    @Option(names = "--protocol", description = "Of their namespace (default: ${DEFAULT-VALUE}).")
+    private String protocol = "raft";
+
+    @Mixin
+    private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/backup-cost.txt");
+
+    private Path data = Path.of("");
+
+    /// A program that has ended with exit code 0.
+    ///
+    /// @param peakMebibytes of resident memory
+    private record Ran(double seconds, long peakMebibytes, String output) {
+
+        double uploaded() {
+            Matcher found = UPLOADED.matcher(output);
+            return found.find() ? Double.parseDouble(found.group(1)) : Double.NaN;
+        }
+    }
+
+    /// Runs the command line.
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new BackupCost()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException, ExecutionException {
+        data = options.newFolder().toAbsolutePath();
+        Commands.succeed(List.of(options.program().toString(), "--version"));
+        findings.say(Machine.description());
+        String target = data.resolve("backups").toString();
+        Ran pipe;
+        try (MurmurFleet source = start("source")) {
+            pipe = report("redis-cli --pipe", pipe(source, 1));
+            Ran first = backUpBesideClient(source, target);
+            pipe(source, 100);
+            Ran second = report("second backup", murmur(source, "backup", "--to", target));
+            findings.say("uploaded " + first.uploaded() + " MiB, and then " + second.uploaded() + " MiB");
+            if (!(second.uploaded() < first.uploaded() / 10)) {
+                findings.fault("the second backup has uploaded a tenth or more");
+            }
+        }
+        try (MurmurFleet restored = start("restored");
+                RespClient client = new RespClient(restored.address(0), TIMEOUT_MILLIS)) {
+            Ran restore = report("restore", murmur(restored, "restore", "--from", target));
+            if (!restore.output().contains("Restored " + (keys + 1) + " keys")) {
+                findings.fault("the restore is incomplete: " + restore.output());
+            }
+            client.expect(VALUE_BYTES, "STRLEN", "key" + (keys - 1));
+            if (restore.seconds() > pipe.seconds()) {
+                findings.fault("the restore was slower than redis-cli --pipe");
+            }
+        }
+        options.tell(findings.report());
+        return findings.allKept() ? 0 : 1;
+    }
+
+    private MurmurFleet start(String name) throws IOException {
+        String settings = "murmur.ports.single = 0\nmurmur.namespaces.default.protocol = " + protocol + "\n";
+        MurmurFleet fleet = new MurmurFleet(options.program(), data.resolve(name), Map.of(), settings);
+        for (int node = 0; node < fleet.size(); node++) {
+            fleet.start(node);
+        }
+        for (int node = 0; node < fleet.size(); node++) {
+            questionsTo(fleet).awaitReady(node);
+        }
+        return fleet;
+    }
+
+    private Questions questionsTo(MurmurFleet fleet) {
+        return new Questions(fleet, options.program(), List.of(), List.of(), LIMIT_MILLIS);
+    }
+
+    /// Writes one of `step` keys.
+    private Ran pipe(MurmurFleet fleet, int step) throws IOException, InterruptedException {
+        Path commands = data.resolve("commands");
+        Random random = new Random(step);
+        byte[] value = new byte[VALUE_BYTES];
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(commands))) {
+            for (int number = 0; number < keys; number += step) {
+                String key = "key" + number;
+                random.nextBytes(value);
+                out.write(("*3\r\n$3\r\nSET\r\n$" + key.length() + "\r\n" + key + "\r\n$" + VALUE_BYTES + "\r\n")
+                        .getBytes(StandardCharsets.US_ASCII));
+                out.write(value);
+                out.write(new byte[] {'\r', '\n'});
+            }
+        }
+        String port = String.valueOf(questionsTo(fleet).status(0).node().singlePort());
+        return run(new ProcessBuilder("redis-cli", "-p", port, "--pipe").redirectInput(commands.toFile()));
+    }
+
+    private Ran backUpBesideClient(MurmurFleet fleet, String target)
+            throws IOException, InterruptedException, ExecutionException {
+        // The first stretch lets the nodes finish the work that the load has left.
+        for (String name : List.of("after the load", "without a backup")) {
+            long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(BASELINE_SECONDS);
+            findings.say("client " + name + ": " + latencies(fleet, () -> System.nanoTime() - endNanos >= 0));
+        }
+        FutureTask<Ran> backup = new FutureTask<>(() -> murmur(fleet, "backup", "--to", target));
+        Thread.ofPlatform().daemon().start(backup);
+        findings.say("client during the backup: " + latencies(fleet, backup::isDone));
+        return report("first backup", backup.get());
+    }
+
+    /// One client writes one key and reads random ones, with a pause of a millisecond after each request.
+    private String latencies(MurmurFleet fleet, BooleanSupplier isOver) throws IOException {
+        List<Long> nanos = new ArrayList<>();
+        Random random = new Random(0);
+        try (RespClient client = new RespClient(fleet.address(1), TIMEOUT_MILLIS)) {
+            do {
+                long beganNanos = System.nanoTime();
+                client.call(
+                        nanos.size() % 2 == 0
+                                ? new String[] {"SET", "client", "value"}
+                                : new String[] {"STRLEN", "key" + random.nextInt(keys)});
+                nanos.add(System.nanoTime() - beganNanos);
+                Pause.millis(1);
+            } while (!isOver.getAsBoolean());
+        }
+        Collections.sort(nanos);
+        return String.format(
+                Locale.ROOT,
+                "%d requests; ms: median %.1f, p99 %.1f, maximum %.1f",
+                nanos.size(),
+                nanos.get(nanos.size() / 2) / 1e6,
+                nanos.get(nanos.size() * 99 / 100) / 1e6,
+                nanos.getLast() / 1e6);
+    }
+
+    private Ran murmur(MurmurFleet fleet, String... words) throws IOException, InterruptedException {
+        List<String> all = new ArrayList<>(List.of(options.program().toString()));
+        all.addAll(List.of(words));
+        all.addAll(List.of("--address", fleet.httpServer(0)));
+        return run(new ProcessBuilder(all));
+    }
+
+    private Ran run(ProcessBuilder program) throws IOException, InterruptedException {
+        Path output = data.resolve("output");
+        long beganNanos = System.nanoTime();
+        Process process = program.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        long peakKibibytes = 0;
+        while (!process.waitFor(100, TimeUnit.MILLISECONDS)) {
+            peakKibibytes = Math.max(peakKibibytes, peakOf(process));
+        }
+        if (process.exitValue() != 0) {
+            throw new IOException(program.command() + " has failed: " + Files.readString(output));
+        }
+        return new Ran((System.nanoTime() - beganNanos) / 1e9, peakKibibytes >> 10, Files.readString(output));
+    }
+
+    private static long peakOf(Process process) {
+        try {
+            Matcher peak = PEAK.matcher(Files.readString(Path.of("/proc", Long.toString(process.pid()), "status")));
+            return peak.find() ? Long.parseLong(peak.group(1)) : 0;
+        } catch (IOException ended) {
+            return 0;
+        }
+    }
+
+    private Ran report(String name, Ran ran) {
+        String line = String.format(
+                Locale.ROOT, "%s: %.1f s, at most %d MiB of memory", name, ran.seconds(), ran.peakMebibytes());
+        System.err.println(line);
+        findings.say(line);
+        return ran;
+    }
+}
