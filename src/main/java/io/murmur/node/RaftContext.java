@@ -136,6 +136,11 @@ public record RaftContext(
             }
 
             @Override
+            public boolean mayExpireFields() {
+                return features.has(Feature.FIELD_EXPIRY);
+            }
+
+            @Override
             public boolean hasLocks() {
                 return features.has(Feature.LOCKS);
             }

@@ -29,6 +29,9 @@ final class RecentRows implements Rows {
     /// With so many ended rows the next ones are looked for soon.
     private static final int MANY_ENDED = 50;
 
+    /// Longer than the time between two regular rounds of expiry.
+    private static final long OVERDUE_MILLIS = 1_500;
+
     /// Overlapping listings must not keep all pages in memory. One that loses its pages reads them again.
     private static final int LOADED_PAGES_MAX = 32;
 
@@ -182,7 +185,7 @@ final class RecentRows implements Rows {
         if (deletedSinceExpiry != null) {
             deletedSinceExpiry.remove(key);
         }
-        quietUntil = quietUntil.including(row.item().expiresAt());
+        quietUntil = quietUntil.including(row.item().dueAt());
     }
 
     @Override
@@ -207,7 +210,7 @@ final class RecentRows implements Rows {
         for (ChangedRows recent : List.of(changed, writing)) {
             for (Map.Entry<Key, @Nullable Row> one : recent.all().entrySet()) {
                 Row row = one.getValue();
-                long end = row == null ? Item.NEVER : row.item().expiresAt();
+                long end = row == null ? Item.NEVER : row.item().dueAt();
                 next = Math.min(next, end);
                 // A row that is being written may have been deleted since.
                 if (end <= wallMillis && ended.size() < limit && Objects.equals(row, recent(one.getKey()))) {
@@ -223,9 +226,19 @@ final class RecentRows implements Rows {
                 (key, end) -> deleted.contains(key) ? StoredRows.End.GONE : judge(key, end, limit > 1));
         deletedSinceExpiry = ended.isEmpty() && found.keys().isEmpty() ? null : new HashSet<>();
         ended.addAll(found.keys());
-        hasManyEnded = ended.size() >= MANY_ENDED || found.hasMore();
         quietUntil = found.next().including(next);
+        hasManyEnded = ended.size() >= MANY_ENDED
+                || found.hasMore()
+                || (limit > 1 && hasOverdueFields(ended, wallMillis - OVERDUE_MILLIS));
         return ended;
+    }
+
+    /// A round removes a limited number of fields. Those that earlier rounds have left are a mass expiry.
+    private boolean hasOverdueFields(List<Key> ended, long overdueMillis) {
+        return quietUntil.millis() <= overdueMillis
+                && ended.stream()
+                        .map(this::find)
+                        .anyMatch(row -> row != null && row.item().fields().first() <= overdueMillis);
     }
 
     /// No row expires before this time.
@@ -241,7 +254,7 @@ final class RecentRows implements Rows {
     /// @param willBeDeleted false at a follower, which only asks whether any key has expired
     private StoredRows.End judge(Key key, long end, boolean willBeDeleted) {
         Row row = find(key);
-        if (row == null || row.item().expiresAt() != end) {
+        if (row == null || row.item().dueAt() != end) {
             return StoredRows.End.GONE;
         }
         if (isRecent(key)) {

@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// An engine with its keys in a map, and all keyspace events switched on.
@@ -22,9 +23,11 @@ public final class MemoryKeys implements Surroundings {
     private final TreeMap<Key, Item> rows = new TreeMap<>();
     private final SplittableRandom random = new SplittableRandom(1);
     private final TreeMap<Key, Long> readBytes = new TreeMap<>();
+    private LongSupplier clock = System::currentTimeMillis;
     private Workspace last = open();
     private boolean splitsStrings = true;
     private boolean correctsCounts = true;
+    private boolean expiresFields = true;
 
     public MemoryKeys() {
         this(512 << 20);
@@ -55,6 +58,21 @@ public final class MemoryKeys implements Surroundings {
     }
 
     @Override
+    public boolean mayExpireFields() {
+        return expiresFields;
+    }
+
+    /// False stands for a cluster with a node of an earlier release.
+    void expireFields(boolean expires) {
+        expiresFields = expires;
+    }
+
+    /// Stops the clock at a time.
+    void setTime(long wallMillis) {
+        clock = () -> wallMillis;
+    }
+
+    @Override
     public boolean wantsEvents(char kind) {
         return true;
     }
@@ -80,7 +98,7 @@ public final class MemoryKeys implements Surroundings {
             }
         };
         readBytes.clear();
-        return new Workspace(counted, System.currentTimeMillis(), this, random, 32 << 20);
+        return new Workspace(counted, clock.getAsLong(), this, random, 32 << 20);
     }
 
     /// The size of the rows that the last command has looked up.

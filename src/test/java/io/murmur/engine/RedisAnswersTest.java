@@ -45,6 +45,9 @@ final class RedisAnswersTest {
     private static final Pattern KEY =
             Pattern.compile("(k|list|hash|z?set|stream|sketch|wide)\\d|bits|lex|capped|places\\d?");
 
+    /// [FieldExpiryTest] has the answers of a later Redis to these.
+    private static final String AFTER_REDIS_7_2 = "HP?(EXPIRE.*|TTL)|HPERSIST|H[GS]ETEX|HGETDEL";
+
     @Test
     void answersAsRedisDoes(@TempDir Path folder) throws IOException {
         Integer only = Integer.getInteger("murmur.seed");
@@ -79,7 +82,9 @@ final class RedisAnswersTest {
                             .filter(name -> !name.matches("KV\\..*|WATCH|EVAL.*|FCALL.*|SPUBLISH|S(UN)?SUBSCRIBE"))
                             .filter(name -> !engine.knows(
                                             Request.of(name.split(" ", -1)).at(0))
-                                    || templates.stream().noneMatch(template -> template.startsWith(name + " ")))
+                                    || !(name.matches(AFTER_REDIS_7_2)
+                                            || templates.stream()
+                                                    .anyMatch(template -> template.startsWith(name + " "))))
                             .toList();
             assertEquals(List.of(), missing);
         }

@@ -65,8 +65,9 @@ class CommandTableTest {
         assertEquals(
                 new Reply.Failure(
                         "NOTSUPPORTED",
-                        "HTTL is not served, not yet: fields have no expiry of their own. EXPIRE ends a whole hash."),
-                Objects.requireNonNull(table.find("httl")).refusal());
+                        "MONITOR is not served, not yet: nobody can watch the commands of others. Figures are at"
+                                + " /metrics of the HTTP port."),
+                Objects.requireNonNull(table.find("monitor")).refusal());
         String never = Objects.requireNonNull(table.find("migrate")).refusal().toString();
         assertTrue(never.contains("MIGRATE is not served, never: "), never);
     }

@@ -43,10 +43,13 @@ public enum Feature {
     SEQUENCED_ONCE(8),
 
     /// Nodes tell each other which keys change, for `CLIENT TRACKING`. Commands and accepts can name their writer.
-    TRACKING(8);
+    TRACKING(8),
+
+    /// The fields of a hash can have expiry times, which need a new kind of row.
+    FIELD_EXPIRY(9);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 8;
+    static final int OWN_LEVEL = 9;
 
     private final int level;
 

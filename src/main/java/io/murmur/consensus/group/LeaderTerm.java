@@ -554,8 +554,12 @@ final class LeaderTerm {
     /// The log entry that changed a key last. For a key that does not exist a negative number, from which
     /// [#hasChanged] knows the last entry of now.
     private long versionOf(Key key, Workspace keys) {
-        if (!keys.has(key)) {
+        Item item = keys.find(key);
+        if (item == null) {
             return -1 - raft.lastIndex() - (keys.changes().isEmpty() ? 0 : 1);
+        } else if (keys.changes().containsKey(key) || item.dueAt() <= keys.wallMillis()) {
+            // Fields have expired. No entry before the next one can remove them.
+            return raft.lastIndex() + 1;
         }
         Newest changed = newest.get(key);
         Row row = changed != null ? null : rowOf(key, true);

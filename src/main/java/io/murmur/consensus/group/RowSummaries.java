@@ -91,7 +91,7 @@ public final class RowSummaries {
                 StoredString.lengthOf(content),
                 // The head of a collection tells people nothing.
                 content.isString() ? startOf(key, stored) : Value.EMPTY,
-                item.expiresAt());
+                item.endsAt());
     }
 
     private static Value startOf(Key key, StoredKeys stored) {

@@ -135,10 +135,11 @@ final class Register {
         return item == null ? 0 : row.length() + item.weight();
     }
 
+    /// The rows that have expired, or have a field that has.
     List<Key> endedBy(long wallMillis) {
         List<Key> ended = new ArrayList<>();
         items.forEach((row, item) -> {
-            if (item.hasEndedAt(wallMillis)) {
+            if (item.dueAt() <= wallMillis) {
                 ended.add(row);
             }
         });
@@ -216,9 +217,9 @@ final class Register {
         }
         long due = isEmpty() ? purgeMillis : Item.NEVER;
         for (Item item : items.values()) {
-            due = Math.min(due, item.expiresAt());
+            due = Math.min(due, item.dueAt());
         }
         Item own = items.get(key);
-        return new Proposal(ballot, version, own == null ? 0 : own.expiresAt(), due, Value.ofOwned(out.toByteArray()));
+        return new Proposal(ballot, version, own == null ? 0 : own.endsAt(), due, Value.ofOwned(out.toByteArray()));
     }
 }

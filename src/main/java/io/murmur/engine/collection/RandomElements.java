@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +22,19 @@ public final class RandomElements {
         if (count >= size || size == 0) {
             return elements.slice(0, size);
         }
-        List<Element> drawn = new ArrayList<>();
+        return pick(size, count, random, elements::at);
+    }
+
+    /// The same where `count` is less than `size`, and `size` is not 0.
+    ///
+    /// @param at finds the element of a rank
+    public static <T> List<T> pick(long size, long count, RandomGenerator random, LongFunction<T> at) {
+        List<T> drawn = new ArrayList<>();
         // A shuffle of all ranks that notes only those it has moved.
         Map<Long, Long> moved = new TreeMap<>();
         for (long i = 0; i < Math.abs(count); i++) {
             long rank = random.nextLong(count < 0 ? 0 : i, size);
-            drawn.add(elements.at(moved.getOrDefault(rank, rank)));
+            drawn.add(at.apply(moved.getOrDefault(rank, rank)));
             if (count > 0) {
                 moved.put(rank, moved.getOrDefault(i, i));
             }

@@ -3,67 +3,199 @@ package io.murmur.engine.hash;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.collection.RandomElements;
 import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.CommandError;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.ExpiryIndex;
+import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The fields of a hash. Each has a number before its value that says when it was added: programs expect the fields
-/// of a small hash in that order, as Redis has them. The attributes hold the last number.
-public record Hash(Elements elements) {
+/// The fields of a hash, while a command works on them. Mutable.
+///
+/// Each [Field] has a number that says when it was added: programs expect the fields of a small hash in that order, as
+/// Redis has them. The attributes hold the last number. Fields that expire also have an entry in the [ExpiryIndex].
+/// After a mass expiry some expired fields are still stored, and this class hides them.
+public final class Hash {
+
+    /// A field with its name.
+    public record Named(Value name, Field field) {
+        static Named of(Element stored) {
+            return new Named(Value.ofOwned(HashedNames.memberOf(stored)), Field.of(stored.value()));
+        }
+    }
+
+    private static final Comparator<Named> BY_AGE =
+            Comparator.comparingLong(one -> one.field().number());
+
+    private final Workspace keys;
+    private final Elements elements;
+    private final ExpiryIndex index;
+
+    /// @param elements of the type [CollectionType#HASH]
+    public Hash(Workspace keys, Elements elements) {
+        this.keys = keys;
+        this.elements = elements;
+        this.index = new ExpiryIndex(elements);
+    }
+
     public static Hash of(Workspace keys, Key key) {
-        return new Hash(Elements.of(keys, key, CollectionType.HASH));
+        return new Hash(keys, Elements.of(keys, key, CollectionType.HASH));
+    }
+
+    /// The number of fields.
+    public long size() {
+        return elements.size() - index.size() - index.countExpired(keys.wallMillis());
+    }
+
+    /// Null if there is no such field.
+    @Nullable
+    Field find(byte[] name) {
+        Field field = stored(HashedNames.of(name));
+        return field != null && isLive(field) ? field : null;
+    }
+
+    private @Nullable Field stored(byte[] element) {
+        byte[] stored = elements.get(element);
+        return stored == null ? null : Field.of(stored);
+    }
+
+    private boolean isLive(Field field) {
+        return field.expiresAt() > keys.wallMillis();
     }
 
     /// The value of a field; null if there is none.
-    public byte @Nullable [] get(byte[] field) {
-        byte[] stored = elements.get(HashedNames.of(field));
-        return stored == null ? null : valueIn(stored);
+    public byte @Nullable [] get(byte[] name) {
+        Field field = find(name);
+        return field == null ? null : field.value().bytes();
     }
 
-    /// Sets a field.
+    /// Sets a field and its expiry time.
     ///
-    /// @return whether it is new
-    public boolean put(byte[] field, byte[] value) {
-        byte[] name = HashedNames.of(field);
-        byte[] before = elements.get(name);
-        BytesWriter stored = new BytesWriter(Long.BYTES + value.length)
-                .varint(before == null ? numberIn(elements.attributes()) + 1 : numberIn(before));
-        if (before == null) {
-            elements.setAttributes(stored.toByteArray());
+    /// @param expiresAt a time in the future, or [Item#NEVER]
+    /// @return whether the field is new
+    /// @throws CommandError if fields cannot expire yet, during an upgrade
+    public boolean put(byte[] name, byte[] value, long expiresAt) {
+        byte[] element = HashedNames.of(name);
+        Field before = stored(element);
+        long expiredAt = before == null ? Item.NEVER : before.expiresAt();
+        if (expiresAt != Item.NEVER
+                && expiresAt != expiredAt
+                && !keys.surroundings().mayExpireFields()) {
+            throw new CommandError(
+                    "NOTSUPPORTED",
+                    "not all members of the cluster know hash fields that expire; upgrade all of them first");
         }
-        elements.put(name, stored.raw(value).toByteArray());
-        return before == null;
+        boolean isNew = before == null || !isLive(before);
+        long number = before == null || isNew ? takeNumber() : before.number();
+        elements.put(element, new Field(number, expiresAt, Value.ofOwned(value)).encoded());
+        index.change(element, expiredAt, expiresAt);
+        return isNew;
     }
 
-    /// All fields with their values, the oldest first.
-    public List<Element> all() {
-        return fieldsOf(elements.slice(0, elements.size()));
+    /// Sets a field, and keeps its expiry time.
+    void change(byte[] name, byte[] value) {
+        Field before = find(name);
+        put(name, value, before == null ? Item.NEVER : before.expiresAt());
     }
 
-    /// The fields and values in stored elements, the oldest first.
-    static List<Element> fieldsOf(List<Element> stored) {
+    private long takeNumber() {
+        byte[] last = elements.attributes();
+        long number = 1 + (last.length == 0 ? 0 : new BytesReader(last).varint());
+        elements.setAttributes(new BytesWriter(Long.BYTES).varint(number).toByteArray());
+        return number;
+    }
+
+    /// Removes a field.
+    ///
+    /// @return whether it existed
+    boolean remove(byte[] name) {
+        Field field = find(name);
+        if (field != null) {
+            byte[] element = HashedNames.of(name);
+            elements.remove(element);
+            index.change(element, field.expiresAt(), Item.NEVER);
+        }
+        return field != null;
+    }
+
+    /// Stores the changes, and deletes the key if no field is left.
+    ///
+    /// @param events keyspace events that say what was done
+    public void save(String... events) {
+        if (index.countExpired(keys.wallMillis()) > 0 && size() == 0) {
+            elements.remove(0, elements.size());
+        }
+        index.save(events);
+    }
+
+    /// All fields, the oldest first. They count as [gathered][Workspace#gather].
+    public List<Named> all() {
+        List<Named> all = new ArrayList<>();
+        allMatch(one -> {
+            keys.gather((long) one.name().length() + one.field().value().length());
+            return all.add(one);
+        });
+        all.sort(BY_AGE);
+        return all;
+    }
+
+    /// Whether all fields pass a test. They are tested in the order in which they are stored.
+    public boolean allMatch(Predicate<Named> test) {
+        return elements.visit(index.size(), elements.size(), false, (_, stored) -> {
+            Named one = Named.of(stored);
+            return !isLive(one.field()) || test.test(one);
+        });
+    }
+
+    /// The fields among some stored elements, the oldest first.
+    List<Named> among(List<Element> stored) {
         return stored.stream()
-                .sorted(Comparator.comparingLong(one -> numberIn(one.value())))
-                .map(Hash::fieldOf)
+                .map(Named::of)
+                .filter(one -> isLive(one.field()))
+                .sorted(BY_AGE)
                 .toList();
     }
 
-    public static Element fieldOf(Element stored) {
-        return new Element(HashedNames.memberOf(stored), valueIn(stored.value()));
-    }
-
-    private static long numberIn(byte[] stored) {
-        return stored.length == 0 ? 0 : new BytesReader(stored).varint();
-    }
-
-    private static byte[] valueIn(byte[] stored) {
-        BytesReader in = new BytesReader(stored);
-        in.varint();
-        return in.raw(in.remaining());
+    /// Random fields, see [RandomElements#draw].
+    List<Named> draw(long count) {
+        long size = size();
+        if (count >= size || size == 0) {
+            return all();
+        }
+        long first = index.size();
+        if (first + size == elements.size()) {
+            return RandomElements.pick(size, count, keys.random(), rank -> Named.of(elements.at(first + rank)));
+        }
+        // Expired fields are among the others, so a field cannot be found by its rank.
+        Map<Long, @Nullable Named> drawn = new TreeMap<>();
+        List<Long> ranks = RandomElements.pick(size, count, keys.random(), rank -> {
+            keys.gather(0);
+            drawn.put(rank, null);
+            return rank;
+        });
+        long[] next = {0};
+        allMatch(one -> {
+            if (drawn.containsKey(next[0])) {
+                keys.gather((long) one.name().length() + one.field().value().length());
+                drawn.put(next[0], one);
+            }
+            next[0]++;
+            return true;
+        });
+        return ranks.stream()
+                .map(rank -> Objects.requireNonNull(drawn.get(rank)))
+                .toList();
     }
 }

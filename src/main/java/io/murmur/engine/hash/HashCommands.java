@@ -6,9 +6,8 @@ import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.RandomElements;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
-import io.murmur.engine.keyspace.Element;
-import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.text.ExtendedReal;
 import io.murmur.engine.text.NumberCommands;
 import io.murmur.machine.Value;
@@ -36,7 +35,7 @@ public final class HashCommands {
         commands.put("HSTRLEN", HashCommands::length);
         commands.put("HMGET", HashCommands::getMany);
         commands.put("HDEL", HashCommands::delete);
-        commands.put("HLEN", call -> Reply.number(hash(call).elements().size()));
+        commands.put("HLEN", call -> Reply.number(hash(call).size()));
         commands.put("HGETALL", call -> new Reply.Pairs(shown(hash(call).all(), true, true)));
         commands.put("HKEYS", call -> new Reply.Listing(shown(hash(call).all(), true, false)));
         commands.put("HVALS", call -> new Reply.Listing(shown(hash(call).all(), false, true)));
@@ -45,7 +44,10 @@ public final class HashCommands {
         commands.put("HRANDFIELD", HashCommands::draw);
         commands.put(
                 "HSCAN",
-                call -> HashedNames.scan(call, CollectionType.HASH, page -> shown(Hash.fieldsOf(page), true, true)));
+                call -> HashedNames.scan(
+                        call, CollectionType.HASH, page -> shown(hash(call).among(page), true, true)));
+        commands.put("HGETDEL", HashCommands::getAndDelete);
+        FieldExpiryCommands.addTo(commands);
     }
 
     private static Hash hash(Invocation call) {
@@ -56,14 +58,14 @@ public final class HashCommands {
         return hash(call).get(call.request().at(2));
     }
 
-    private static List<Reply> shown(List<Element> fields, boolean withNames, boolean withValues) {
+    private static List<Reply> shown(List<Hash.Named> fields, boolean withNames, boolean withValues) {
         List<Reply> shown = new ArrayList<>();
-        for (Element field : fields) {
+        for (Hash.Named one : fields) {
             if (withNames) {
-                shown.add(Reply.bulk(field.name()));
+                shown.add(Reply.bulk(one.name().bytes()));
             }
             if (withValues) {
-                shown.add(Reply.bulk(field.value()));
+                shown.add(Reply.bulk(one.field().value().bytes()));
             }
         }
         return shown;
@@ -77,9 +79,9 @@ public final class HashCommands {
         Hash hash = hash(call);
         int added = 0;
         for (int i = 2; i < request.size(); i += 2) {
-            added += hash.put(request.at(i), request.at(i + 1)) ? 1 : 0;
+            added += hash.put(request.at(i), request.at(i + 1), Item.NEVER) ? 1 : 0;
         }
-        hash.elements().save("hset");
+        hash.save("hset");
         return Reply.number(added);
     }
 
@@ -94,8 +96,30 @@ public final class HashCommands {
     }
 
     private static Reply delete(Invocation call) {
-        Elements fields = hash(call).elements();
-        return Answers.changed(call, fields, field -> fields.remove(HashedNames.of(field)));
+        Hash hash = hash(call);
+        int removed = 0;
+        for (int i = 2; i < call.request().size(); i++) {
+            removed += hash.remove(call.request().at(i)) ? 1 : 0;
+        }
+        if (removed > 0) {
+            hash.save("hdel");
+        }
+        return Reply.number(removed);
+    }
+
+    /// `HGETDEL key FIELDS count field...`.
+    private static Reply getAndDelete(Invocation call) {
+        Hash hash = hash(call);
+        long size = hash.size();
+        Reply values = FieldList.only(call).replyToEach(call, name -> {
+            Reply value = Answers.orNull(hash.get(name));
+            hash.remove(name);
+            return value;
+        });
+        if (hash.size() < size) {
+            hash.save("hdel");
+        }
+        return values;
     }
 
     private static Reply add(Invocation call) {
@@ -104,8 +128,8 @@ public final class HashCommands {
         byte[] before = hash.get(call.request().at(2));
         long sum = NumberCommands.sumOf(
                 before == null ? 0 : Request.ofBytes(before).number(0, "hash value is not an integer"), amount);
-        hash.put(call.request().at(2), Value.of(Long.toString(sum)).bytes());
-        hash.elements().save("hincrby");
+        hash.change(call.request().at(2), Value.of(Long.toString(sum)).bytes());
+        hash.save("hincrby");
         return Reply.number(sum);
     }
 
@@ -118,19 +142,14 @@ public final class HashCommands {
         byte[] before = hash.get(call.request().at(2));
         byte[] sum = NumberCommands.sumOf(
                 before == null ? ExtendedReal.ZERO : ExtendedReal.parse(before, "hash value is not a float"), amount);
-        hash.put(call.request().at(2), sum);
-        hash.elements().save("hincrbyfloat");
+        hash.change(call.request().at(2), sum);
+        hash.save("hincrbyfloat");
         return Reply.bulk(sum);
     }
 
     private static Reply draw(Invocation call) {
         long count = RandomElements.countOf(call.request(), "WITHVALUES");
-        Elements fields = hash(call).elements();
-        List<Element> drawn = RandomElements.draw(
-                        fields, fields.size(), count, call.keys().random())
-                .stream()
-                .map(Hash::fieldOf)
-                .toList();
+        List<Hash.Named> drawn = hash(call).draw(count);
         return call.request().size() > 3
                 ? Answers.pairs(shown(drawn, true, true), call.client().isResp3())
                 : Answers.oneOrAll(call, shown(drawn, true, false));

@@ -1,4 +1,4 @@
-/// Hashes. Entry: [HashCommands]; [Hash] is how they are stored.
+/// Hashes. Entry: [HashCommands]; [Hash] is how they are stored. [FieldExpiryCommands] sets when fields expire.
 @NullMarked
 package io.murmur.engine.hash;
 

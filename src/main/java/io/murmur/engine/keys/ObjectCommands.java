@@ -55,8 +55,11 @@ final class ObjectCommands {
                                         one -> HashedNames.memberOf(one).length <= PACKED_BYTES_MAX)
                                 ? "listpack"
                                 : "hashtable";
-            case HASH ->
-                areFew(elements, PACKED_ELEMENTS_MAX, one -> isShort(Hash.fieldOf(one))) ? "listpack" : "hashtable";
+            case HASH -> {
+                Hash hash = new Hash(call.keys(), elements);
+                boolean isPacked = hash.size() <= PACKED_ELEMENTS_MAX && hash.allMatch(ObjectCommands::isShort);
+                yield !isPacked ? "hashtable" : item.fields().hasAny() ? "listpackex" : "listpack";
+            }
             case SORTED_SET ->
                 areFew(
                                 elements,
@@ -81,8 +84,8 @@ final class ObjectCommands {
         });
     }
 
-    private static boolean isShort(Element field) {
-        return Math.max(field.name().length, field.value().length) <= PACKED_BYTES_MAX;
+    private static boolean isShort(Hash.Named one) {
+        return Math.max(one.name().length(), one.field().value().length()) <= PACKED_BYTES_MAX;
     }
 
     /// `MEMORY USAGE key [SAMPLES count]`: about how many bytes its rows have.

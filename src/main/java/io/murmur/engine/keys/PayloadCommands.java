@@ -9,6 +9,7 @@ import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.hash.Hash;
+import io.murmur.engine.hash.HashPayload;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.CommandError;
 import io.murmur.engine.keyspace.Content.Head;
@@ -25,6 +26,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -54,12 +56,7 @@ final class PayloadCommands {
                 new Content.Items(elements.slice(0, elements.size()).stream()
                         .map(one -> Value.ofOwned(one.value()))
                         .toList());
-            case HASH -> {
-                new Hash(elements)
-                        .all()
-                        .forEach(one -> held.put(Value.ofOwned(one.name()), Value.ofOwned(one.value())));
-                yield new Content.Elements(KeyType.HASH, held);
-            }
+            case HASH -> HashPayload.contentOf(new Hash(call.keys(), elements));
             case SET -> {
                 new Members(elements).all().forEach(one -> held.put(Value.ofOwned(one), Value.EMPTY));
                 yield new Content.Elements(KeyType.SET, held);
@@ -84,10 +81,10 @@ final class PayloadCommands {
         }
         long end = options.endOf(call.request(), keys.wallMillis(), Item.NEVER);
         int room = Math.clamp(keys.gatherableBytes(), 0, Integer.MAX_VALUE);
-        Runnable store = prepare(
-                call,
-                DumpReader.readAnyType(call.request().at(3), new DumpLimits(room, room / Workspace.OVERHEAD_BYTES)));
-        if (end <= keys.wallMillis()) {
+        Content content =
+                DumpReader.readAnyType(call.request().at(3), new DumpLimits(room, room / Workspace.OVERHEAD_BYTES));
+        Runnable store = prepare(call, content);
+        if (Math.min(end, HashPayload.lastExpiryOf(content)) <= keys.wallMillis()) {
             call.delete(key);
         } else {
             keys.delete(key);
@@ -110,11 +107,11 @@ final class PayloadCommands {
                 items.forEach(item -> list.insert(list.size(), item.bytes()));
                 yield list::save;
             }
+            case Content.Elements(var type, var held)
+            when type == KeyType.HASH -> HashPayload.prepare(call, held, Collections.emptyMap());
+            case Content.ExpiringHash(var held, var expiresAt) -> HashPayload.prepare(call, held, expiresAt);
             case Content.Elements(var type, var held) -> filled(call, type, held)::save;
             case StreamContent stream -> StreamPayload.prepare(call.keys(), empty(call, CollectionType.STREAM), stream);
-            case Content.ExpiringHash _ ->
-                throw new CommandError(
-                        "NOTSUPPORTED", "the payload holds a hash whose fields expire, which Murmur does not keep");
             case Content.Unserved(var what) ->
                 throw new CommandError("NOTSUPPORTED", "the payload holds " + what + ", which Murmur does not keep");
         };
@@ -125,11 +122,7 @@ final class PayloadCommands {
     }
 
     private static Elements filled(Invocation call, KeyType type, SequencedMap<Value, Value> held) {
-        if (type == KeyType.HASH) {
-            Hash hash = new Hash(empty(call, CollectionType.HASH));
-            held.forEach((field, value) -> hash.put(field.bytes(), value.bytes()));
-            return hash.elements();
-        } else if (type == KeyType.SET) {
+        if (type == KeyType.SET) {
             Members set = new Members(empty(call, CollectionType.SET));
             held.keySet().forEach(member -> set.add(member.bytes()));
             return set.elements();

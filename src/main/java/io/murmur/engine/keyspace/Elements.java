@@ -36,6 +36,7 @@ public final class Elements {
     private Page root = new Page(0);
     private byte[] attributes = NOTHING;
     private long expiresAt = Item.NEVER;
+    private FieldExpiry fieldExpiry = FieldExpiry.NONE;
     private boolean exists;
     /// The leaf that was read last. A command often changes the element that it has just looked up.
     private Page.@Nullable Child lastRead;
@@ -54,8 +55,12 @@ public final class Elements {
     ///
     /// @throws CommandError when it holds another type
     public static Elements of(Workspace keys, Key key, CollectionType type) {
+        return of(keys, key, type, keys.find(key));
+    }
+
+    /// The same for a key whose item was found already.
+    static Elements of(Workspace keys, Key key, CollectionType type, @Nullable Item item) {
         Elements elements = new Elements(keys, key, type);
-        Item item = keys.find(key);
         if (item != null) {
             if (!(item.content() instanceof Content.Head(var found, var head)) || found != type) {
                 throw CommandError.wrongType();
@@ -64,6 +69,7 @@ public final class Elements {
             elements.root = Page.readFrom(in, head.bytes());
             elements.attributes = in.raw(in.remaining());
             elements.expiresAt = item.expiresAt();
+            elements.fieldExpiry = item.fields();
             elements.exists = true;
         }
         return elements;
@@ -94,6 +100,19 @@ public final class Elements {
 
     public void setAttributes(byte[] bytes) {
         attributes = bytes;
+    }
+
+    /// As of the last save; see [ExpiryIndex].
+    FieldExpiry fieldExpiry() {
+        return fieldExpiry;
+    }
+
+    void setFieldExpiry(FieldExpiry summary) {
+        fieldExpiry = summary;
+    }
+
+    long unsavedBytes() {
+        return unsavedBytes;
     }
 
     /// The value of a name; null if there is none.
@@ -429,7 +448,8 @@ public final class Elements {
         boolean stays = size() > 0 || type == CollectionType.STREAM || type == CollectionType.STRING;
         if (stays || exists) {
             pages.writeBelow(root);
-            Item item = new Item(new Content.Head(type, Value.ofOwned(root.encoded(attributes))), expiresAt);
+            Item item =
+                    new Item(new Content.Head(type, Value.ofOwned(root.encoded(attributes))), expiresAt, fieldExpiry);
             if (exists) {
                 keys.write(key, item);
             } else {

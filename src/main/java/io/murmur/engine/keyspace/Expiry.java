@@ -16,6 +16,9 @@ public enum Expiry {
     /// Milliseconds since 1970.
     PXAT(1, false);
 
+    /// The latest expiry time that Redis accepts for a field.
+    private static final long FIELD_MILLIS_MAX = (1L << 46) - 1;
+
     private final long millis;
     private final boolean isFromNow;
 
@@ -57,6 +60,18 @@ public enum Expiry {
             throw invalid(call);
         }
         return endAt(call, index);
+    }
+
+    /// The same for a field of a hash: a negative number is an error.
+    public long endOfFieldAt(Invocation call, int index) {
+        if (call.request().number(index) < 0) {
+            throw new MalformedBytes("invalid expire time, must be >= 0");
+        }
+        long end = endAt(call, index);
+        if (end > FIELD_MILLIS_MAX) {
+            throw invalid(call);
+        }
+        return end;
     }
 
     private static MalformedBytes invalid(Invocation call) {

@@ -8,7 +8,8 @@ import io.murmur.machine.Value;
 /// A key's content and its end.
 ///
 /// @param expiresAt wall milliseconds, or [#NEVER]
-public record Item(Content content, long expiresAt) {
+/// @param fields when the fields of a hash expire
+public record Item(Content content, long expiresAt, FieldExpiry fields) {
 
     public static final long NEVER = Long.MAX_VALUE;
 
@@ -17,6 +18,12 @@ public record Item(Content content, long expiresAt) {
     private static final int TEXT = 1;
     private static final int EXPIRING_TEXT = 2;
     private static final int HEAD = 3;
+    private static final int HEAD_WITH_FIELD_EXPIRY = 4;
+
+    /// An item without fields that expire.
+    public Item(Content content, long expiresAt) {
+        this(content, expiresAt, FieldExpiry.NONE);
+    }
 
     /// A string that does not expire.
     public static Item text(byte[] bytes) {
@@ -32,13 +39,23 @@ public record Item(Content content, long expiresAt) {
         return expiresAt != NEVER;
     }
 
+    /// When the key stops existing: at its expiry time, or when its last field expires.
+    public long endsAt() {
+        return Math.min(expiresAt, fields.last());
+    }
+
+    /// When the key or its first field expires, so that the row has to be deleted or changed.
+    public long dueAt() {
+        return Math.min(expiresAt, fields.first());
+    }
+
     public boolean hasEndedAt(long wallMillis) {
-        return expiresAt <= wallMillis;
+        return endsAt() <= wallMillis;
     }
 
     /// The same content with another end.
     public Item until(long end) {
-        return new Item(content, end);
+        return new Item(content, end, fields);
     }
 
     public void writeTo(BytesWriter out) {
@@ -50,8 +67,13 @@ public record Item(Content content, long expiresAt) {
                 }
                 out.shared(value.bytes());
             }
-            case Content.Head(var type, var value) ->
-                out.u8(HEAD).u8(type.letter()).shared(value.bytes()).i64(expiresAt);
+            case Content.Head(var type, var value) -> {
+                out.u8(fields.hasAny() ? HEAD_WITH_FIELD_EXPIRY : HEAD);
+                out.u8(type.letter()).shared(value.bytes()).i64(expiresAt);
+                if (fields.hasAny()) {
+                    out.i64(fields.first()).i64(fields.last());
+                }
+            }
         }
     }
 
@@ -63,7 +85,11 @@ public record Item(Content content, long expiresAt) {
                 long end = in.i64();
                 yield text(in.bytes()).until(end);
             }
-            case HEAD -> new Item(new Content.Head(CollectionType.of(in.u8()), Value.ofOwned(in.bytes())), in.i64());
+            case HEAD, HEAD_WITH_FIELD_EXPIRY ->
+                new Item(
+                        new Content.Head(CollectionType.of(in.u8()), Value.ofOwned(in.bytes())),
+                        in.i64(),
+                        kind == HEAD ? FieldExpiry.NONE : new FieldExpiry(in.i64(), in.i64()));
             default -> throw new MalformedBytes("no item has the number " + kind);
         };
     }

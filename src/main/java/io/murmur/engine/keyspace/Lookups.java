@@ -21,6 +21,7 @@ public final class Lookups {
     private int hits;
     private int misses;
     private int expired;
+    private boolean hasExpiredFields;
 
     Lookups(Surroundings surroundings) {
         this.surroundings = surroundings;
@@ -54,9 +55,13 @@ public final class Lookups {
         expired += HiddenKeys.isHidden(key) ? 0 : 1;
     }
 
-    /// Whether a key was deleted because it had expired.
+    void fieldsExpired() {
+        hasExpiredFields = true;
+    }
+
+    /// Whether a key or a field was deleted because it had expired.
     public boolean hasExpired() {
-        return expired > 0;
+        return expired > 0 || hasExpiredFields;
     }
 
     /// Adds the counts to the statistics of the node. Call it at most once.

@@ -154,7 +154,10 @@ public record Pages(Workspace keys, Key owner) {
         BytesReader in = new BytesReader(head.bytes());
         Page root = Page.readFrom(in, head.bytes());
         copyBelow(root, target);
-        return new Item(new Content.Head(type, Value.ofOwned(root.encoded(in.raw(in.remaining())))), item.expiresAt());
+        return new Item(
+                new Content.Head(type, Value.ofOwned(root.encoded(in.raw(in.remaining())))),
+                item.expiresAt(),
+                item.fields());
     }
 
     private void copyBelow(Page parent, Pages target) {

@@ -87,6 +87,11 @@ public interface Surroundings {
         return true;
     }
 
+    /// Whether all nodes can read a hash whose fields expire.
+    default boolean mayExpireFields() {
+        return true;
+    }
+
     /// Whether the group may have rows of transactions across groups, even if its namespace allows no new ones.
     default boolean mayShareTransactions() {
         return false;

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// What a command, transaction or script sees and changes: stored keys, and over them its changes so far. Mutable.
 ///
 /// A key whose time is over does not exist. Who finds it deletes it, so that the delete is recorded before anybody is
-/// told that the key is gone.
+/// told that the key is gone. The same holds for the expired fields of a hash, up to a limit for each workspace. So
+/// the commands of hashes have to skip the expired fields that are left.
 public final class Workspace {
     /// What an element counts beside its bytes.
     public static final int OVERHEAD_BYTES = 32;
@@ -26,6 +27,12 @@ public final class Workspace {
     private static final int LISTED_ROW_STEPS = 40;
 
     private static final int LAST_PAGE_ROWS = 500;
+
+    /// About how much a workspace reads and changes to remove expired fields. It is also at most a part of the
+    /// workspace's limit, so that a mass expiry does not make commands too large.
+    private static final long FIELD_REMOVAL_BYTES_MAX = 256 << 10;
+
+    private static final int FIELD_REMOVAL_PART = 16;
 
     private final StoredKeys stored;
     private final long wallMillis;
@@ -38,6 +45,7 @@ public final class Workspace {
     private final Lookups lookups;
     private long changedBytes;
     private long gatheredBytes;
+    private long fieldRemovalBytes;
     private long steps;
     private long checkedSteps;
     private int flushable;
@@ -88,13 +96,32 @@ public final class Workspace {
         boolean hasEnded = found != null && found.hasEndedAt(wallMillis);
         lookups.lookedUp(key, found != null && !hasEnded);
         if (found == null || !hasEnded) {
-            return found;
+            return found != null && found.dueAt() <= wallMillis ? removeExpiredFields(key, found) : found;
         }
-        lookups.expired(key);
         discard(key, found);
-        new Pages(this, key).collect();
-        tell(Notice.EXPIRED, "expired", key);
+        if (found.expiresAt() <= found.fields().last()) {
+            lookups.expired(key);
+            new Pages(this, key).collect();
+            tell(Notice.EXPIRED, "expired", key);
+        } else {
+            lookups.fieldsExpired();
+            tell(CollectionType.HASH.letter(), "hexpired", key);
+            tell(Notice.GENERIC, "del", key);
+        }
         return null;
+    }
+
+    /// Only the first lookup of a key may change it, because later a command may hold its [Elements]. A transaction
+    /// across groups leaves the work to the leader, since it would have to fetch each page.
+    private @Nullable Item removeExpiredFields(Key key, Item item) {
+        long room = Math.min(FIELD_REMOVAL_BYTES_MAX, bytesMax / FIELD_REMOVAL_PART) - fieldRemovalBytes;
+        if (room <= 0 || changes.containsKey(key) || isAcrossGroups()) {
+            return item;
+        }
+        fieldRemovalBytes +=
+                new ExpiryIndex(Elements.of(this, key, CollectionType.HASH, item)).removeExpired(wallMillis, room);
+        lookups.fieldsExpired();
+        return changes.get(key);
     }
 
     /// Whether the key exists.

@@ -372,9 +372,9 @@ public final class RocksRows implements StoredRows {
         }
         row.item().writeTo(value.varint(row.index()));
         checkpoint.put(place, value.toByteArray());
-        if (row.item().expires()) {
+        if (row.item().dueAt() != Item.NEVER) {
             byte[] expiry =
-                    RowKeys.of(group.number(), RowKeys.EXPIRY, row.item().expiresAt(), key.bytes());
+                    RowKeys.of(group.number(), RowKeys.EXPIRY, row.item().dueAt(), key.bytes());
             checkpoint.put(expiry, NOTHING);
         }
     }

@@ -190,6 +190,29 @@ class GroupReplicaTest {
         assertEquals(Reply.bulk("2"), a.answer(1, 5));
     }
 
+    /// No round of expiry runs, so `WATCH` and `EXEC` are the first to find each expired field.
+    @Test
+    void transactionFailsOnlyIfAFieldExpiresAfterWatch() {
+        a.lead(b, c);
+        a.submit(1, 1, "HSET", "h", "first", "1", "second", "2", "stays", "3");
+        a.submit(1, 2, "HPEXPIRE", "h", "100", "FIELDS", "1", "first");
+        a.submit(1, 3, "HPEXPIRE", "h", "200", "FIELDS", "1", "second");
+        TestGroup.settle(a, b, c);
+        a.wallMillis += 100;
+        a.submit(1, 4, "WATCH", "h");
+        TestGroup.settle(a, b, c);
+        Reply.Listing versions = assertInstanceOf(Reply.Listing.class, a.answer(1, 4));
+        Watched watched =
+                new Watched(Key.of("h"), ((Reply.Whole) versions.elements().getFirst()).value());
+        a.transact(1, 5, watched, Request.of("HLEN", "h"));
+        TestGroup.settle(a, b, c);
+        assertEquals(Reply.listing(Reply.number(2)), a.answer(1, 5));
+        a.wallMillis += 100;
+        a.transact(1, 6, watched, Request.of("HLEN", "h"));
+        TestGroup.settle(a, b, c);
+        assertEquals(Replies.NO_LISTING, a.answer(1, 6));
+    }
+
     /// Whoever got a vote that is forgotten must lack an entry that a majority holds.
     @Test
     void blankReplicaGetsRowsWhenOthersHoldMajority() {

@@ -205,7 +205,7 @@ final class SimRows implements StoredRows {
         List<Key> due = new ArrayList<>();
         long next = Item.NEVER;
         for (Map.Entry<Key, Row> row : table.of(group).entrySet()) {
-            long end = row.getValue().item().expiresAt();
+            long end = row.getValue().item().dueAt();
             End meaning =
                     end < from.millis() ? End.GONE : end > wallMillis ? End.CHANGING : judge.judge(row.getKey(), end);
             next = meaning == End.GONE ? next : Math.min(next, end);

@@ -98,8 +98,8 @@ final class CrossGroupCommandsTest {
     void namesACommandThatIsNotServed() throws IOException {
         client.ask("MULTI");
         client.ask("GET", ONE);
-        client.ask("HTTL", OTHER, "FIELDS", "1", "f");
-        assertReplyHas("HTTL is not served", "EXEC");
+        client.ask("FCALL", "f", "1", OTHER);
+        assertReplyHas("FCALL is not served", "EXEC");
     }
 
     /// The limit is a third of what this server allows a command in one group.

@@ -1,0 +1,111 @@
+package io.murmur.engine.hash;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Expiry;
+import io.murmur.engine.keyspace.Invocation;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+
+/// One `HGETEX` or `HSETEX`, which read or write values together with their expiry times.
+final class ExpiringValueCommand {
+    private final Invocation call;
+    private final Request request;
+
+    /// The option that stands in place of a time: `PERSIST` or `KEEPTTL`.
+    private final String timeless;
+
+    private boolean hasExpiryOption;
+    private long end = Item.NEVER;
+    private boolean ifNoneExists;
+    private boolean ifAllExist;
+
+    private ExpiringValueCommand(Invocation call, String timeless) {
+        this.call = call;
+        this.request = call.request();
+        this.timeless = timeless;
+    }
+
+    /// `HGETEX key [EX seconds | PX millis | EXAT seconds | PXAT millis | PERSIST] FIELDS count field...`.
+    static Reply get(Invocation call) {
+        return new ExpiringValueCommand(call, "PERSIST").read();
+    }
+
+    /// `HSETEX key [FNX | FXX] [EX seconds | PX millis | EXAT seconds | PXAT millis | KEEPTTL] FIELDS count field
+    /// value...`.
+    static Reply set(Invocation call) {
+        return new ExpiringValueCommand(call, "KEEPTTL").write();
+    }
+
+    private Reply read() {
+        Hash hash = Hash.of(call.keys(), call.key(1));
+        FieldList fields = FieldList.amongOptions(call, FieldList.Syntax.GET, this::parseExpiry);
+        FieldChanges changes = new FieldChanges(call, hash, end);
+        Reply values = fields.replyToEach(call, name -> {
+            Field field = hash.find(name);
+            if (field != null && hasExpiryOption) {
+                changes.apply(name, field);
+            }
+            return field == null ? Replies.NULL : Reply.bulk(field.value().bytes());
+        });
+        changes.save();
+        return values;
+    }
+
+    private Reply write() {
+        FieldList fields = FieldList.amongOptions(call, FieldList.Syntax.SET, this::parseConditionOrExpiry);
+        Hash hash = Hash.of(call.keys(), call.key(1));
+        for (int i = fields.from(); (ifNoneExists || ifAllExist) && i < fields.to(); i += 2) {
+            if (hash.find(request.at(i)) == null ? ifAllExist : ifNoneExists) {
+                return Replies.ZERO;
+            }
+        }
+        boolean isPast = end <= call.keys().wallMillis();
+        for (int i = fields.from(); i < fields.to(); i += 2) {
+            if (hasExpiryOption && end == Item.NEVER) {
+                hash.change(request.at(i), request.at(i + 1));
+            } else {
+                hash.put(request.at(i), request.at(i + 1), isPast ? Item.NEVER : end);
+            }
+        }
+        hash.save(isPast || end == Item.NEVER ? new String[] {"hset"} : new String[] {"hset", "hexpire"});
+        if (isPast) {
+            // Subscribers see the fields come and go, as in Redis.
+            for (int i = fields.from(); i < fields.to(); i += 2) {
+                hash.remove(request.at(i));
+            }
+            hash.save("hdel");
+        }
+        return Reply.number(1);
+    }
+
+    private int parseConditionOrExpiry(int at) {
+        if (!request.is(at, "FNX") && !request.is(at, "FXX")) {
+            return parseExpiry(at);
+        } else if (ifNoneExists || ifAllExist) {
+            throw new MalformedBytes("Only one of FXX or FNX arguments can be specified");
+        }
+        ifNoneExists = request.is(at, "FNX");
+        ifAllExist = !ifNoneExists;
+        return 1;
+    }
+
+    /// Returns the number of arguments of the option; 0 if it is no such option.
+    private int parseExpiry(int at) {
+        Expiry unit = Expiry.optionAt(request, at);
+        if (unit == null && !request.is(at, timeless)) {
+            return 0;
+        } else if (hasExpiryOption) {
+            throw new MalformedBytes("Only one of EX, PX, EXAT, PXAT or " + timeless + " arguments can be specified");
+        }
+        hasExpiryOption = true;
+        if (unit == null) {
+            return 1;
+        } else if (at + 1 == request.size()) {
+            throw new MalformedBytes("missing expire time");
+        }
+        end = unit.endOfFieldAt(call, at + 1);
+        return 2;
+    }
+}

@@ -1,0 +1,110 @@
+package io.murmur.engine.hash;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Expiry;
+import io.murmur.engine.keyspace.Invocation;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.resp.NameTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.EnumSet;
+import java.util.Set;
+
+/// The commands that set and show when the fields of a hash expire.
+final class FieldExpiryCommands {
+
+    private static final Reply ABSENT = Reply.number(-2);
+    private static final Reply ENDLESS = Reply.number(-1);
+    private static final Reply CHANGED = Reply.number(1);
+    private static final Reply DELETED = Reply.number(2);
+    private static final long MILLIS_PER_SECOND = 1_000;
+
+    /// The conditions of `HEXPIRE`. A field that does not expire has the latest time of all.
+    private enum Condition {
+        NX,
+        XX,
+        GT,
+        LT;
+
+        boolean allows(Field field, long end) {
+            return switch (this) {
+                case NX -> !field.expires();
+                case XX -> field.expires();
+                case GT -> end > field.expiresAt();
+                case LT -> end < field.expiresAt();
+            };
+        }
+    }
+
+    private FieldExpiryCommands() {}
+
+    static void addTo(NameTable<Command> commands) {
+        commands.put("HEXPIRE", call -> expire(call, Expiry.EX));
+        commands.put("HPEXPIRE", call -> expire(call, Expiry.PX));
+        commands.put("HEXPIREAT", call -> expire(call, Expiry.EXAT));
+        commands.put("HPEXPIREAT", call -> expire(call, Expiry.PXAT));
+        commands.put("HPERSIST", FieldExpiryCommands::persist);
+        commands.put("HTTL", call -> show(call, call.keys().wallMillis(), MILLIS_PER_SECOND));
+        commands.put("HPTTL", call -> show(call, call.keys().wallMillis(), 1));
+        commands.put("HEXPIRETIME", call -> show(call, 0, MILLIS_PER_SECOND));
+        commands.put("HPEXPIRETIME", call -> show(call, 0, 1));
+        commands.put("HGETEX", ExpiringValueCommand::get);
+        commands.put("HSETEX", ExpiringValueCommand::set);
+    }
+
+    /// `HEXPIRE key time [NX | XX | GT | LT] FIELDS count field...`.
+    private static Reply expire(Invocation call, Expiry unit) {
+        Hash hash = Hash.of(call.keys(), call.key(1));
+        long end = unit.endOfFieldAt(call, 2);
+        Set<Condition> conditions = EnumSet.noneOf(Condition.class);
+        FieldList fields = FieldList.amongOptions(call, FieldList.Syntax.EXPIRE, at -> {
+            for (Condition condition : Condition.values()) {
+                if (call.request().is(at, condition.name())) {
+                    conditions.add(condition);
+                    return 1;
+                }
+            }
+            return 0;
+        });
+        if (conditions.size() > 1) {
+            throw new MalformedBytes("Multiple condition flags specified");
+        }
+        FieldChanges changes = new FieldChanges(call, hash, end);
+        Reply replies = fields.replyToEach(call, name -> {
+            Field field = hash.find(name);
+            if (field == null) {
+                return ABSENT;
+            } else if (!conditions.stream().allMatch(condition -> condition.allows(field, end))) {
+                return Replies.ZERO;
+            }
+            changes.apply(name, field);
+            return changes.isPast() ? DELETED : CHANGED;
+        });
+        changes.save();
+        return replies;
+    }
+
+    private static Reply persist(Invocation call) {
+        Hash hash = Hash.of(call.keys(), call.key(1));
+        FieldChanges changes = new FieldChanges(call, hash, Item.NEVER);
+        Reply replies = FieldList.only(call).replyToEach(call, name -> {
+            Field field = hash.find(name);
+            return field == null ? ABSENT : changes.apply(name, field) ? CHANGED : ENDLESS;
+        });
+        changes.save();
+        return replies;
+    }
+
+    /// Unlike `TTL`, this rounds up, as in Redis.
+    private static Reply show(Invocation call, long fromMillis, long unitMillis) {
+        Hash hash = Hash.of(call.keys(), call.key(1));
+        return FieldList.only(call).replyToEach(call, name -> {
+            Field field = hash.find(name);
+            if (field == null) {
+                return ABSENT;
+            }
+            return field.expires() ? Reply.number(Math.ceilDiv(field.expiresAt() - fromMillis, unitMillis)) : ENDLESS;
+        });
+    }
+}

@@ -1,0 +1,107 @@
+package io.murmur.engine.hash;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+
+/// The arguments after `FIELDS count`. The errors are those of Redis 8.8, which differ from command to command.
+///
+/// @param from the index of the first field
+/// @param to the index after the last field or value
+record FieldList(int from, int to) {
+    private static final int QUOTED_BYTES_MAX = 128;
+    private static final int COUNT_MAX = Integer.MAX_VALUE / 4;
+
+    /// The ways to write a list of fields among options.
+    enum Syntax {
+        /// `HEXPIRE` and its like, whose options follow the time.
+        EXPIRE(3, 1, "Parameter `numFields` should be greater than 0"),
+        /// `HGETEX`.
+        GET(2, 1, "invalid number of fields"),
+        /// `HSETEX`, where a value follows each field.
+        SET(2, 2, "invalid number of fields");
+
+        private final int firstOption;
+        private final int argumentsPerField;
+        private final String countError;
+
+        Syntax(int firstOption, int argumentsPerField, String countError) {
+            this.firstOption = firstOption;
+            this.argumentsPerField = argumentsPerField;
+            this.countError = countError;
+        }
+    }
+
+    /// Parses `COMMAND key FIELDS count field...`.
+    static FieldList only(Invocation call) {
+        Request request = call.request();
+        if (!request.is(2, "FIELDS")) {
+            throw new MalformedBytes("Mandatory argument FIELDS is missing or not at the right position");
+        } else if (call.atLeast(1, 3, "Number of fields must be a positive integer") != request.size() - 4) {
+            throw new MalformedBytes("The `numfields` parameter must match the number of arguments");
+        }
+        return new FieldList(4, request.size());
+    }
+
+    /// Parses a command that can have options before and after its fields.
+    ///
+    /// @param option parses the option at an index, and returns its number of arguments; 0 if it is unknown
+    static FieldList amongOptions(Invocation call, Syntax syntax, IntUnaryOperator option) {
+        Request request = call.request();
+        FieldList fields = null;
+        int at = syntax.firstOption;
+        while (at < request.size()) {
+            if (!request.is(at, "FIELDS")) {
+                at = afterOption(request, at, option);
+            } else if (fields == null) {
+                fields = listAt(call, at, syntax);
+                at = fields.to;
+            } else {
+                throw new MalformedBytes("FIELDS keyword specified multiple times");
+            }
+        }
+        if (fields == null) {
+            throw new MalformedBytes("missing FIELDS argument");
+        }
+        return fields;
+    }
+
+    private static int afterOption(Request request, int at, IntUnaryOperator option) {
+        int length = option.applyAsInt(at);
+        if (length == 0) {
+            throw new MalformedBytes("unknown argument: " + request.text(at, QUOTED_BYTES_MAX));
+        }
+        return at + length;
+    }
+
+    private static FieldList listAt(Invocation call, int at, Syntax syntax) {
+        int size = call.request().size();
+        if (syntax == Syntax.EXPIRE && at + 2 >= size) {
+            throw new MalformedBytes("FIELDS requires at least numfields and one field argument");
+        } else if (at + 1 >= size) {
+            throw call.arityError();
+        }
+        long count = Math.min(call.atLeast(1, at + 1, syntax.countError), COUNT_MAX);
+        int to = at + 2 + (int) count * syntax.argumentsPerField;
+        if (to > size) {
+            throw new MalformedBytes("wrong number of arguments");
+        }
+        return new FieldList(at + 2, to);
+    }
+
+    /// Lists a reply for each field of a list without values.
+    Reply replyToEach(Invocation call, Function<byte[], Reply> reply) {
+        List<Reply> replies = new ArrayList<>();
+        for (int i = from; i < to; i++) {
+            replies.add(reply.apply(call.request().at(i)));
+            call.keys().gather(Replies.weightOf(replies.getLast()));
+        }
+        return new Reply.Listing(replies);
+    }
+}

@@ -1,0 +1,52 @@
+package io.murmur.engine.hash;
+
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Invocation;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Value;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+
+/// Converts between a hash and the content of its `DUMP` payload.
+public final class HashPayload {
+    private HashPayload() {}
+
+    public static Content contentOf(Hash hash) {
+        SequencedMap<Value, Value> held = new LinkedHashMap<>();
+        Map<Value, Long> expiresAt = new TreeMap<>();
+        for (Hash.Named one : hash.all()) {
+            held.put(one.name(), one.field().value());
+            if (one.field().expires()) {
+                expiresAt.put(one.name(), one.field().expiresAt());
+            }
+        }
+        return expiresAt.isEmpty()
+                ? new Content.Elements(KeyType.HASH, held)
+                : new Content.ExpiringHash(held, expiresAt);
+    }
+
+    /// When the last field expires; [Item#NEVER] unless the content is a hash whose fields all expire.
+    public static long lastExpiryOf(Content content) {
+        return content instanceof Content.ExpiringHash(var held, var expiresAt) && held.size() == expiresAt.size()
+                ? Collections.max(expiresAt.values())
+                : Item.NEVER;
+    }
+
+    /// Builds the hash without the fields that have expired, and returns the step that stores it at argument 1.
+    public static Runnable prepare(Invocation call, SequencedMap<Value, Value> held, Map<Value, Long> expiresAt) {
+        Hash hash = new Hash(call.keys(), Elements.replacing(call.keys(), call.key(1), CollectionType.HASH));
+        held.forEach((name, value) -> {
+            long end = expiresAt.getOrDefault(name, Item.NEVER);
+            if (end > call.keys().wallMillis()) {
+                hash.put(name.bytes(), value.bytes(), end);
+            }
+        });
+        return hash::save;
+    }
+}

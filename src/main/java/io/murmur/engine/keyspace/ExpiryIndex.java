@@ -1,0 +1,108 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+/// The expiry times of the fields of a hash, earliest first. Mutable.
+///
+/// The entries are in the same tree as the fields, and sort before them. The name of an entry is a byte 0, the time and
+/// the name of the field's element. The tree counts its elements, so expired fields can be counted without reading
+/// them.
+public final class ExpiryIndex {
+    private static final int NAME_AT = 1 + Long.BYTES;
+    private static final byte[] AFTER_ALL = {1};
+    private static final byte[] NOTHING = {};
+
+    /// The most fields that one call of [#removeExpired] removes.
+    private static final int REMOVED_MAX = 1_000;
+
+    private final Elements elements;
+
+    /// Spares the lookups in a hash without expiry times.
+    private boolean mayHaveEntries;
+
+    public ExpiryIndex(Elements elements) {
+        this.elements = elements;
+        this.mayHaveEntries = elements.fieldExpiry().hasAny();
+    }
+
+    private static byte[] entry(long millis, byte[] name) {
+        return new BytesWriter(NAME_AT + name.length)
+                .u8(0)
+                .i64(millis)
+                .raw(name)
+                .toByteArray();
+    }
+
+    /// Changes the expiry time of an element. [Item#NEVER] stands for no entry.
+    public void change(byte[] name, long fromMillis, long toMillis) {
+        if (fromMillis != toMillis && fromMillis != Item.NEVER) {
+            elements.remove(entry(fromMillis, name));
+        }
+        if (fromMillis != toMillis && toMillis != Item.NEVER) {
+            elements.put(entry(toMillis, name), NOTHING);
+            mayHaveEntries = true;
+        }
+    }
+
+    /// The number of entries, which is also the rank of the first field.
+    public long size() {
+        return mayHaveEntries ? elements.rankOf(AFTER_ALL) : 0;
+    }
+
+    /// How many stored fields have expired.
+    public long countExpired(long wallMillis) {
+        // New entries are in the future, so only those that were there at the last save can have expired.
+        return elements.fieldExpiry().first() > wallMillis ? 0 : elements.rankOf(entry(wallMillis + 1, NOTHING));
+    }
+
+    /// Stores the changes of the hash, see [Elements#save].
+    public void save(String... events) {
+        long size = size();
+        elements.setFieldExpiry(
+                size == 0
+                        ? FieldExpiry.NONE
+                        : new FieldExpiry(millisAt(0), 2 * size == elements.size() ? millisAt(size - 1) : Item.NEVER));
+        elements.save(events);
+    }
+
+    private long millisAt(long rank) {
+        return new BytesReader(namesOf(rank, rank + 1, 0).getFirst()).skip(1).i64();
+    }
+
+    /// The names of a range of entries. It ends early, with the name that exceeds `bytesMax`.
+    private List<byte[]> namesOf(long from, long to, long bytesMax) {
+        List<byte[]> names = new ArrayList<>();
+        long[] bytes = {0};
+        elements.visit(from, to, false, (_, entry) -> {
+            names.add(entry.name());
+            bytes[0] += entry.bytes();
+            return bytes[0] <= bytesMax;
+        });
+        return names;
+    }
+
+    /// Removes the fields that expired first, at least one, and saves the hash.
+    ///
+    /// @param bytesMax about how much it may read and change
+    /// @return about how much it has read and changed
+    long removeExpired(long wallMillis, long bytesMax) {
+        List<byte[]> entries = namesOf(0, Math.min(countExpired(wallMillis), REMOVED_MAX), bytesMax);
+        int removed = 0;
+        long bytes = 0;
+        do {
+            byte[] entry = entries.get(removed++);
+            byte[] name = Arrays.copyOfRange(entry, NAME_AT, entry.length);
+            bytes += entry.length + Objects.requireNonNull(elements.get(name)).length;
+            elements.remove(name);
+        } while (removed < entries.size() && bytes + elements.unsavedBytes() < bytesMax);
+        elements.remove(0, removed);
+        bytes += Math.max(0, elements.unsavedBytes());
+        save("hexpired");
+        return bytes;
+    }
+}
