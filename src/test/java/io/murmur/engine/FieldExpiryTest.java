@@ -10,6 +10,8 @@ import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
@@ -24,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -178,6 +181,31 @@ final class FieldExpiryTest {
         assertEquals("4", run("HDEL h x y f9996 f9995"));
         assertEquals("hexpired hdel del", events(), "some expired fields were left until now");
         assertEquals(Set.of(HiddenKeys.LAST_PAGE, Key.of("list")), keys.rowsAfterExpiry());
+    }
+
+    /// Transactions across groups and backups see the rows in this way.
+    @Test
+    void dumpsOnlyLiveFieldsWhereItMayNotRemoveTheOthers() {
+        run("HSETEX h PX 10 " + fields(0, 500, " v"));
+        run("HSETEX h PX 20 FIELDS 1 stays v");
+        Workspace before = keys.open();
+        StoredKeys readOnly = new StoredKeys() {
+            @Override
+            public @Nullable Item find(Key key) {
+                return before.find(key);
+            }
+
+            @Override
+            public boolean mayRemoveFields() {
+                return false;
+            }
+        };
+        Workspace later = new Workspace(readOnly, START + 10);
+        Reply payload = new Engine(1).run(Request.of("DUMP", "h"), later, Client.in(0));
+        assertEquals(Map.of(), later.changes());
+        restore("other", ((Reply.Bulk) payload).bytes());
+        assertEquals("[stays]", run("HKEYS other"));
+        assertEquals("[20]", run("HPTTL other FIELDS 1 stays"));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
+import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Makes one cut of some Raft groups and reads it, see [CutStep]. Not thread-safe.
 ///
@@ -112,10 +114,25 @@ final class CutReader {
             }
             if (!item.hasEndedAt(wallMillis)) {
                 fetchPages(group, item, rows);
-                add(key, item, new Workspace(rows::get, wallMillis), sink);
+                add(key, item, new Workspace(readOnly(rows), wallMillis), sink);
             }
             rows.clear();
         }
+    }
+
+    /// The rows of one key lack the group's page counter, so a new page could replace one of them.
+    private static StoredKeys readOnly(Map<Key, Item> rows) {
+        return new StoredKeys() {
+            @Override
+            public @Nullable Item find(Key key) {
+                return rows.get(key);
+            }
+
+            @Override
+            public boolean mayRemoveFields() {
+                return false;
+            }
+        };
     }
 
     /// Adds the pages of a large value to `rows`, one level after the other.

@@ -47,6 +47,12 @@ public interface StoredKeys {
         return false;
     }
 
+    /// Whether a lookup may remove the expired fields of a hash, which reads pages and can take new page numbers. A
+    /// transaction across groups leaves that to the leader, since it would have to fetch each page.
+    default boolean mayRemoveFields() {
+        return !isAcrossGroups();
+    }
+
     /// The key under which a hidden row is found that is in the same group as `owner`. Each group numbers its
     /// pages, so this matters to a command whose keys are in several groups.
     default Key beside(Key owner, Key hidden) {

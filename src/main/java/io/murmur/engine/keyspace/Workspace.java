@@ -111,11 +111,10 @@ public final class Workspace {
         return null;
     }
 
-    /// Only the first lookup of a key may change it, because later a command may hold its [Elements]. A transaction
-    /// across groups leaves the work to the leader, since it would have to fetch each page.
+    /// Only the first lookup of a key may change it, because later a command may hold its [Elements].
     private @Nullable Item removeExpiredFields(Key key, Item item) {
         long room = Math.min(FIELD_REMOVAL_BYTES_MAX, bytesMax / FIELD_REMOVAL_PART) - fieldRemovalBytes;
-        if (room <= 0 || changes.containsKey(key) || isAcrossGroups()) {
+        if (room <= 0 || changes.containsKey(key) || !stored.mayRemoveFields()) {
             return item;
         }
         fieldRemovalBytes +=

@@ -10,7 +10,7 @@ import java.util.List;
 public final class LookupCommands {
 
     /// Writes that are sent for the value that they return.
-    private static final List<String> READING_WRITES = List.of("GETDEL", "GETEX", "GETSET");
+    private static final List<String> READING_WRITES = List.of("GETDEL", "GETEX", "GETSET", "HGETDEL", "HGETEX");
 
     private final NameTable<Boolean> names;
 
