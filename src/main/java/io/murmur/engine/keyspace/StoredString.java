@@ -85,7 +85,8 @@ public final class StoredString {
 
     /// Splits a large string that an earlier release has stored in one row. Call it when that row is written anyway.
     public static void splitIfLarge(Workspace keys, Key key) {
-        if (keys.find(key) instanceof Item(Content.Text(var value), var end) && needsChunks(keys, value.bytes())) {
+        if (keys.find(key) instanceof Item(Content.Text(var value), var end, _)
+                && needsChunks(keys, value.bytes())) {
             put(keys, key, value.bytes(), end);
         }
     }
