@@ -65,9 +65,9 @@ public final class ClusterReader implements AutoCloseable {
                 readPaged(space, sink);
             }
         }
-        if (!Layout.of(calls.send("LAYOUT")).equals(layout)) {
+        if (!Layout.of(calls.send("LAYOUT")).namespaces().equals(layout.namespaces())) {
             throw new CommandFailed(
-                    ExitCode.FAILURE, "a plan has changed the namespaces or replicas meanwhile; run the command again");
+                    ExitCode.FAILURE, "a plan has changed the namespaces meanwhile; run the command again");
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 
 /// The reply to `KV.BACKUP LAYOUT`.
 ///
-/// @param replicas of each partition
+/// @param replicas the most that a partition has
 public record Layout(String clusterId, int partitions, int replicas, List<Space> namespaces) {
 
     /// A namespace.

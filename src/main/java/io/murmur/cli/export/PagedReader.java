@@ -27,10 +27,10 @@ final class PagedReader {
     private final Layout.Space space;
     private final Pace pace;
 
-    /// So many replicas include one that has any acknowledged write.
-    private final int fullQuorum;
+    /// So many replicas can be left out, and one of the others still has any acknowledged write.
+    private final int safelyUnasked;
 
-    private int quorum;
+    private int unasked;
 
     PagedReader(BackupCalls calls, Layout layout, Layout.Space space, Pace pace) {
         this.calls = calls;
@@ -38,14 +38,13 @@ final class PagedReader {
         this.space = space;
         this.pace = pace;
         String writeQuorum = space.setting("write-quorum");
-        this.fullQuorum =
-                writeQuorum.isEmpty() ? 1 : Math.max(1, layout.replicas() - Integer.parseInt(writeQuorum) + 1);
-        this.quorum = fullQuorum;
+        this.safelyUnasked = writeQuorum.isEmpty() ? 0 : Integer.parseInt(writeQuorum) - 1;
+        this.unasked = safelyUnasked;
     }
 
     /// Whether replicas were missing that may have had the only copy of a write.
     boolean hasMissedReplicas() {
-        return quorum < fullQuorum;
+        return unasked > safelyUnasked;
     }
 
     void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
@@ -81,14 +80,16 @@ final class PagedReader {
 
     /// After an error the keys are read one at a time, since they may be too large to be read together.
     private Reply page(long part, long hash) throws CommandFailed, InterruptedException {
-        Reply reply = calls.attempt("KEYS", space.name(), part, hash, quorum, READS_AT_ONCE);
-        for (int attempts = 1;
-                reply instanceof Reply.Failure && quorum > Quorums.majorityOf(layout.replicas());
-                attempts++) {
+        Reply reply = calls.attempt("KEYS", space.name(), part, hash, unasked, READS_AT_ONCE);
+        for (int attempts = 1; reply instanceof Reply.Failure && asksMoreThanMajority(); attempts++) {
             Pause.millis(PAUSE_MILLIS);
-            quorum -= attempts % ATTEMPTS_PER_QUORUM == 0 ? 1 : 0;
-            reply = calls.attempt("KEYS", space.name(), part, hash, quorum, 1);
+            unasked += attempts % ATTEMPTS_PER_QUORUM == 0 ? 1 : 0;
+            reply = calls.attempt("KEYS", space.name(), part, hash, unasked, 1);
         }
-        return reply instanceof Reply.Failure ? calls.send("KEYS", space.name(), part, hash, quorum, 1) : reply;
+        return reply instanceof Reply.Failure ? calls.send("KEYS", space.name(), part, hash, unasked, 1) : reply;
+    }
+
+    private boolean asksMoreThanMajority() {
+        return space.groups().isEmpty() && layout.replicas() - unasked > Quorums.majorityOf(layout.replicas());
     }
 }

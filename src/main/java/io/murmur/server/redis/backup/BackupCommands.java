@@ -8,6 +8,7 @@ import io.murmur.consensus.group.CutStep;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.engine.keys.ListingCommands;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -77,7 +78,7 @@ public final class BackupCommands {
     /// its groups.
     private void layout(Call call) {
         Topology topology = server.topology().topology();
-        int replicas = topology.replicas().stream().mapToInt(List::size).min().orElse(1);
+        int replicas = topology.replicas().stream().mapToInt(List::size).max().orElse(1);
         call.answer(Reply.listing(
                 Reply.bulk(topology.clusterId()),
                 Reply.number(topology.replicas().size()),
@@ -165,7 +166,8 @@ public final class BackupCommands {
                 call::answer);
     }
 
-    /// `KEYS namespace part hash read-quorum reads-at-once`, where a part is a partition, or a group of `paxos`.
+    /// `KEYS namespace part hash unasked reads-at-once`. A part is a partition, or a group of `paxos`. `unasked` is how
+    /// many leaderless replicas may be left out.
     private void keys(Call call) {
         Request request = call.request();
         String name = request.text(2);
@@ -174,26 +176,19 @@ public final class BackupCommands {
                 .findFirst()
                 .orElseThrow(() -> new MalformedBytes("there is no such namespace"));
         KeyPage.Source source = switch (namespace.kind()) {
-            case NamespaceKind.Leaderless _ ->
-                new LeaderlessKeys(
-                        call,
-                        supplies,
-                        name,
-                        request.number(
-                                3,
-                                0,
-                                server.cluster()
-                                                .current()
-                                                .snapshot()
-                                                .partitions()
-                                                .count()
-                                        - 1),
-                        request.number(5, 1, Byte.MAX_VALUE));
+            case NamespaceKind.Leaderless _ -> leaderlessKeys(call, name);
             case NamespaceKind.Paxos _ -> new PaxosKeys(call, queries(), group(request.text(3)));
             case NamespaceKind.Raft _ -> throw new MalformedBytes("a raft namespace is read from a cut");
         };
         new KeyPage(call, source, request.number(6, 1, READS_AT_ONCE_MAX))
                 .answer(server.cluster().databases(), request.number(4));
+    }
+
+    private KeyPage.Source leaderlessKeys(Call call, String namespace) {
+        List<List<NodeId>> replicas = server.cluster().current().snapshot().replicas();
+        int partition = call.request().number(3, 0, replicas.size() - 1);
+        int readQuorum = replicas.get(partition).size() - call.request().number(5, 0, Byte.MAX_VALUE);
+        return new LeaderlessKeys(call, supplies, namespace, partition, Math.max(1, readQuorum));
     }
 
     /// `SCRIPTS group` lists the sources of `SCRIPT LOAD`.
