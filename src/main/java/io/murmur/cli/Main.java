@@ -12,6 +12,7 @@ import io.murmur.cli.explain.ExplainCommand;
 import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.lab.LabCommand;
 import io.murmur.cli.local.Surroundings;
+import io.murmur.cli.migrate.ImportCommand;
 import io.murmur.cli.node.LogSetup;
 import io.murmur.cli.node.NodeCommand;
 import io.murmur.cli.node.NodeLauncher;
@@ -77,6 +78,7 @@ public final class Main {
                 .addSubcommand(new BackupCommand(environment, isTerminal()))
                 .addSubcommand(new RestoreCommand(environment, isTerminal()))
                 .addSubcommand(new ExportCommand(environment, isTerminal()))
+                .addSubcommand(new ImportCommand(environment, isTerminal(), System.in))
                 .addSubcommand(new RecoverCommand(environment))
                 .addSubcommand(new TrainingCommand(launcher))
                 .registerConverter(Path.class, new PathConverter())

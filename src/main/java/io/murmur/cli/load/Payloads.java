@@ -1,15 +1,21 @@
 package io.murmur.cli.load;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.encoding.KeyType;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.encoding.hyperloglog.RedisForm;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpLimits;
 import io.murmur.encoding.rdb.DumpReader;
-import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.machine.Value;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// Decodes and compares `DUMP` payloads within the heap of this process.
@@ -37,12 +43,13 @@ public final class Payloads {
             content = DumpReader.readAnyType(payload, LIMITS);
         } catch (MalformedBytes malformed) {
             if (String.valueOf(malformed.getMessage()).startsWith("the value ")) {
-                throw new MalformedBytes("the value is too large for the heap of this command; raise MURMUR_HEAP_MAX");
+                throw new MalformedBytes(
+                        "a value that is too large for the heap of this command; raise MURMUR_HEAP_MAX");
             }
             throw malformed;
         }
         if (content instanceof Content.Unserved(var what)) {
-            throw new MalformedBytes("Murmur cannot store " + what);
+            throw new MalformedBytes(what + ", which Murmur does not have");
         }
         return content;
     }
@@ -63,14 +70,41 @@ public final class Payloads {
         }
         Content first = contentOrNull(one);
         Content second = contentOrNull(other);
-        if (first instanceof StreamContent && second instanceof StreamContent) {
-            // Writing drops what only some versions of the format have.
-            return Arrays.equals(DumpWriter.write(first), DumpWriter.write(second));
+        if (first instanceof StreamContent left && second instanceof StreamContent right) {
+            return withoutConsumerTimes(left).equals(withoutConsumerTimes(right));
         }
         if (first instanceof Content.Text(var left) && second instanceof Content.Text(var right)) {
             return left.equals(right) || haveSameRegisters(left.bytes(), right.bytes());
         }
-        return first != null && first.equals(second);
+        return first != null && second != null && withoutExpired(first).equals(withoutExpired(second));
+    }
+
+    /// Redis does not replicate when a consumer was last seen, and infers the count of entries read in several ways.
+    private static StreamContent withoutConsumerTimes(StreamContent stream) {
+        List<StreamContent.Group> groups = stream.groups().stream()
+                .map(group -> new StreamContent.Group(
+                        group.name(),
+                        group.lastId(),
+                        0,
+                        group.consumers().stream()
+                                .map(one -> new StreamContent.Consumer(one.name(), 0, 0, one.pending()))
+                                .toList()))
+                .toList();
+        return new StreamContent(
+                stream.entries(), stream.lastId(), stream.deletedIdMax(), stream.entriesAdded(), groups);
+    }
+
+    /// A payload can have fields that have expired but are not deleted yet.
+    private static Content withoutExpired(Content content) {
+        if (!(content instanceof Content.ExpiringHash(var held, var expiresAt))) {
+            return content;
+        }
+        long now = System.currentTimeMillis();
+        SequencedMap<Value, Value> fields = new LinkedHashMap<>(held);
+        Map<Value, Long> ends = new HashMap<>(expiresAt);
+        fields.keySet().removeIf(field -> expiresAt.getOrDefault(field, Long.MAX_VALUE) <= now);
+        ends.keySet().retainAll(fields.keySet());
+        return ends.isEmpty() ? new Content.Elements(KeyType.HASH, fields) : new Content.ExpiringHash(fields, ends);
     }
 
     /// A HyperLogLog has two encodings, and Redis caches its count in it.

@@ -4,11 +4,13 @@ import io.murmur.cli.command.Address;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.command.NodeClient;
+import io.murmur.cli.redis.RedisConnection;
 import io.murmur.cli.redis.RedisLogin;
 import io.murmur.cli.redis.Words;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.server.http.status.NodeStatus;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +28,6 @@ public final class TargetCluster {
     private final Duration patience;
     private final List<TargetNamespace> namespaces;
     private final List<byte[]> prefixes;
-    private final int partitions;
     private final int databases;
     private final int valueBytesMax;
 
@@ -42,7 +43,6 @@ public final class TargetCluster {
         this.prefixes = namespaces.stream()
                 .map(namespace -> (namespace.name() + ":").getBytes(StandardCharsets.UTF_8))
                 .toList();
-        this.partitions = (int) Words.number(Words.field(topology, "partitions"), 1);
         this.valueBytesMax = (int) Words.number(Words.field(limit, "proto-max-bulk-len"), VALUE_BYTES_ASSUMED);
     }
 
@@ -93,8 +93,7 @@ public final class TargetCluster {
         return new TargetNamespace(
                 Words.text(Words.field(fields, "name")),
                 Words.text(Words.field(fields, "protocol")),
-                Words.number(Words.field(fields, "together"), 0) == 1,
-                Words.text(Words.field(fields, "commit")).endsWith("-phase"));
+                Words.number(Words.field(fields, "together"), 0) == 1);
     }
 
     /// A new session, which connects when it is first used.
@@ -130,6 +129,11 @@ public final class TargetCluster {
                 .toList();
     }
 
+    /// A connection to the first node, without retries and without a timeout, for a subscription.
+    public RedisConnection connect() throws IOException {
+        return new RedisConnection(ports.getFirst().host(), ports.getFirst().port(), login, Duration.ZERO);
+    }
+
     /// All namespaces, the default one first.
     public List<TargetNamespace> namespaces() {
         return namespaces;
@@ -145,10 +149,6 @@ public final class TargetCluster {
             }
         }
         return namespaces.getFirst();
-    }
-
-    public int partitions() {
-        return partitions;
     }
 
     /// How many databases clients can select: 1 or 16.

@@ -4,8 +4,7 @@ package io.murmur.cli.load;
 ///
 /// @param protocol active, passive, raft or paxos
 /// @param together whether one Raft group has all its keys
-/// @param commitsAcrossGroups whether a transaction may use keys of several Raft groups
-public record TargetNamespace(String name, String protocol, boolean together, boolean commitsAcrossGroups) {
+public record TargetNamespace(String name, String protocol, boolean together) {
 
     public boolean isRaft() {
         return protocol.equals("raft");

@@ -86,7 +86,8 @@ public final class DumpReader {
             case RdbType.LIST_ZIPLIST -> items(1, () -> new Ziplist(in.bytes()));
             case RdbType.LIST_QUICKLIST -> items(in.count(), () -> new Ziplist(in.bytes()));
             case RdbType.LIST_QUICKLIST_2 -> items(in.count(), this::listNode);
-            case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3 -> new StreamReader(in, type).read();
+            case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3, RdbType.STREAM_4, RdbType.STREAM_5 ->
+                new StreamReader(in, type).read();
             case RdbType.SET -> members(texts(in.count()));
             case RdbType.SET_INTSET -> members(new Intset(in.bytes()));
             case RdbType.SET_LISTPACK -> members(new Listpack(in.bytes()));
@@ -106,7 +107,9 @@ public final class DumpReader {
         return switch (type) {
             case RdbType.LIST, RdbType.LIST_ZIPLIST, RdbType.LIST_QUICKLIST, RdbType.LIST_QUICKLIST_2 ->
                 takesAnyType ? null : "a list";
-            case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3 -> takesAnyType ? null : "a stream";
+            case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3, RdbType.STREAM_4, RdbType.STREAM_5 ->
+                takesAnyType ? null : "a stream";
+            case RdbType.ARRAY -> "an array";
             case RdbType.MODULE_FIRST, RdbType.MODULE -> "a value of a module";
             default -> {
                 boolean isKnown = type <= RdbType.SET_LISTPACK && type != RdbType.MODULE + 1;

@@ -44,6 +44,12 @@ public final class DumpWriter {
         return out.size() == out.buffer().length ? out.buffer() : out.toByteArray();
     }
 
+    /// Whether the type of a payload is that of a hash whose fields can expire.
+    public static boolean mayHaveExpiringFields(byte[] payload) {
+        int type = payload[0] & 0xFF;
+        return type >= RdbType.HASH_EXPIRING_EARLY && type <= RdbType.HASH_LISTPACK_EXPIRING;
+    }
+
     private static int versionOf(Content content) {
         return switch (content) {
             case StreamContent _ -> StreamWriter.VERSION;

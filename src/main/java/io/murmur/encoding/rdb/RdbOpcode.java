@@ -3,9 +3,7 @@ package io.murmur.encoding.rdb;
 /// The bytes that begin those entries of a snapshot file that are no keys.
 final class RdbOpcode {
 
-    /// Valkey 9: slots that are being imported.
-    static final int SLOT_IMPORT = 243;
-    /// Redis 8.6: what modules have attached to the next key.
+    /// In Redis 8.6, what modules have attached to the next key. In Valkey 9, slots that are being imported.
     static final int KEY_METADATA = 243;
 
     static final int SLOT_SIZES = 244;

@@ -31,6 +31,11 @@ final class RdbType {
     static final int HASH_EXPIRING = 24;
     static final int HASH_LISTPACK_EXPIRING = 25;
 
+    // Redis 8.6 and 8.8.
+    static final int STREAM_4 = 26;
+    static final int STREAM_5 = 27;
+    static final int ARRAY = 28;
+
     /// From this version on the format is Valkey's, whose types from 22 on differ from those of Redis.
     static final int VALKEY_VERSION = 80;
 

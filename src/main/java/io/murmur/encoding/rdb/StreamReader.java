@@ -26,13 +26,14 @@ final class StreamReader {
     private final int type;
     private final List<StreamContent.Entry> entries = new ArrayList<>();
     private StreamId greatest = StreamId.ZERO;
+    private boolean hasReleasedEntries;
 
     StreamReader(RdbInput in, int type) {
         this.in = in;
         this.type = type;
     }
 
-    StreamContent read() {
+    Content read() {
         for (long left = in.count(); left != 0; left--) {
             BytesReader name = new BytesReader(in.bytes());
             readNode(new StreamId(name.i64(), name.i64()), new Listpack(in.bytes()));
@@ -49,7 +50,20 @@ final class StreamReader {
             added = in.count();
         }
         require(StreamId.ORDER.compare(greatest, lastId) <= 0);
-        return new StreamContent(entries, lastId, deletedIdMax, added, named(name -> group(name, lastId)));
+        List<StreamContent.Group> groups = named(name -> group(name, lastId));
+        if (type >= RdbType.STREAM_4) {
+            skipProducers();
+        }
+        return hasReleasedEntries
+                ? new Content.Unserved("a stream with entries that XNACK has released")
+                : new StreamContent(entries, lastId, deletedIdMax, added, groups);
+    }
+
+    /// Passes what `XADD ... IDMP` remembers to detect duplicates: two settings, the ids by producer, two counters.
+    private void skipProducers() {
+        id();
+        named(_ -> named(_ -> id()));
+        id();
     }
 
     private StreamId id() {
@@ -129,13 +143,17 @@ final class StreamReader {
             require(unowned.put(id, new StreamContent.Pending(id, Long.reverseBytes(in.i64()), in.count())) == null);
         }
         List<StreamContent.Consumer> consumers = named(consumer -> consumer(consumer, unowned));
+        for (long left = type >= RdbType.STREAM_5 ? in.count() : 0; left != 0; left--) {
+            require(unowned.remove(new StreamId(in.i64(), in.i64())) != null);
+            hasReleasedEntries = true;
+        }
         require(unowned.isEmpty());
         return new StreamContent.Group(name, lastId, entriesRead, consumers);
     }
 
     private StreamContent.Consumer consumer(Value name, Map<StreamId, StreamContent.Pending> unowned) {
         long seenMillis = Long.reverseBytes(in.i64());
-        long activeMillis = type == RdbType.STREAM_3 ? Long.reverseBytes(in.i64()) : seenMillis;
+        long activeMillis = type >= RdbType.STREAM_3 ? Long.reverseBytes(in.i64()) : seenMillis;
         List<StreamContent.Pending> pending = new ArrayList<>();
         for (long left = in.count(); left != 0; left--) {
             StreamContent.Pending one = unowned.remove(new StreamId(in.i64(), in.i64()));

@@ -5,6 +5,9 @@
 /// [io.murmur.encoding.rdb.DumpReader] reads untrusted bytes within limits. [io.murmur.encoding.rdb.DumpWriter]
 /// writes the oldest encodings, which all these versions read. This package does not decide which value of a key is
 /// shown, or how one is written.
+///
+/// [io.murmur.encoding.rdb.RdbFileReader] and [io.murmur.encoding.rdb.RdbFileWriter] convert between whole snapshot
+/// files and keys with such payloads.
 @NullMarked
 package io.murmur.encoding.rdb;
 

@@ -100,7 +100,11 @@ final class Documents {
             Config config = ConfigFactory.parseString(example.group(1));
             judge(config.entrySet().stream().allMatch(entry -> isSetting(settings, entry.getKey())), file, example);
         });
-        each(COMMAND, text, command -> judge(isCode(Path.of("cli", command.group(1))), file, command));
+        // Each command has a package of its name, except that `import` is a keyword of Java.
+        each(
+                COMMAND,
+                text,
+                command -> judge(isCode(Path.of("cli", command.group(1).replace("import", "migrate"))), file, command));
         each(TEST, text, test -> judge(classes.contains(test.group(1)), file, test));
         each(CODE, text, code -> {
             Path path = Path.of(code.group(1).replace('.', '/'));

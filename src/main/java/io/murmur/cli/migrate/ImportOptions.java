@@ -1,0 +1,70 @@
+package io.murmur.cli.migrate;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options of `murmur import` that say what to do.
+final class ImportOptions {
+
+    @Option(names = "--dry-run", description = "Only report what would be imported.")
+    boolean isDryRun;
+
+    @Option(names = "--replace", description = "Overwrite keys that the cluster has already.")
+    boolean replaces;
+
+    @Option(names = "--keep-existing", description = "Leave keys that the cluster has already. Only for a file.")
+    boolean keepsExisting;
+
+    @Option(names = "--skip-unfit", description = "Leave out what does not fit, and import the rest.")
+    boolean skipsUnfit;
+
+    @Option(
+            names = "--use-namespaces",
+            description = "Import keys whose prefix selects another namespace than the default one.")
+    boolean usesNamespaces;
+
+    @Option(names = "--json", description = "Print the result as JSON, and all other text to standard error.")
+    boolean isJson;
+
+    @Option(names = "--cut-over", description = "Cut over as soon as the cluster has caught up with Redis.")
+    boolean cutsOverAtOnce;
+
+    @Option(
+            names = "--cut-over-file",
+            paramLabel = "FILE",
+            description = "Cut over when this file appears. Enter does the same. Default: murmur-cut-over-PID.")
+    @Nullable
+    Path cutOverFile;
+
+    @Option(
+            names = "--stop-writes",
+            description = "At the cut-over, make Redis refuse writes (min-replicas-to-write). Without this option,"
+                    + " the cut-over waits until you have stopped the clients that write.")
+    boolean stopsWrites;
+
+    @Option(names = "--scan", description = "Copy with SCAN and DUMP, and follow no changes. Redis need not fork.")
+    boolean scans;
+
+    @Option(
+            names = "--spool",
+            paramLabel = "DIRECTORY",
+            description = "Where the snapshot and the changes of Redis wait. Default: the temporary directory.")
+    @Nullable
+    Path spool;
+
+    @Option(
+            names = "--source-authorities",
+            paramLabel = "FILE",
+            description = "The certificates (PEM) that signed the one of a rediss:// server. Default: those of Java.")
+    @Nullable
+    Path sourceAuthorities;
+
+    boolean isAboutCutOver() {
+        return cutsOverAtOnce || cutOverFile != null || stopsWrites;
+    }
+
+    boolean isAboutServer() {
+        return isAboutCutOver() || scans || spool != null || sourceAuthorities != null;
+    }
+}

@@ -1,0 +1,126 @@
+package io.murmur.cli.migrate;
+
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.load.KeyLoader;
+import io.murmur.cli.load.LoadResult;
+import io.murmur.cli.load.TargetCluster;
+import io.murmur.cli.load.TargetSession;
+import io.murmur.cli.migrate.fit.Fit;
+import io.murmur.cli.migrate.fit.Survey;
+import io.murmur.cli.migrate.follow.Destination;
+import io.murmur.cli.migrate.source.KeySource;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.RdbEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The steps that every import has: [#survey], [#mayLoad] and [#load].
+final class KeyImport {
+
+    private final TargetCluster cluster;
+    private final TargetSession session;
+    private final ImportOptions options;
+    private final ImportOutput output;
+    private final Fit fit;
+    private final Survey survey;
+    private Survey.@Nullable Report report;
+
+    KeyImport(TargetCluster cluster, TargetSession session, ImportOptions options, ImportOutput output)
+            throws CommandFailed, InterruptedException {
+        this.cluster = cluster;
+        this.session = session;
+        this.options = options;
+        this.output = output;
+        this.fit = new Fit(cluster, session, options.usesNamespaces);
+        this.survey = new Survey(cluster, session, fit);
+    }
+
+    TargetCluster cluster() {
+        return cluster;
+    }
+
+    boolean isTargetEmpty() {
+        return survey.isTargetEmpty();
+    }
+
+    /// The same cluster for following and comparing.
+    Destination destination() {
+        return new Destination(cluster, session, fit, options.skipsUnfit);
+    }
+
+    /// Reads all keys, and prints the report.
+    void survey(String name, KeySource source) throws CommandFailed, InterruptedException {
+        source.forEach(entry -> {
+            survey.add(entry);
+            output.progress().show(() -> String.format(Locale.ROOT, "Checking: %,d keys", survey.entries()));
+        });
+        report = survey.report();
+        output.surveyed(name, report);
+    }
+
+    /// Whether to go on after the survey.
+    ///
+    /// @throws CommandFailed if the user has to decide something first
+    boolean mayLoad() throws CommandFailed {
+        Survey.Report found = Objects.requireNonNull(report);
+        List<String> advice = new ArrayList<>();
+        if (!found.unfit().isEmpty() && !options.skipsUnfit) {
+            advice.add("some data does not fit: remove the causes, or add --skip-unfit to leave it out");
+        }
+        if (!found.existing().isEmpty() && !options.replaces && !options.keepsExisting) {
+            advice.add("some keys exist already: add --replace or, for a file, --keep-existing");
+        }
+        if (!advice.isEmpty()) {
+            throw new CommandFailed(ExitCode.FAILURE, "nothing was imported, because " + String.join("; and ", advice));
+        } else if (options.isDryRun) {
+            output.say("This was a dry run. Nothing was written.");
+        }
+        return !options.isDryRun;
+    }
+
+    /// Loads the keys that fit.
+    ///
+    /// @param observer gets each key, and whether it is loaded
+    void load(KeySource source, BiConsumer<DumpedKey, Boolean> observer) throws CommandFailed, InterruptedException {
+        Survey.Report found = Objects.requireNonNull(report);
+        long sinceNanos = System.nanoTime();
+        LoadResult result;
+        try (KeyLoader loader = new KeyLoader(cluster, options.replaces)) {
+            try {
+                source.forEach(entry -> add(entry, loader, found, observer));
+                result = loader.finish();
+            } catch (CommandFailed failed) {
+                output.loaded(loader.progress(), sinceNanos);
+                throw failed;
+            }
+        }
+        output.loaded(result, sinceNanos);
+        if (result.refused() > 0) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE, "the import is incomplete, because the cluster has refused the keys above");
+        }
+    }
+
+    private void add(RdbEntry entry, KeyLoader loader, Survey.Report found, BiConsumer<DumpedKey, Boolean> observer)
+            throws CommandFailed, InterruptedException {
+        if (entry instanceof RdbEntry.Stored(var key)) {
+            // Decoding is the larger part of the work here, and the survey has found nothing against most sources.
+            boolean fits = found.unfit().isEmpty() || fit.against(key) == null;
+            observer.accept(key, fits);
+            if (fits) {
+                loader.add(key);
+            }
+        }
+        output.progress()
+                .show(() -> String.format(
+                        Locale.ROOT,
+                        "Loading: %,d of %,d keys",
+                        loader.progress().keys(),
+                        found.fittingKeys()));
+    }
+}

@@ -1,0 +1,101 @@
+package io.murmur.cli.migrate.fit;
+
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.load.TargetCluster;
+import io.murmur.cli.load.TargetSession;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.RdbEntry;
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Counts what an import would do. Not thread-safe.
+public final class Survey {
+
+    private static final int KEYS_AT_ONCE = 1_000;
+
+    /// What an import would do.
+    ///
+    /// @param fitting the number of keys that fit, by namespace
+    /// @param expired keys whose expiry time has passed
+    /// @param existing those of the fitting keys that the cluster has already; one finding at most
+    public record Report(
+            SortedMap<String, Long> fitting,
+            long expired,
+            List<Findings.Finding> unfit,
+            List<Findings.Finding> existing) {
+
+        public long fittingKeys() {
+            return fitting.values().stream().mapToLong(Long::longValue).sum();
+        }
+    }
+
+    private final TargetCluster cluster;
+    private final TargetSession session;
+    private final Fit fit;
+    private final BitSet usedDatabases = new BitSet();
+    private final Map<String, Long> fitting = new TreeMap<>();
+    private final Findings unfit = new Findings();
+    private final Findings existing = new Findings();
+    private final List<Key> unasked = new ArrayList<>();
+    private long expired;
+    private long entries;
+
+    public Survey(TargetCluster cluster, TargetSession session, Fit fit) throws CommandFailed, InterruptedException {
+        this.cluster = cluster;
+        this.session = session;
+        this.fit = fit;
+        for (int database = 0; database < cluster.databases(); database++) {
+            usedDatabases.set(database, !(session.send(database, "RANDOMKEY") instanceof Reply.Null));
+        }
+    }
+
+    /// Whether the cluster had no key when this survey was created.
+    public boolean isTargetEmpty() {
+        return usedDatabases.isEmpty();
+    }
+
+    public void add(RdbEntry entry) throws CommandFailed, InterruptedException {
+        entries++;
+        switch (entry) {
+            case RdbEntry.Foreign(var name, var reason) -> unfit.add(reason, name);
+            case RdbEntry.Stored(var key) when key.expiresAt() <= System.currentTimeMillis() -> expired++;
+            case RdbEntry.Stored(var key) -> add(key);
+        }
+    }
+
+    private void add(DumpedKey key) throws CommandFailed, InterruptedException {
+        String reason = fit.against(key);
+        if (reason != null) {
+            unfit.add(reason, key.key().toString());
+            return;
+        }
+        fitting.merge(cluster.namespaceOf(key.key()).name(), 1L, Long::sum);
+        if (usedDatabases.get(key.key().database())) {
+            unasked.add(key.key());
+        }
+        if (unasked.size() >= KEYS_AT_ONCE) {
+            askForExisting();
+        }
+    }
+
+    private void askForExisting() throws CommandFailed, InterruptedException {
+        session.existing(unasked).forEach(key -> existing.add("a key that the cluster has already", key.toString()));
+        unasked.clear();
+    }
+
+    /// How many entries were added.
+    public long entries() {
+        return entries;
+    }
+
+    public Report report() throws CommandFailed, InterruptedException {
+        askForExisting();
+        return new Report(new TreeMap<>(fitting), expired, unfit.all(), existing.all());
+    }
+}

@@ -1,0 +1,62 @@
+package io.murmur.cli.migrate.follow;
+
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.migrate.source.SourceServer;
+import io.murmur.cli.redis.Words;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Makes Redis refuse writes, by asking for more replicas than it can have. Unlike `CLIENT PAUSE`, this neither ends by
+/// itself nor executes waiting writes later, and it works in Redis Cluster. Reads go on.
+public final class WriteStop {
+
+    private static final String SETTING = "min-replicas-to-write";
+    private static final int UNREACHABLE = 1_000_000;
+
+    private final Map<SourceServer, String> before = new LinkedHashMap<>();
+
+    /// Checks that it will work, and changes nothing.
+    public WriteStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
+        for (SourceServer server : servers) {
+            if (!SourceServer.isPrimary(server.require("ROLE"))
+                    || setting(server, "min-replicas-max-lag").equals("0")) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "--stop-writes needs a primary whose min-replicas-max-lag is not 0, unlike " + server);
+            }
+            String value = setting(server, SETTING);
+            server.require("CONFIG", "SET", SETTING, value);
+            before.put(server, value);
+        }
+    }
+
+    private static String setting(SourceServer server, String name) throws CommandFailed, InterruptedException {
+        return Words.text(Words.field(server.require("CONFIG", "GET", name), name));
+    }
+
+    void begin() throws CommandFailed, InterruptedException {
+        for (SourceServer server : before.keySet()) {
+            server.require("CONFIG", "SET", SETTING, UNREACHABLE);
+        }
+    }
+
+    /// Lets the servers accept writes again, and returns whether all do.
+    boolean undo() throws InterruptedException {
+        boolean isUndone = true;
+        for (Map.Entry<SourceServer, String> server : before.entrySet()) {
+            try {
+                server.getKey().require("CONFIG", "SET", SETTING, server.getValue());
+            } catch (CommandFailed _) {
+                isUndone = false;
+            }
+        }
+        return isUndone;
+    }
+
+    /// The command with which the user can let Redis accept writes again.
+    String undoCommand() {
+        return "CONFIG SET " + SETTING + " " + before.values().iterator().next();
+    }
+}

@@ -1,0 +1,92 @@
+package io.murmur.cli.migrate.source;
+
+import io.murmur.bytes.SlotHash;
+import io.murmur.cli.command.Address;
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.redis.Words;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The servers that have the keys: one, or the primaries of a Redis Cluster.
+public final class SourceServers implements AutoCloseable {
+
+    private final SourceUrl url;
+    private final SourceServer named;
+    private final Map<Address, SourceServer> servers = new LinkedHashMap<>();
+    private List<Address> owners = List.of();
+
+    private SourceServers(SourceUrl url) {
+        this.url = url;
+        this.named = new SourceServer(url.address(), url.login());
+    }
+
+    /// Connects to the server of the URL, and asks it for the others.
+    public static SourceServers find(SourceUrl url) throws CommandFailed, InterruptedException {
+        SourceServers found = new SourceServers(url);
+        try {
+            found.discover();
+            return found;
+        } catch (CommandFailed failed) {
+            found.close();
+            throw failed;
+        }
+    }
+
+    private void discover() throws CommandFailed, InterruptedException {
+        String facts = Words.text(named.require("INFO", "server"));
+        if (facts.contains("_mode:sentinel")) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, named + " is a Sentinel, which has no keys; name the primary in the URL");
+        } else if (facts.contains("_mode:cluster")) {
+            owners = askOwners();
+            owners.forEach(owner -> servers.computeIfAbsent(owner, _ -> new SourceServer(owner, url.login())));
+        } else {
+            servers.put(url.address(), named);
+        }
+    }
+
+    /// The primary of each slot.
+    private List<Address> askOwners() throws CommandFailed, InterruptedException {
+        Address[] bySlot = new Address[SlotHash.SLOTS];
+        for (Reply range : Words.elements(named.require("CLUSTER", "SLOTS"))) {
+            List<Reply> fields = Words.elements(range);
+            List<Reply> primary = Words.elements(fields.get(2));
+            String host = Words.text(primary.getFirst());
+            Address owner =
+                    new Address(host.isEmpty() ? url.address().host() : host, (int) Words.number(primary.get(1), 0));
+            Arrays.fill(bySlot, (int) Words.number(fields.get(0), 0), (int) Words.number(fields.get(1), 0) + 1, owner);
+        }
+        if (Arrays.asList(bySlot).contains(null)) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE, named + " belongs to a cluster in which some slots have no primary");
+        }
+        return List.of(bySlot);
+    }
+
+    /// Checks that each slot still has the primary that it had at the start.
+    public void requireSameSlots() throws CommandFailed, InterruptedException {
+        if (!owners.isEmpty() && !owners.equals(askOwners())) {
+            throw named.slotsMoved();
+        }
+    }
+
+    public List<SourceServer> all() {
+        return new ArrayList<>(servers.values());
+    }
+
+    @Override
+    public void close() {
+        named.close();
+        servers.values().forEach(SourceServer::close);
+    }
+
+    @Override
+    public String toString() {
+        return owners.isEmpty() ? named.toString() : named + " (a cluster with " + servers.size() + " primaries)";
+    }
+}

@@ -1,0 +1,14 @@
+package io.murmur.encoding.rdb;
+
+/// What [RdbFileReader] finds in a snapshot file.
+public sealed interface RdbEntry {
+
+    /// A key. Its payload is complete, but has not been decoded.
+    record Stored(DumpedKey key) implements RdbEntry {}
+
+    /// Something that cannot become a key of Murmur.
+    ///
+    /// @param name of the key, or of the library or module
+    /// @param reason the same text for all entries with the same cause
+    record Foreign(String name, String reason) implements RdbEntry {}
+}

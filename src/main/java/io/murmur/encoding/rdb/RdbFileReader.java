@@ -1,0 +1,213 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Reads a snapshot file (RDB) of Redis or Valkey entry by entry, and holds one value at a time.
+///
+/// The bytes are untrusted. Methods throw [MalformedBytes] with a clause about the file, such as "it is empty". The
+/// checksum is at the end, so no entry can be trusted until [#next] has returned null.
+public final class RdbFileReader {
+
+    /// Delivers the bytes of the file in order.
+    @FunctionalInterface
+    public interface Source {
+
+        /// Puts at least one byte at the start of `buffer`, and returns how many; -1 at the end of the file.
+        int read(byte[] buffer);
+    }
+
+    private static final int HEADER_BYTES = 9;
+    private static final int CHECKSUM_VERSION = 5;
+    /// Murmur allows no longer keys with any setting.
+    private static final int NAME_BYTES_MAX = 1 << 17;
+
+    private static final int PROPERTY_BYTES_MAX = 256;
+    private static final int PROPERTIES_MAX = 64;
+    private static final String MODULE_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+    private static final int MODULE_NAME_LETTERS = 9;
+    private static final int MODULE_LETTER_BITS = 6;
+
+    private final RdbFileInput in;
+    private final int payloadBytesMax;
+    private final int version;
+    private final ValueExtent extent;
+    private final Map<String, String> properties = new TreeMap<>();
+    private long database;
+    private long expiresAt = DumpedKey.NEVER;
+    private boolean hasEnded;
+    private boolean hasChecksum;
+
+    /// Reads the header.
+    ///
+    /// @param payloadBytesMax a larger value is passed over, and reported as [RdbEntry.Foreign]
+    public RdbFileReader(Source source, int payloadBytesMax) {
+        this.in = new RdbFileInput(source);
+        this.payloadBytesMax = payloadBytesMax;
+        this.version = versionIn(in);
+        this.extent = new ValueExtent(in, version);
+    }
+
+    private static int versionIn(RdbFileInput in) {
+        StringBuilder start = new StringBuilder();
+        while (start.length() < HEADER_BYTES && !in.isAtEnd()) {
+            start.append((char) in.u8());
+        }
+        String header = start.toString();
+        if (header.matches("(REDIS[0-9]|VALKEY)[0-9]{3}")) {
+            return Integer.parseInt(header.substring("VALKEY".length()));
+        } else if (header.isEmpty()) {
+            throw new MalformedBytes("it is empty");
+        } else if (header.startsWith("\u001f\u008b")) {
+            throw new MalformedBytes("it is compressed with gzip; unpack it with gunzip first");
+        } else if (header.matches("(?s)(\\*[0-9]+\r\n|file ).*")) {
+            throw new MalformedBytes(
+                    "it is a part of an append-only file (AOF); make a snapshot with SAVE or" + " redis-cli --rdb");
+        } else if (header.length() < HEADER_BYTES && header.matches("(REDIS|VALKEY)[0-9]*")) {
+            throw new MalformedBytes("it ends within its header: it is truncated");
+        }
+        throw new MalformedBytes("it is not an RDB file: it begins with neither REDIS nor VALKEY");
+    }
+
+    /// A property that the file has stated so far, such as `redis-ver`.
+    public @Nullable String property(String name) {
+        return properties.get(name);
+    }
+
+    /// How many bytes have been read.
+    public long position() {
+        return in.position();
+    }
+
+    /// Whether the file has ended with a checksum. It has none after `rdbchecksum no`.
+    public boolean hasChecksum() {
+        return hasChecksum;
+    }
+
+    /// The next entry; null if the file has ended and its checksum is right.
+    public @Nullable RdbEntry next() {
+        RdbEntry entry = null;
+        while (entry == null && !hasEnded) {
+            entry = read(in.u8());
+        }
+        return entry;
+    }
+
+    private @Nullable RdbEntry read(int opcode) {
+        switch (opcode) {
+            case RdbOpcode.END -> end();
+            case RdbOpcode.SELECT -> database = in.number();
+            case RdbOpcode.EXPIRY_SECONDS -> expiresAt = in.littleEndian(Integer.BYTES) * 1_000;
+            case RdbOpcode.EXPIRY_MILLIS -> expiresAt = in.littleEndian(Long.BYTES);
+            case RdbOpcode.TABLE_SIZES -> in.skipNumbers(2);
+            case RdbOpcode.SLOT_SIZES -> in.skipNumbers(3);
+            case RdbOpcode.FREQUENCY -> in.u8();
+            case RdbOpcode.IDLE_TIME -> in.number();
+            case RdbOpcode.PROPERTY -> readProperty();
+            case RdbOpcode.FUNCTIONS -> {
+                return functions();
+            }
+            case RdbOpcode.MODULE_DATA -> {
+                return new RdbEntry.Foreign(skipModule(), "data of a module outside of keys, such as a search index");
+            }
+            case RdbOpcode.KEY_METADATA -> {
+                return version >= RdbType.VALKEY_VERSION ? slotImport() : keyMetadata();
+            }
+            default -> {
+                return key(opcode);
+            }
+        }
+        return null;
+    }
+
+    private void end() {
+        hasEnded = true;
+        long computed = in.checksum();
+        long stated = version >= CHECKSUM_VERSION ? in.littleEndian(Long.BYTES) : 0;
+        hasChecksum = stated != 0;
+        if (hasChecksum && stated != computed) {
+            throw new MalformedBytes("it is damaged: its checksum does not match its content");
+        } else if (!in.isAtEnd()) {
+            throw new MalformedBytes("it continues after the end of the snapshot at byte " + in.position()
+                    + ": it is damaged, or an append-only file (AOF)");
+        }
+    }
+
+    private void readProperty() {
+        byte[] name = in.text(PROPERTY_BYTES_MAX);
+        byte[] value = in.text(PROPERTY_BYTES_MAX);
+        if (name != null && value != null && properties.size() < PROPERTIES_MAX) {
+            properties.put(new String(name, StandardCharsets.UTF_8), new String(value, StandardCharsets.UTF_8));
+        }
+    }
+
+    /// The source of a library begins with a line like `#!lua name=mine`.
+    private RdbEntry functions() {
+        byte[] code = in.text(NAME_BYTES_MAX);
+        String first = code == null ? "" : new String(code, StandardCharsets.UTF_8).split("\n", 2)[0];
+        return new RdbEntry.Foreign(
+                first.replaceFirst("^.*?name=", "").strip(), "a library of functions; Murmur has only EVAL");
+    }
+
+    /// Returns the name of the type, which is in the upper 54 bits of its id.
+    private String skipModule() {
+        long id = in.number();
+        extent.skipModuleFields();
+        StringBuilder name = new StringBuilder();
+        for (int i = 1; i <= MODULE_NAME_LETTERS; i++) {
+            name.append(MODULE_LETTERS.charAt(
+                    (int) (id >>> (Long.SIZE - i * MODULE_LETTER_BITS)) & (MODULE_LETTERS.length() - 1)));
+        }
+        return name.toString();
+    }
+
+    private RdbEntry slotImport() {
+        in.skipText();
+        in.skipEach(() -> in.skipNumbers(2));
+        return new RdbEntry.Foreign("", "a migration of slots that was in progress");
+    }
+
+    private RdbEntry keyMetadata() {
+        in.skipEach(() -> {
+            in.skip(Integer.BYTES);
+            extent.skipModuleFields();
+        });
+        return new RdbEntry.Foreign("", "data that a module has attached to a key");
+    }
+
+    private RdbEntry key(int type) {
+        long end = expiresAt;
+        expiresAt = DumpedKey.NEVER;
+        byte[] name = in.text(NAME_BYTES_MAX);
+        if (type == RdbType.MODULE) {
+            return foreign(name, "a value of the module type " + skipModule());
+        }
+        BytesWriter payload = new BytesWriter(Long.SIZE * 2).u8(type);
+        in.startRecord(payload, payloadBytesMax);
+        extent.skip(type);
+        if (!in.endRecord()) {
+            return foreign(name, "a value that is too large for the heap of this command; raise MURMUR_HEAP_MAX");
+        } else if (name == null) {
+            return foreign(null, "a key that is too long");
+        } else if (database < 0 || database >= Key.DATABASES) {
+            return foreign(name, "a database above 15");
+        } else if (database == 0 && Key.isReserved(name)) {
+            return foreign(name, "a key that begins with bytes that Murmur reserves");
+        }
+        payload.u8(version & 0xFF).u8(version >>> Byte.SIZE);
+        payload.i64(Long.reverseBytes(Crc64.of(payload.buffer(), payload.size())));
+        return new RdbEntry.Stored(
+                new DumpedKey(Key.in((int) database, name), end, Value.ofOwned(payload.toByteArray())));
+    }
+
+    private RdbEntry foreign(byte @Nullable [] name, String reason) {
+        String text = name == null ? "" : new String(name, StandardCharsets.UTF_8);
+        return new RdbEntry.Foreign(database == 0 ? text : text + " (database " + database + ")", reason);
+    }
+}

@@ -1,0 +1,290 @@
+package io.murmur.cli.migrate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.murmur.cli.load.TargetNode;
+import io.murmur.cli.load.TargetSession;
+import io.murmur.cli.process.Pause;
+import io.murmur.cli.redis.RedisConnection;
+import io.murmur.cli.redis.RedisLogin;
+import io.murmur.cli.redis.Words;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.fixture.RealRedis;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Imports from a real Redis, and from its files, into a real node.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+@Timeout(300)
+final class ImportCommandTest {
+
+    private static final String ALL_TYPES = """
+        SET text hello PXAT 4000000000000
+        SET number 12
+        RPUSH list a 2 c
+        HSET hash f 1 g two
+        SADD set 1 2 3
+        ZADD ranking 0.1 a -inf b
+        PFADD visitors a b
+        XADD stream 1-1 f v
+        XADD stream 2-1 f w
+        XGROUP CREATE stream g 0
+        XREADGROUP GROUP g c COUNT 1 STREAMS stream >
+        SELECT 3
+        SET text other
+        SELECT 0\
+        """;
+    private static final String READS = """
+        GET text
+        PEXPIRETIME text
+        GET number
+        LRANGE list 0 -1
+        HGETALL hash
+        SMEMBERS set
+        ZRANGE ranking 0 -1 WITHSCORES
+        PFCOUNT visitors
+        XRANGE stream - +
+        XPENDING stream g
+        SELECT 3
+        GET text
+        SELECT 0\
+        """;
+
+    private TargetNode node;
+    private RedisConnection murmur;
+    private Path folder;
+    private RealRedis server;
+    private RedisConnection redis;
+    private String url;
+
+    @BeforeAll
+    void start(@TempDir Path data) throws Exception {
+        node = new TargetNode(data);
+        murmur = connect(node.plainPort());
+        // A session retries until all groups have leaders.
+        try (TargetSession session = node.cluster(node.plainPort()).session()) {
+            session.require(0, "FLUSHALL");
+        }
+    }
+
+    private static RedisConnection connect(int port) throws IOException {
+        return new RedisConnection("127.0.0.1", port, RedisLogin.NONE, Duration.ofSeconds(90));
+    }
+
+    @BeforeEach
+    void startRedis(@TempDir Path files) throws Exception {
+        folder = files;
+        server = new RealRedis(files);
+        redis = connect(server.port());
+        url = "redis://127.0.0.1:" + server.port();
+        send(redis, "CONFIG SET repl-diskless-sync-delay 0\n" + ALL_TYPES);
+        send(murmur, "FLUSHALL");
+    }
+
+    @AfterEach
+    void stopRedis() {
+        if (server != null) {
+            redis.close();
+            server.close();
+        }
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        murmur.close();
+        node.close();
+    }
+
+    private static void send(RedisConnection to, String lines) throws IOException {
+        for (String line : lines.lines().toList()) {
+            Reply reply = to.ask(line.split(" ", -1));
+            assertFalse(reply instanceof Reply.Failure, line + ": " + reply);
+        }
+    }
+
+    private void assertSameReplies(String lines) throws IOException {
+        for (String line : lines.lines().toList()) {
+            assertEquals(redis.ask(line.split(" ", -1)), murmur.ask(line.split(" ", -1)), line);
+        }
+    }
+
+    private void assertNothingWasWritten() throws IOException {
+        assertEquals(Reply.number(0), murmur.ask("DBSIZE"));
+    }
+
+    private Path saved() throws IOException {
+        send(redis, "SAVE");
+        return folder.resolve("dump.rdb");
+    }
+
+    private ImportRun murmurImport() {
+        return new ImportRun(node);
+    }
+
+    @Test
+    void importsAFileAndOverwritesOnlyWhenTold() throws IOException {
+        Path file = saved();
+        murmurImport().run(file, "--dry-run").assertEnds(0, "has 9 keys to import", "dry run");
+        assertNothingWasWritten();
+        murmurImport().run(file, "--json").assertEnds(0, "\"loaded\" : 9");
+        assertSameReplies(READS);
+
+        send(murmur, "SET number mine\nDEL list");
+        murmurImport().run(file).assertEnds(1, "8 x a key that the cluster has already", "nothing was imported");
+        assertEquals(Reply.number(0), murmur.ask("EXISTS", "list"));
+        murmurImport().run(file, "--keep-existing").assertEnds(0, "Loaded 1 key ", "8 keys left unchanged");
+        assertEquals("mine", Words.text(murmur.ask("GET", "number")));
+        murmurImport().run(file, "--replace").assertEnds(0, "Loaded 9 keys");
+        assertSameReplies(READS);
+    }
+
+    @Test
+    void reportsWhatDoesNotFitBeforeItWrites() throws IOException {
+        redis.ask("FUNCTION", "LOAD", "#!lua name=mine\nredis.register_function('f', function() return 1 end)");
+        send(redis, "SET active:text 1\nRPUSH active:list a\nSETRANGE paxos:large 3000000 x");
+        send(redis, "SET " + "k".repeat(5_000) + " v\nRPUSH wide " + "v".repeat(1_100_000));
+        Path file = saved();
+        murmurImport().run(file).assertEnds(1, "2 x a prefix that selects the active namespace", "active:list");
+        murmurImport()
+                .run(file, "--use-namespaces")
+                .assertEnds(1, "functions", "mine", "a list, which the active", "key-bytes-max", "2 x a string or");
+        assertNothingWasWritten();
+
+        murmurImport().run(file, "--use-namespaces", "--skip-unfit").assertEnds(0, "Loaded 10 keys");
+        assertSameReplies(READS + "\nGET active:text");
+    }
+
+    @Test
+    void writesNothingFromABadFile() throws IOException {
+        byte[] good = Files.readAllBytes(saved());
+        Path file = folder.resolve("bad.rdb");
+        Files.write(file, Arrays.copyOf(good, good.length - 20));
+        murmurImport().run(file).assertEnds(1, "bad.rdb cannot be imported: it ends too early");
+        good[good.length - 1] ^= 1;
+        Files.write(file, good);
+        murmurImport().run(file, "--skip-unfit").assertEnds(1, "checksum does not match");
+        murmurImport().run(folder.resolve("none")).assertEnds(2, "does not exist");
+        murmurImport().run(file, "--stop-writes").assertEnds(2, "need a redis:// URL");
+        assertNothingWasWritten();
+    }
+
+    @Test
+    void followsChangesAcrossALostConnectionUntilTheCutOver() throws IOException {
+        Path signal = folder.resolve("now");
+        murmurImport()
+                .at("to import", () -> send(redis, "INCR number\nRPUSH list early\nSELECT 5\nSET flushed 1\nFLUSHDB"))
+                .at("has caught up", () -> {
+                    send(redis, """
+                        SELECT 0
+                        MULTI
+                        INCR number
+                        SELECT 3
+                        APPEND text !
+                        SELECT 0
+                        LMOVE list active:nowhere LEFT LEFT
+                        DEL active:nowhere
+                        EXEC
+                        CLIENT KILL TYPE replica
+                        EVAL redis.call('INCR',KEYS[1]) 1 number
+                        HINCRBYFLOAT hash f 0.5
+                        SPOP set
+                        PFADD visitors c
+                        XREADGROUP GROUP g d STREAMS stream >
+                        XACK stream g 1-1
+                        INCR active:count
+                        INCR active:count
+                        RPUSH paxos:list a b
+                        RENAME ranking spread:ranking
+                        SET moved 1
+                        MOVE moved 7\
+                        """);
+                    Files.createFile(signal);
+                })
+                .at("Point the clients", () -> send(murmur, "SET new 1\nSET active:count 50"))
+                .run(url, "--use-namespaces", "--stop-writes", "--cut-over-file", signal)
+                .assertEnds(0, "11 keys with equal values", "2 keys expired, or written in the cluster");
+        assertSameReplies(READS + "\nLRANGE paxos:list 0 -1\nZCARD spread:ranking\nSELECT 7\nGET moved");
+        assertSameReplies("SELECT 5\nDBSIZE\nSELECT 0");
+        assertEquals("NOREPLICAS", ((Reply.Failure) redis.ask("SET", "late", "1")).code());
+    }
+
+    /// The first expiry time has passed when the importer applies it.
+    @Test
+    void keepsAKeyWhoseRenewalArrivesLate() throws IOException {
+        send(redis, "CONFIG SET repl-diskless-sync no");
+        murmurImport()
+                .at("Loaded", () -> {
+                    send(redis, "MULTI\nPEXPIRE list 50\nRPUSH list d\nPERSIST list\nEXEC");
+                    send(redis, "MULTI\nPEXPIRE number 50\nRENAME number n\nINCR n\nEXPIRE n 9999\nEXEC");
+                    Pause.millis(100);
+                })
+                .run(url, "--cut-over")
+                .assertEnds(0, "9 keys with equal values");
+        assertSameReplies(READS + "\nGET n\nPEXPIRETIME n");
+    }
+
+    @Test
+    void doesNotBuildOnEarlierKeysOfTheCluster() throws IOException {
+        send(murmur, "RPUSH queue old\nSET unrelated 1");
+        murmurImport().run(url, "--cut-over").assertEnds(1, "the cluster has keys");
+        murmurImport()
+                .at("Loaded", () -> send(redis, "RPUSH queue new"))
+                .run(url, "--cut-over", "--replace")
+                .assertEnds(0, "10 keys with equal values");
+        assertSameReplies("LRANGE queue 0 -1");
+        murmurImport()
+                .at("Loaded", () -> send(redis, "FLUSHALL"))
+                .run(url, "--cut-over", "--replace")
+                .assertEnds(1, "has executed FLUSHALL");
+        assertEquals("1", Words.text(murmur.ask("GET", "unrelated")));
+    }
+
+    @Test
+    void failsIfKeysDifferOrRedisIsWrittenAfterTheCutOver() throws IOException {
+        murmurImport()
+                .at("Loaded", () -> send(murmur, "SET number 0\nDEL set\nPERSIST text\nSET surplus 1"))
+                .run(url, "--cut-over")
+                .assertEnds(1, "another value", "missing in the cluster", "another expiry time", "missing in Redis");
+        murmurImport()
+                .at("Point the clients", () -> send(redis, "INCR number"))
+                .run(url, "--cut-over", "--replace")
+                .assertEnds(1, "has accepted 1 writes after the cut-over");
+    }
+
+    @Test
+    void scansWherePsyncIsRefused() throws IOException {
+        send(redis, "ACL SETUSER reader on >p@ss ~* +@all -@admin -psync");
+        String address = "@127.0.0.1:" + server.port();
+        murmurImport().run("redis://reader:wrong" + address).assertEnds(1, "refuses the login", "WRONGPASS");
+        murmurImport().run("redis://reader:p%40ss" + address, "--cut-over").assertEnds(1, "no cut-over without PSYNC");
+        assertNothingWasWritten();
+        murmurImport()
+                .run("redis://reader:p%40ss" + address)
+                .assertEnds(0, "refuses PSYNC: NOPERM", "9 keys with equal values");
+        assertSameReplies(READS);
+    }
+
+    @Test
+    void refusesUrlsThatLeadNowhere() {
+        for (String bad : List.of(url + "/3", "http://127.0.0.1", "redis://127.0.0.1:99999")) {
+            murmurImport().run(bad).assertEnds(2, "the URL of Redis cannot be used");
+        }
+        murmurImport().run("redis://" + node.address()).assertEnds(1, "does not answer");
+    }
+}
