@@ -118,24 +118,29 @@ public final class Archive implements AutoCloseable {
         return manifest;
     }
 
-    public PartReader read(Manifest.Part part) {
-        return new PartReader(files, part.layers());
+    /// Reads the keys of one namespace of a backup.
+    public KeyReader read(Manifest manifest, String namespace) {
+        return reader(
+                manifest,
+                manifest.parts().stream()
+                        .filter(part -> part.namespace().equals(namespace))
+                        .toList());
     }
 
-    /// Reads all keys of a backup.
+    /// Reads all keys of a backup, and returns their number.
     ///
     /// @throws DamagedFile for the first file that is missing or damaged
-    public void verify(Manifest manifest) throws IOException {
-        for (Manifest.Part part : manifest.parts()) {
-            PartReader reader = read(part);
-            long keys = 0;
-            while (reader.next() != null) {
-                keys++;
-            }
-            if (keys != part.keys()) {
-                throw files.damaged(manifestFile(manifest.name()), "counts other keys than its chunks have");
-            }
+    public long verify(Manifest manifest) throws IOException {
+        KeyReader reader = reader(manifest, manifest.parts());
+        long keys = 0;
+        while (reader.next() != null) {
+            keys++;
         }
+        return keys;
+    }
+
+    private KeyReader reader(Manifest manifest, List<Manifest.Part> parts) {
+        return new KeyReader(files, manifestFile(manifest.name()), parts);
     }
 
     /// Deletes all but the newest `keep` backups of each cluster, and the chunks that no backup needs.

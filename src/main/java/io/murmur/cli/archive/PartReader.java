@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It decodes nothing beyond the key that it returns until it is asked for the next one. [PartWriter] relies on that to
 /// read the intact beginning of a damaged part.
-public final class PartReader {
+final class PartReader {
 
     /// Newest first.
     private final List<LayerReader> layers;
@@ -28,7 +28,8 @@ public final class PartReader {
     /// The next key; null after the last one.
     ///
     /// @throws DamagedFile if a chunk is missing or damaged
-    public @Nullable DumpedKey next() throws IOException {
+    @Nullable
+    DumpedKey next() throws IOException {
         LayerEntry entry = nextEntry();
         while (entry != null && entry.content() == null) {
             entry = nextEntry();

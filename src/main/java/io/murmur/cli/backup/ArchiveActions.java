@@ -74,8 +74,7 @@ record ArchiveActions(Archive archive, PrintWriter out) {
     private boolean isIntact(String name) throws IOException {
         try {
             Manifest backup = archive.find(name);
-            archive.verify(backup);
-            out.println(name + " is intact: " + backup.keys() + " keys, " + size(backup.bytes()));
+            out.println(name + " is intact: " + archive.verify(backup) + " keys, " + size(backup.bytes()));
             return true;
         } catch (DamagedFile damaged) {
             out.println(name + ": " + damaged.getMessage());

@@ -47,10 +47,7 @@ record Restore(
             if (users != null) {
                 users.printPlan(out);
             }
-            long token = sources.stream()
-                    .mapToLong(source -> state.fencingTokens().getOrDefault(source.name(), 0L))
-                    .max()
-                    .orElse(0);
+            long token = TokenCheck.highest(state, sources);
             if (token > 0 && !isSameCluster && !options.allowsLowerTokens) {
                 TokenCheck.awaitClocks(token, cluster, out);
             }

@@ -2,8 +2,8 @@ package io.murmur.cli.restore;
 
 import io.murmur.cli.archive.Archive;
 import io.murmur.cli.archive.ClusterState;
+import io.murmur.cli.archive.KeyReader;
 import io.murmur.cli.archive.Manifest;
-import io.murmur.cli.archive.PartReader;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.encoding.rdb.DumpedKey;
 import java.io.IOException;
@@ -27,17 +27,13 @@ record SelectedKeys(Archive archive, Manifest backup, Selection selection) {
     /// Reads the keys from the archive.
     void forEach(Visitor visitor) throws IOException, CommandFailed, InterruptedException {
         for (ClusterState.Namespace namespace : namespaces()) {
-            for (Manifest.Part part : backup.parts()) {
-                if (part.namespace().equals(namespace.name())) {
-                    visit(namespace, archive.read(part), visitor);
-                }
-            }
+            visit(namespace, archive.read(backup, namespace.name()), visitor);
         }
     }
 
-    private void visit(ClusterState.Namespace namespace, PartReader part, Visitor visitor)
+    private void visit(ClusterState.Namespace namespace, KeyReader keys, Visitor visitor)
             throws IOException, CommandFailed, InterruptedException {
-        for (DumpedKey stored = part.next(); stored != null; stored = part.next()) {
+        for (DumpedKey stored = keys.next(); stored != null; stored = keys.next()) {
             DumpedKey key = selection.apply(stored);
             if (key != null) {
                 visitor.visit(namespace, key);

@@ -1,5 +1,6 @@
 package io.murmur.cli.restore;
 
+import io.murmur.cli.archive.ClusterState;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.load.TargetCluster;
@@ -8,6 +9,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 
 /// Makes sure that the fencing tokens of another cluster continue above those in a backup.
 ///
@@ -17,6 +19,17 @@ final class TokenCheck {
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
     private TokenCheck() {}
+
+    /// The highest token of these namespaces; 0 if there is none. A `paxos` namespace has a counter for each lock, so a
+    /// backup may not know the highest. The time of the backup then stands for it.
+    static long highest(ClusterState backup, List<ClusterState.Namespace> sources) {
+        long startMicros = ChronoUnit.MICROS.between(Instant.EPOCH, backup.startedAt());
+        return sources.stream()
+                .mapToLong(source -> backup.fencingTokens()
+                        .getOrDefault(source.name(), source.protocol().equals("paxos") ? startMicros : 0))
+                .max()
+                .orElse(0);
+    }
 
     /// Waits if that takes less than a minute.
     ///

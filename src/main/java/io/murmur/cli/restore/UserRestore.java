@@ -89,6 +89,8 @@ final class UserRestore {
                         ExitCode.FAILURE, "the cluster has refused the user " + user.getKey() + ": " + failure.text());
             }
         }
-        out.println("Restored " + restored + " users.");
+        if (restored > 0) {
+            out.println("Restored " + restored + " users.");
+        }
     }
 }

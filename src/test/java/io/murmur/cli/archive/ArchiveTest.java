@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// Writes backups into a directory, and reads, damages and prunes them.
 final class ArchiveTest {
 
     @TempDir

@@ -69,11 +69,9 @@ public final class Backups {
 
     static SortedMap<Key, DumpedKey> read(Archive archive, String name) throws IOException {
         SortedMap<Key, DumpedKey> keys = new TreeMap<>();
-        for (Manifest.Part part : archive.find(name).parts()) {
-            PartReader reader = archive.read(part);
-            for (DumpedKey key = reader.next(); key != null; key = reader.next()) {
-                assertNull(keys.put(key.key(), key));
-            }
+        KeyReader reader = archive.read(archive.find(name), "default");
+        for (DumpedKey key = reader.next(); key != null; key = reader.next()) {
+            assertNull(keys.put(key.key(), key));
         }
         return keys;
     }

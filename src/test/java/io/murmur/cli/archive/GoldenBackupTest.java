@@ -36,7 +36,7 @@ final class GoldenBackupTest {
                     keysOf(archive, archive.names().getLast()));
 
             Manifest newest = archive.find(null);
-            archive.verify(newest);
+            assertEquals(2, archive.verify(newest));
             assertEquals(2, newest.parts().getFirst().layers().size());
             assertEquals("golden", newest.clusterId());
             assertEquals(
