@@ -24,14 +24,14 @@ final class MissingNamespaces {
                 source.planWords().stream()
                         .filter(word -> word.contains("="))
                         .forEach(word -> commands.append(' ').append(quoted(word)));
-                commands.append('\n');
+                // A plan changes only one namespace.
+                commands.append("\n  bin/murmur plan commit\n");
             }
         }
         if (!commands.isEmpty()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "the cluster lacks namespaces that these keys need; nothing was restored. Create them:\n" + commands
-                            + "  bin/murmur plan commit\n"
                             + "Or add --into-default to put their keys into the default namespace.");
         }
     }

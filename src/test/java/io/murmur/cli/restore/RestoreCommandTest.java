@@ -207,7 +207,8 @@ final class RestoreCommandTest {
     @Test
     void printsThePlanForMissingNamespace() throws Exception {
         backUp(text("shop:1", "a"), text("beside-shop", "b"));
-        assertSays("bin/murmur plan namespace shop protocol=raft\n", restore(ExitCode.FAILURE));
+        assertSays(
+                "bin/murmur plan namespace shop protocol=raft\n  bin/murmur plan commit\n", restore(ExitCode.FAILURE));
         assertSays("bin/murmur plan namespace shop", restore(ExitCode.FAILURE, "--prefix", "sh"));
         assertSays(
                 "bin/murmur plan namespace store", restore(ExitCode.FAILURE, "--namespace", "shop", "--as", "store"));
