@@ -9,6 +9,7 @@ import io.murmur.consensus.group.CutStep;
 import io.murmur.consensus.group.FrozenGroup;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
@@ -35,7 +36,8 @@ final class CutReader {
 
     private static final long KEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int ROWS_AT_ONCE = 256;
-    private static final Engine ENGINE = new Engine(Integer.MAX_VALUE);
+    private static final Engine ENGINE =
+            new Engine(Integer.MAX_VALUE, (commands, _) -> KeyCommands.addExactDumpTo(commands));
 
     private final BackupCalls calls;
     private final Layout.Space space;
@@ -165,7 +167,7 @@ final class CutReader {
     /// Runs `DUMP` here, because a large collection would occupy the leader for too long. It returns nil for a hash
     /// whose fields have all expired.
     private void add(Key key, Item item, Workspace keys, KeySink sink) throws IOException, CommandFailed {
-        Reply reply = ENGINE.run(Words.request("DUMP", key.name()), keys, Client.in(key.database()));
+        Reply reply = ENGINE.run(Words.request(KeyCommands.EXACT_DUMP, key.name()), keys, Client.in(key.database()));
         if (reply instanceof Reply.Failure failure) {
             throw new CommandFailed(ExitCode.FAILURE, "the cluster cannot be read: " + failure.text());
         } else if (reply instanceof Reply.Bulk payload) {

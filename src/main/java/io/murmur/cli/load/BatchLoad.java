@@ -116,7 +116,7 @@ final class BatchLoad {
     }
 
     private static Value payloadOf(Content content) {
-        return Value.ofOwned(DumpWriter.write(content));
+        return Value.ofOwned(DumpWriter.writeExactly(content));
     }
 
     private Reply loadInPieces(DumpedKey key) throws CommandFailed, InterruptedException {

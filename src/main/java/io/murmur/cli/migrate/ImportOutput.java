@@ -75,7 +75,7 @@ final class ImportOutput {
         report = found;
         say(source + " has " + keys(found.fittingKeys()) + " to import.");
         found.fitting().forEach((namespace, count) -> sayIfAny(count, "for the namespace " + namespace));
-        sayIfAny(found.expired(), "more with an expiry time that has passed");
+        sayIfAny(found.expired(), "left out as expired");
         list("This does not fit:", found.unfit());
         list("This exists:", found.existing());
     }

@@ -27,6 +27,15 @@ public final class DumpWriter {
 
     /// The payload for this content.
     public static byte[] write(Content content) {
+        return write(content, false);
+    }
+
+    /// The same with the active times of a stream's consumers. A stream that has some then needs Redis 7.2.
+    public static byte[] writeExactly(Content content) {
+        return write(content, content instanceof StreamContent stream && StreamWriter.needsActiveTimes(stream));
+    }
+
+    private static byte[] write(Content content, boolean withActiveTimes) {
         BytesWriter out = new BytesWriter(sizeOf(content));
         switch (content) {
             case Content.Text(var value) -> writeText(value, out.u8(RdbType.TEXT));
@@ -36,10 +45,11 @@ public final class DumpWriter {
                 writeLength(items.size(), out.u8(RdbType.LIST));
                 items.forEach(item -> writeText(item, out));
             }
-            case StreamContent stream -> StreamWriter.write(stream, out);
+            case StreamContent stream -> StreamWriter.write(stream, withActiveTimes, out);
             case Content.Unserved(var what) -> throw new InvariantViolation("no key holds " + what);
         }
-        out.u8(versionOf(content)).u8(0);
+        out.u8(withActiveTimes ? StreamWriter.ACTIVE_TIMES_VERSION : versionOf(content))
+                .u8(0);
         out.i64(Long.reverseBytes(Crc64.of(out.buffer(), out.size())));
         return out.size() == out.buffer().length ? out.buffer() : out.toByteArray();
     }

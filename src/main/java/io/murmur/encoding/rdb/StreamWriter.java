@@ -6,18 +6,28 @@ import io.murmur.machine.Value;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Writes what [StreamReader] reads, in the format of Redis 7.0. Older formats lack the counters, and Redis 7.0 cannot
-/// read that of 7.2, which adds the active times of consumers.
+/// Writes what [StreamReader] reads, in the format of Redis 7.0 or 7.2. Older formats lack the counters. Redis 7.0
+/// cannot read the format of 7.2, which adds the active times of consumers.
 final class StreamWriter {
     static final int VERSION = 10;
+    static final int ACTIVE_TIMES_VERSION = 11;
 
     private static final int NODE_ENTRIES = 100;
 
     private StreamWriter() {}
 
-    static void write(StreamContent stream, BytesWriter out) {
+    /// Whether the format of Redis 7.0 would lose something.
+    static boolean needsActiveTimes(StreamContent stream) {
+        return stream.groups().stream()
+                .flatMap(group -> group.consumers().stream())
+                .anyMatch(consumer -> consumer.activeMillis() != consumer.seenMillis());
+    }
+
+    static void write(StreamContent stream, boolean withActiveTimes, BytesWriter out) {
         List<StreamContent.Entry> entries = stream.entries();
-        DumpWriter.writeLength(Math.ceilDiv(entries.size(), NODE_ENTRIES), out.u8(RdbType.STREAM_2));
+        DumpWriter.writeLength(
+                Math.ceilDiv(entries.size(), NODE_ENTRIES),
+                out.u8(withActiveTimes ? RdbType.STREAM_3 : RdbType.STREAM_2));
         for (int from = 0; from < entries.size(); from += NODE_ENTRIES) {
             writeFixed(entries.get(from).id(), out.u8(StreamId.BYTES));
             DumpWriter.writeText(node(entries.subList(from, Math.min(entries.size(), from + NODE_ENTRIES))), out);
@@ -28,7 +38,7 @@ final class StreamWriter {
         writeId(stream.deletedIdMax(), out);
         DumpWriter.writeLength(stream.entriesAdded(), out);
         DumpWriter.writeLength(stream.groups().size(), out);
-        stream.groups().forEach(group -> writeGroup(group, out));
+        stream.groups().forEach(group -> writeGroup(group, withActiveTimes, out));
     }
 
     private static Value node(List<StreamContent.Entry> entries) {
@@ -62,7 +72,7 @@ final class StreamWriter {
                 .toList();
     }
 
-    private static void writeGroup(StreamContent.Group group, BytesWriter out) {
+    private static void writeGroup(StreamContent.Group group, boolean withActiveTimes, BytesWriter out) {
         DumpWriter.writeText(group.name(), out);
         writeId(group.lastId(), out);
         DumpWriter.writeLength(group.entriesRead(), out);
@@ -77,7 +87,11 @@ final class StreamWriter {
         DumpWriter.writeLength(group.consumers().size(), out);
         for (StreamContent.Consumer consumer : group.consumers()) {
             DumpWriter.writeText(consumer.name(), out);
-            DumpWriter.writeLength(consumer.pending().size(), out.i64(Long.reverseBytes(consumer.seenMillis())));
+            out.i64(Long.reverseBytes(consumer.seenMillis()));
+            if (withActiveTimes) {
+                out.i64(Long.reverseBytes(consumer.activeMillis()));
+            }
+            DumpWriter.writeLength(consumer.pending().size(), out);
             consumer.pending().forEach(one -> writeFixed(one.id(), out));
         }
     }

@@ -1,6 +1,7 @@
 package io.murmur.engine.keys;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
@@ -18,9 +19,17 @@ public final class KeyCommands {
     /// `KV.FLUSH key` deletes a key without a keyspace event. Nodes send it for `FLUSHDB`; clients cannot.
     public static final String FLUSH_KEY = "KV.FLUSH";
 
+    /// Like `DUMP`, but it loses nothing for the sake of an older Redis. Only backups and exports run it.
+    public static final String EXACT_DUMP = "KV.DUMP";
+
     private static final Reply ONE = Reply.number(1);
 
     private KeyCommands() {}
+
+    /// Adds [#EXACT_DUMP].
+    public static void addExactDumpTo(NameTable<Command> commands) {
+        commands.put(EXACT_DUMP, call -> PayloadCommands.dump(call, DumpWriter::writeExactly));
+    }
 
     public static void addTo(NameTable<Command> commands) {
         commands.put("DEL", KeyCommands::delete);
@@ -37,7 +46,7 @@ public final class KeyCommands {
         commands.put("SORT_RO", call -> new SortCommand(call, false).run());
         commands.put("OBJECT", ObjectCommands::object);
         commands.put("MEMORY", ObjectCommands::memory);
-        commands.put("DUMP", PayloadCommands::dump);
+        commands.put("DUMP", call -> PayloadCommands.dump(call, DumpWriter::write));
         commands.put("RESTORE", PayloadCommands::restore);
         commands.put("RESTORE-ASKING", PayloadCommands::restore);
         ExpiryCommands.addTo(commands);

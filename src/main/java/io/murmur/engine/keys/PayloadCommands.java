@@ -5,7 +5,6 @@ import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpLimits;
 import io.murmur.encoding.rdb.DumpReader;
-import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.hash.Hash;
@@ -30,17 +29,18 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.function.Function;
 
 /// `DUMP` and `RESTORE`, in the format of Redis.
 final class PayloadCommands {
     private PayloadCommands() {}
 
-    static Reply dump(Invocation call) {
+    static Reply dump(Invocation call, Function<Content, byte[]> writer) {
         Item item = call.keys().find(call.key(1));
         if (item == null) {
             return Replies.NULL;
         }
-        return Reply.bulk(DumpWriter.write(
+        return Reply.bulk(writer.apply(
                 item.content() instanceof Head(var type, _)
                         ? contentOf(call, type)
                         : new Content.Text(item.content().value())));

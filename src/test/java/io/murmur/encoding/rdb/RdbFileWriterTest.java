@@ -54,6 +54,23 @@ final class RdbFileWriterTest {
         assertEquals("REDIS0010", headerOf(STREAM));
     }
 
+    @Test
+    void needsRedisSevenTwoOnlyForActiveTimes() {
+        StreamId zero = new StreamId(0, 0);
+        var neverActive = new StreamContent.Consumer(Value.of("c"), 5, -1, List.of());
+        Content stream = new StreamContent(
+                List.of(),
+                zero,
+                zero,
+                0,
+                List.of(new StreamContent.Group(Value.of("g"), zero, 0, List.of(neverActive))));
+        byte[] payload = DumpWriter.writeExactly(stream);
+        assertEquals(stream, DumpReader.readAnyType(payload, new DumpLimits(100, 100)));
+        byte[] file = fileOf(List.of(new DumpedKey(Key.of("k"), DumpedKey.NEVER, Value.ofOwned(payload))));
+        assertEquals("REDIS0011", new String(file, 0, 9, StandardCharsets.US_ASCII));
+        assertEquals(Value.ofOwned(DumpWriter.write(STREAM)), Value.ofOwned(DumpWriter.writeExactly(STREAM)));
+    }
+
     /// Redis does not start if the checksum is wrong.
     @Test
     void writesAFileThatRedisOpens(@TempDir Path folder) throws IOException {

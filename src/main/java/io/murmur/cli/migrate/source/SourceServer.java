@@ -94,7 +94,10 @@ public final class SourceServer implements AutoCloseable {
                 if (!hasAnswered || attempt == ATTEMPTS) {
                     throw new CommandFailed(
                             ExitCode.FAILURE,
-                            this + " does not answer; check the address, and whether it needs rediss://: " + lost);
+                            this
+                                    + " does not answer; check the address, and for TLS rediss:// and"
+                                    + " --source-authorities: "
+                                    + lost);
                 }
                 Pause.millis(PAUSE_MILLIS);
             }
