@@ -9,7 +9,7 @@ public final class CommandDefect extends RuntimeException {
     private static final long serialVersionUID = 1;
     private static final String TOLD = "internal error, nothing was done: ";
 
-    CommandDefect(String command, RuntimeException cause) {
+    public CommandDefect(String command, RuntimeException cause) {
         super("could not carry out a " + command + ": " + cause, cause);
     }
 

@@ -79,7 +79,7 @@ final class OnlineBackupPathTest {
     void copiesEverythingWhileANodeFails() throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             for (int node = 1; node <= 3; node++) {
-                nodes.configure(node, 3, "murmur.namespaces.spread.commit = three-phase");
+                nodes.configure(node, 3, "murmur.namespaces { spread.commit = three-phase, passive.read-quorum = 3 }");
             }
             nodes.start(1, 2, 3);
             nodes.awaitInTouch(1, 2, 3);

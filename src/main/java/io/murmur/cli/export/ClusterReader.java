@@ -1,5 +1,6 @@
 package io.murmur.cli.export;
 
+import io.murmur.cli.process.Pause;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.load.TargetCluster;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 public final class ClusterReader implements AutoCloseable {
 
     private static final int CUTS_MAX = 10;
+    private static final long PAUSE_MILLIS_PER_CUT = 1_000;
 
     private final TargetCluster cluster;
     private final TargetSession session;
@@ -76,7 +78,7 @@ public final class ClusterReader implements AutoCloseable {
         reader.read(sink);
         if (reader.hasMissedReplicas()) {
             warnings.add("Not all replicas of namespace " + space.name()
-                    + " were reachable. Writes that only those replicas have are missing.");
+                    + " were reachable. Writes and deletes that only those replicas have are missing.");
         }
     }
 
@@ -98,6 +100,8 @@ public final class ClusterReader implements AutoCloseable {
                 return new CutReader(calls, space, groups, pace).read(sink);
             } catch (BackupCalls.CutLost lost) {
                 sink.rewind();
+                // Leaders often change in a burst, as in a restart or a plan.
+                Pause.millis(cuts * PAUSE_MILLIS_PER_CUT);
             }
         }
         throw new CommandFailed(
@@ -126,10 +130,12 @@ public final class ClusterReader implements AutoCloseable {
     }
 
     /// Tells each node that is reachable that a backup is complete.
-    public void reportBackup() throws CommandFailed {
+    public void reportBackup() {
         for (TargetSession node : cluster.sessionPerNode()) {
             try (node) {
                 var _ = new BackupCalls(node).attempt("DONE");
+            } catch (CommandFailed refused) {
+                warnings.add("A node was not told about this backup: " + refused.getMessage());
             }
         }
     }

@@ -75,7 +75,10 @@ final class CutReader {
     private List<FrozenGroup> freeze() throws CommandFailed, InterruptedException {
         // Commits must not be held back while a group is still electing its leader.
         ask(groups, CutStep.KEEP);
-        List<Reply> marks = ask(groups, CutStep.HOLD);
+        // A retry would hold the other groups again and again.
+        if (!(calls.attempt("CUT", joined(groups), CutStep.HOLD, id) instanceof Reply.Listing(var marks))) {
+            throw new BackupCalls.CutLost();
+        }
         List<FrozenGroup> frozen = ask(groups, CutStep.FREEZE).stream()
                 .map(reply -> FrozenGroup.of(BackupCalls.bytesOf(reply)))
                 .toList();

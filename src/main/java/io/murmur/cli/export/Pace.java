@@ -17,6 +17,9 @@ final class Pace {
     /// After a slow stretch, reading does not exceed the limit for longer than this.
     private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /// The pause after a huge key is spread over the following pages, so that the cut does not expire.
+    private static final long PAUSE_MILLIS_MAX = 30_000;
+
     private final double nanosPerByte;
     private final ProgressLine progress;
     private long dueNanos = System.nanoTime();
@@ -50,7 +53,7 @@ final class Pace {
                 bytes / MEBI));
         long aheadNanos = dueNanos - System.nanoTime();
         if (aheadNanos > 0) {
-            Pause.millis(TimeUnit.NANOSECONDS.toMillis(aheadNanos));
+            Pause.millis(Math.min(PAUSE_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(aheadNanos)));
         } else if (aheadNanos < -BURST_NANOS) {
             dueNanos -= aheadNanos + BURST_NANOS;
         }

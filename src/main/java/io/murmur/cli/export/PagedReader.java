@@ -32,6 +32,9 @@ final class PagedReader {
 
     private int unasked;
 
+    /// The most that were left out so far.
+    private int unaskedMax;
+
     PagedReader(BackupCalls calls, Layout layout, Layout.Space space, Pace pace) {
         this.calls = calls;
         this.layout = layout;
@@ -44,7 +47,7 @@ final class PagedReader {
 
     /// Whether replicas were missing that may have had the only copy of a write.
     boolean hasMissedReplicas() {
-        return unasked > safelyUnasked;
+        return unaskedMax > safelyUnasked;
     }
 
     void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
@@ -52,6 +55,8 @@ final class PagedReader {
                 space.groups().isEmpty() ? layout.partitions() : space.groups().size();
         for (int part = 0; part < parts; part++) {
             sink.beginPart(space.name(), part);
+            // A missing node may be back, or may have no replica of this part.
+            unasked = safelyUnasked;
             for (Reply from = Replies.ZERO; from instanceof Reply.Whole(var hash); ) {
                 pace.beforePage(space.name(), part, parts, hash);
                 List<Reply> page = Words.elements(
@@ -78,13 +83,16 @@ final class PagedReader {
         }
     }
 
-    /// After an error the keys are read one at a time, since they may be too large to be read together.
+    /// After repeated errors the keys are read one at a time, since they may be too large to be read together.
     private Reply page(long part, long hash) throws CommandFailed, InterruptedException {
         Reply reply = calls.attempt("KEYS", space.name(), part, hash, unasked, READS_AT_ONCE);
         for (int attempts = 1; reply instanceof Reply.Failure && asksMoreThanMajority(); attempts++) {
-            Pause.millis(PAUSE_MILLIS);
-            unasked += attempts % ATTEMPTS_PER_QUORUM == 0 ? 1 : 0;
-            reply = calls.attempt("KEYS", space.name(), part, hash, unasked, 1);
+            if (unasked < unaskedMax || attempts % ATTEMPTS_PER_QUORUM == 0) {
+                unaskedMax = Math.max(unaskedMax, ++unasked);
+            } else {
+                Pause.millis(PAUSE_MILLIS);
+            }
+            reply = calls.attempt("KEYS", space.name(), part, hash, unasked, attempts == 1 ? READS_AT_ONCE : 1);
         }
         return reply instanceof Reply.Failure ? calls.send("KEYS", space.name(), part, hash, unasked, 1) : reply;
     }

@@ -1,5 +1,8 @@
 package io.murmur.consensus.group;
 
+import io.murmur.engine.CommandDefect;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
@@ -47,6 +50,9 @@ final class Cuts {
         private List<Participation> open = List.of();
         private Reply frozen = Replies.NULL;
 
+        /// About as many rows as fit into a page, so that few are read in vain.
+        private int pageRows = PAGE_ROWS;
+
         private Cut(long mark, long endNanos) {
             this.mark = mark;
             this.endNanos = endNanos;
@@ -85,6 +91,9 @@ final class Cuts {
             return run(command, arrived, keys, now);
         } catch (MalformedBytes fault) {
             return Reply.error(String.valueOf(fault.getMessage()));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException defect) {
+            // A damaged collection must not end one leader after the other.
+            throw new CommandDefect(CutStep.COMMAND, defect);
         }
     }
 
@@ -104,7 +113,7 @@ final class Cuts {
             case HOLD -> Reply.number((cut == null ? hold(id, keys, now) : cut).mark);
             case FREEZE -> freeze(known(cut), keys.wallMillis(), now);
             case COMMIT -> commit(known(cut), new BytesReader(argument));
-            case PAGE -> page(rowsOf(cut), command.size() > ARGUMENT_AT ? Key.ofOwned(argument) : null);
+            case PAGE -> page(known(cut), command.size() > ARGUMENT_AT ? Key.ofOwned(argument) : null);
             case ROWS -> rows(rowsOf(cut), new BytesReader(argument));
             case END -> {
                 release(cuts.remove(id));
@@ -167,21 +176,25 @@ final class Cuts {
 
     private static Reply commit(Cut cut, BytesReader ids) {
         FrozenRows rows = rowsOf(cut);
+        Set<TransactionId> committed = new LinkedHashSet<>();
         while (!ids.isAtEnd()) {
-            TransactionId id = TransactionId.readFrom(ids);
-            cut.open.stream()
-                    .filter(part -> part.id().equals(id))
-                    .forEach(part -> part.changes().rows().forEach(rows::change));
+            committed.add(TransactionId.readFrom(ids));
         }
+        cut.open.stream()
+                .filter(part -> committed.contains(part.id()))
+                .forEach(part -> part.changes().rows().forEach(rows::change));
         return Replies.OK;
     }
 
-    private static Reply page(FrozenRows rows, @Nullable Key after) {
+    private static Reply page(Cut cut, @Nullable Key after) {
+        FrozenRows rows = rowsOf(cut);
         BytesWriter out = new BytesWriter(PAGE_BYTES / 4);
         Workspace keys = new Workspace(rows::find, Long.MIN_VALUE);
         Key last = null;
         long bytes = 0;
-        for (var row : rows.pageAfter(after, PAGE_ROWS).entrySet()) {
+        int used = 0;
+        for (var row : rows.pageAfter(after, cut.pageRows).entrySet()) {
+            used++;
             last = row.getKey();
             Item item = row.getValue();
             if (item != null) {
@@ -194,6 +207,7 @@ final class Cuts {
                 break;
             }
         }
+        cut.pageRows = Math.clamp(bytes >= PAGE_BYTES ? used : 2L * used, 1, PAGE_ROWS);
         return last == null ? Replies.NULL : Reply.listing(Reply.bulk(last.bytes()), Reply.bulk(out.toByteArray()));
     }
 

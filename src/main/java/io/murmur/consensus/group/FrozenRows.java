@@ -55,11 +55,15 @@ public final class FrozenRows {
         stored.after(new WantedRows(after, limit, Key.ALL_DATABASES))
                 .forEach(one -> page.put(one.key(), one.row().item()));
         NavigableMap<Key, @Nullable Item> later = after == null ? changes : changes.tailMap(after, false);
-        (page.isEmpty() ? later : later.headMap(page.lastKey(), true)).forEach((key, item) -> {
-            if (key.isIn(Key.ALL_DATABASES)) {
-                page.put(key, item);
+        int added = 0;
+        for (var change : (page.isEmpty() ? later : later.headMap(page.lastKey(), true)).entrySet()) {
+            if (change.getKey().isIn(Key.ALL_DATABASES)) {
+                page.put(change.getKey(), change.getValue());
+                if (++added == limit) {
+                    return page.headMap(change.getKey(), true);
+                }
             }
-        });
+        }
         return page;
     }
 

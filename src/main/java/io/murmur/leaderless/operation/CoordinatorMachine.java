@@ -251,11 +251,11 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         return new ReadMachine(asked.target(), asked.ticket(), request, settings);
     }
 
-    /// A page may hold keys of all namespaces, so it needs the greatest read quorum of any of them.
+    /// A page may hold keys of all namespaces, so it usually needs the greatest read quorum of any of them.
     private int listReplicas(ClientOperation.List list, Target target) {
         boolean asksEnough = settings.safeguards().has(Safeguard.LIST_FROM_ENOUGH);
         int wanted = Math.min(list.readQuorum(), target.voters().size());
-        return asksEnough ? Math.max(wanted, targets.readQuorumMax(target)) : 1;
+        return wanted > 0 ? wanted : asksEnough ? targets.readQuorumMax(target) : 1;
     }
 
     private void look(Target target, Ticket ticket, ScanMachine.Look look, Now now) {

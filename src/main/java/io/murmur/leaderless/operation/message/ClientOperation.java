@@ -134,7 +134,7 @@ public sealed interface ClientOperation extends Message {
     ///
     /// @param limit maximum number of keys that each replica lists; the merged list may be longer
     /// @param database whose keys are listed
-    /// @param readQuorum if not 0, at least so many replicas are asked, and only leaderless keys are listed. It
+    /// @param readQuorum if not 0, so many replicas are asked, and only leaderless keys are listed. It
     ///     does not leave the node
     record List(int partition, long fromHash, int limit, int database, int readQuorum) implements ClientOperation {
 
