@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.util.Yaml;
 import io.murmur.cli.backup.BackupCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -118,6 +120,17 @@ final class OverlayTest {
             var command = new CommandLine(new BackupCommand(Map.of(), false));
             assertEquals(List.of(), command.parseArgs(arguments).unmatched());
         }
+    }
+
+    @Test
+    void restoreReadsTheVolumeOfTheOnlineBackup() throws IOException {
+        String text = Files.readString(Path.of("k8s/online-backup/restore.yaml"));
+        V1PodSpec pod = Yaml.loadAs(text, V1Job.class).getSpec().getTemplate().getSpec();
+        assertEquals(Set.of("murmur-online-backup"), claims(pod));
+        var container = pod.getContainers().getFirst();
+        assertEquals(manifests("raft").pod().getContainers().getFirst().getImage(), container.getImage());
+        assertEquals(
+                List.of("restore", "--from=/backup/murmur"), container.getArgs().subList(0, 2));
     }
 
     private static Set<String> claims(V1PodSpec pod) {

@@ -1,10 +1,10 @@
 package io.murmur.cli.export;
 
-import io.murmur.cli.process.Pause;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.load.TargetCluster;
 import io.murmur.cli.load.TargetSession;
+import io.murmur.cli.process.Pause;
 import io.murmur.cli.redis.Words;
 import io.murmur.cluster.namespace.CommitProtocol;
 import java.io.IOException;

@@ -1,11 +1,9 @@
 package io.murmur.consensus.group;
 
-import io.murmur.engine.CommandDefect;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.CommandDefect;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
@@ -19,8 +17,10 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,0 +1,72 @@
+# Restores the newest backup into the running cluster, and overwrites no key. Add other options to the arguments.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: murmur-restore
+spec:
+  backoffLimit: 0
+  template:
+    spec:
+      restartPolicy: Never
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: restore
+          image: murmur:0.1.0
+          imagePullPolicy: IfNotPresent
+          args:
+            - restore
+            - --from=/backup/murmur
+            - --address=murmur-0.murmur-headless.$(POD_NAMESPACE).svc:7380
+            - --address=murmur-1.murmur-headless.$(POD_NAMESPACE).svc:7380
+            - --address=murmur-2.murmur-headless.$(POD_NAMESPACE).svc:7380
+            - --authorities=/etc/murmur-tls/ca.crt
+          env:
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: MURMUR_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: murmur-backup
+                  key: password
+          resources:
+            requests:
+              memory: 1Gi
+            limits:
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: ["ALL"]
+          volumeMounts:
+            - name: backup
+              mountPath: /backup
+            - name: tmp
+              mountPath: /tmp
+            - name: tls
+              mountPath: /etc/murmur-tls
+              readOnly: true
+      volumes:
+        - name: backup
+          persistentVolumeClaim:
+            claimName: murmur-online-backup
+        - name: tls
+          secret:
+            secretName: murmur-tls
+            items:
+              - key: ca.crt
+                path: ca.crt
+        - name: tmp
+          emptyDir:
+            sizeLimit: 256Mi
