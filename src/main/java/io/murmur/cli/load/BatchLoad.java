@@ -13,9 +13,11 @@ import io.murmur.server.redis.data.ContextToken;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Loads one batch of keys over one session. Most keys take one `RESTORE`. A key with siblings, or one that is too
-/// large for a command, is created by a `RESTORE` of its first part, and completed by further commands.
+/// Loads one batch of keys over one session. Most keys take one `RESTORE` or `SET`. A key with siblings, or one that is
+/// too large for a command, is created by a `RESTORE` of its first part, and completed by further commands.
 final class BatchLoad {
+
+    private static final Reply BUSY = new Reply.Failure("BUSYKEY", "");
 
     private final TargetCluster cluster;
     private final TargetSession session;
@@ -55,10 +57,28 @@ final class BatchLoad {
     }
 
     private TargetCommand restoreOf(DumpedKey key) {
+        if (cluster.namespaceOf(key.key()).isRaft()
+                && DumpWriter.isText(key.payload().bytes())
+                && Payloads.contentOrNull(key.payload().bytes()) instanceof Content.Text(var text)
+                && text.length() <= cluster.valueBytesMax()) {
+            return setOf(key, text);
+        }
         long end = key.expiresAt() == DumpedKey.NEVER ? 0 : key.expiresAt();
         return replaces
                 ? TargetCommand.on(key.key(), "RESTORE", end, key.payload(), "ABSTTL", "REPLACE")
                 : TargetCommand.on(key.key(), "RESTORE", end, key.payload(), "ABSTTL");
+    }
+
+    /// A `SET` costs the leader less than a `RESTORE`. It returns nil where that returns `BUSYKEY`.
+    private TargetCommand setOf(DumpedKey key, Value text) {
+        List<Object> arguments = new ArrayList<>(List.of(text));
+        if (!replaces) {
+            arguments.add("NX");
+        }
+        if (key.expiresAt() != DumpedKey.NEVER) {
+            arguments.addAll(List.of("PXAT", key.expiresAt()));
+        }
+        return TargetCommand.on(key.key(), "SET", arguments.toArray());
     }
 
     private Reply restore(DumpedKey key) throws CommandFailed, InterruptedException {
@@ -67,12 +87,13 @@ final class BatchLoad {
 
     /// After a lost reply, `BUSYKEY` can be about the key that the first attempt has written. Its value tells.
     private Reply settled(DumpedKey key, TargetSession.Answer answer) throws CommandFailed, InterruptedException {
+        Reply reply = answer.reply() instanceof Reply.Null ? BUSY : answer.reply();
         boolean isOwn = answer.isRepeated()
-                && hasCode(answer.reply(), "BUSYKEY")
+                && hasCode(reply, "BUSYKEY")
                 && session.send(TargetCommand.on(key.key(), "DUMP")) instanceof Reply.Bulk found
                 && Payloads.haveSameContent(found.bytes(), key.payload().bytes());
         if (!isOwn) {
-            return answer.reply();
+            return reply;
         }
         // A leaderless collection gets its expiry time in a second step, which may be missing.
         return isLeaderless(key) ? expire(key) : Replies.OK;

@@ -54,6 +54,11 @@ public final class DumpWriter {
         return out.size() == out.buffer().length ? out.buffer() : out.toByteArray();
     }
 
+    /// Whether the type of a payload is that of a string.
+    public static boolean isText(byte[] payload) {
+        return payload.length > 0 && payload[0] == RdbType.TEXT;
+    }
+
     /// Whether the type of a payload is that of a hash whose fields can expire.
     public static boolean mayHaveExpiringFields(byte[] payload) {
         int type = payload[0] & 0xFF;
