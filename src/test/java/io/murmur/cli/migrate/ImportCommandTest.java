@@ -3,6 +3,7 @@ package io.murmur.cli.migrate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.load.TargetNode;
 import io.murmur.cli.load.TargetSession;
 import io.murmur.cli.process.Pause;
@@ -12,11 +13,14 @@ import io.murmur.cli.redis.Words;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RealRedis;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import picocli.CommandLine;
 
 /// Imports from a real Redis, and from its files, into a real node.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -152,6 +157,24 @@ final class ImportCommandTest {
         assertEquals("mine", Words.text(murmur.ask("GET", "number")));
         murmurImport().run(file, "--replace").assertEnds(0, "Loaded 9 keys");
         assertSameReplies(READS);
+    }
+
+    @Test
+    void exportsWhatItHasImported() throws IOException {
+        murmurImport().run(saved()).assertEnds(0, "Loaded 9 keys");
+        Path other = Files.createDirectory(folder.resolve("exported"));
+        CommandLine export =
+                new CommandLine(new ExportCommand(Map.of(), false)).setOut(new PrintWriter(new StringWriter()));
+        assertEquals(0, export.execute(other.resolve("dump.rdb").toString(), "--address", node.address()));
+
+        try (RealRedis second = new RealRedis(other);
+                RedisConnection copy = connect(second.port())) {
+            for (String line : List.of("DEBUG DIGEST", "PEXPIRETIME text", "XINFO STREAM stream FULL")) {
+                Reply original = redis.ask(line.split(" ", -1));
+                assertFalse(original instanceof Reply.Failure, line);
+                assertEquals(original, copy.ask(line.split(" ", -1)), line);
+            }
+        }
     }
 
     @Test
