@@ -11,10 +11,14 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.data.ContextToken;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/// Loads one batch of keys over one session. Most keys take one `RESTORE` or `SET`. A key with siblings, or one that is
-/// too large for a command, is created by a `RESTORE` of its first part, and completed by further commands.
+/// Loads one batch of keys over one session. Most keys take one `RESTORE` or `SET`, or are part of a [StringGroup].
+/// A key with siblings, or one that is too large for a command, is created by a `RESTORE` of its first part, and
+/// completed by further commands.
 final class BatchLoad {
 
     private static final Reply BUSY = new Reply.Failure("BUSYKEY", "");
@@ -32,23 +36,51 @@ final class BatchLoad {
     }
 
     void load(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
-        List<DumpedKey> whole = new ArrayList<>(keys.size());
+        Map<StringGroup.Scope, StringGroup> groups = new LinkedHashMap<>();
+        List<DumpedKey> single = new ArrayList<>();
         for (DumpedKey key : keys) {
+            TargetNamespace namespace = cluster.namespaceOf(key.key());
+            Value text = namespace.together() && key.expiresAt() == DumpedKey.NEVER ? textForSet(key) : null;
             if (key.payload().length() > cluster.valueBytesMax()) {
                 count(key, loadInPieces(key), false);
-            } else if (!key.siblings().isEmpty() && isLeaderless(key)) {
+            } else if (!key.siblings().isEmpty() && namespace.isLeaderless()) {
                 count(key, loadWithSiblings(key), true);
+            } else if (text != null) {
+                var scope = new StringGroup.Scope(key.key().database(), namespace);
+                groups.computeIfAbsent(scope, _ -> new StringGroup(replaces)).add(key, text);
             } else {
-                whole.add(key);
+                single.add(key);
             }
         }
+        loadGroups(List.copyOf(groups.values()));
+        loadEach(single, false);
+    }
+
+    /// If a group is not written, a command for each of its keys finds out which of them is the reason.
+    private void loadGroups(List<StringGroup> groups) throws CommandFailed, InterruptedException {
         List<TargetSession.Answer> answers =
-                session.sendAll(whole.stream().map(this::restoreOf).toList());
-        for (int i = 0; i < whole.size(); i++) {
-            Reply reply = settled(whole.get(i), answers.get(i));
+                session.sendAll(groups.stream().map(StringGroup::command).toList());
+        for (int i = 0; i < groups.size(); i++) {
+            Reply reply = answers.get(i).reply();
+            if (reply instanceof Reply.Failure || Words.number(reply, 1) == 0) {
+                loadEach(groups.get(i).keys(), answers.get(i).isRepeated());
+            } else {
+                groups.get(i).keys().forEach(key -> tally.loaded(key, false));
+            }
+        }
+    }
+
+    /// @param isRepeated whether an earlier command may have written these keys
+    private void loadEach(List<DumpedKey> keys, boolean isRepeated) throws CommandFailed, InterruptedException {
+        List<TargetSession.Answer> answers =
+                session.sendAll(keys.stream().map(this::restoreOf).toList());
+        for (int i = 0; i < keys.size(); i++) {
+            DumpedKey key = keys.get(i);
+            Reply reply = settled(
+                    key, answers.get(i).reply(), isRepeated || answers.get(i).isRepeated());
             boolean isTooLarge =
-                    isTooLarge(reply) && cluster.namespaceOf(whole.get(i).key()).isRaft();
-            count(whole.get(i), isTooLarge ? loadInPieces(whole.get(i)) : reply, false);
+                    isTooLarge(reply) && cluster.namespaceOf(key.key()).isRaft();
+            count(key, isTooLarge ? loadInPieces(key) : reply, false);
         }
     }
 
@@ -56,11 +88,20 @@ final class BatchLoad {
         return cluster.namespaceOf(key.key()).isLeaderless();
     }
 
+    /// The value of a string in a `raft` namespace, if it fits into one argument; otherwise null.
+    private @Nullable Value textForSet(DumpedKey key) {
+        return cluster.namespaceOf(key.key()).isRaft()
+                        && key.payload().length() <= cluster.valueBytesMax()
+                        && DumpWriter.isText(key.payload().bytes())
+                        && Payloads.contentOrNull(key.payload().bytes()) instanceof Content.Text(var text)
+                        && text.length() <= cluster.valueBytesMax()
+                ? text
+                : null;
+    }
+
     private TargetCommand restoreOf(DumpedKey key) {
-        if (cluster.namespaceOf(key.key()).isRaft()
-                && DumpWriter.isText(key.payload().bytes())
-                && Payloads.contentOrNull(key.payload().bytes()) instanceof Content.Text(var text)
-                && text.length() <= cluster.valueBytesMax()) {
+        Value text = textForSet(key);
+        if (text != null) {
             return setOf(key, text);
         }
         long end = key.expiresAt() == DumpedKey.NEVER ? 0 : key.expiresAt();
@@ -82,13 +123,15 @@ final class BatchLoad {
     }
 
     private Reply restore(DumpedKey key) throws CommandFailed, InterruptedException {
-        return settled(key, session.sendAll(List.of(restoreOf(key))).getFirst());
+        TargetSession.Answer answer = session.sendAll(List.of(restoreOf(key))).getFirst();
+        return settled(key, answer.reply(), answer.isRepeated());
     }
 
     /// After a lost reply, `BUSYKEY` can be about the key that the first attempt has written. Its value tells.
-    private Reply settled(DumpedKey key, TargetSession.Answer answer) throws CommandFailed, InterruptedException {
-        Reply reply = answer.reply() instanceof Reply.Null ? BUSY : answer.reply();
-        boolean isOwn = answer.isRepeated()
+    private Reply settled(DumpedKey key, Reply received, boolean isRepeated)
+            throws CommandFailed, InterruptedException {
+        Reply reply = received instanceof Reply.Null ? BUSY : received;
+        boolean isOwn = isRepeated
                 && hasCode(reply, "BUSYKEY")
                 && session.send(TargetCommand.on(key.key(), "DUMP")) instanceof Reply.Bulk found
                 && Payloads.haveSameContent(found.bytes(), key.payload().bytes());
@@ -148,6 +191,9 @@ final class BatchLoad {
             return Reply.error(String.valueOf(malformed.getMessage()));
         }
         Reply reply = restore(new DumpedKey(key.key(), DumpedKey.NEVER, payloadOf(pieces.first())));
+        if (hasCode(reply, "BUSYKEY")) {
+            tally.existedInPieces(key);
+        }
         if (reply instanceof Reply.Failure) {
             return reply;
         }

@@ -7,9 +7,10 @@ import java.util.List;
 /// Counts what becomes of keys. Thread-safe.
 final class Tally {
 
-    private static final int REFUSALS_MAX = 100;
+    private static final int NAMES_MAX = 100;
 
     private final List<LoadResult.Refusal> refusals = new ArrayList<>();
+    private final List<String> possiblyIncomplete = new ArrayList<>();
     private long loaded;
     private long existed;
     private long expired;
@@ -27,17 +28,23 @@ final class Tally {
         existed++;
     }
 
+    synchronized void existedInPieces(DumpedKey key) {
+        if (possiblyIncomplete.size() < NAMES_MAX) {
+            possiblyIncomplete.add(KeyNames.printable(key.key().toString()));
+        }
+    }
+
     synchronized void expired() {
         expired++;
     }
 
     synchronized void refused(DumpedKey key, String reason) {
-        if (refused++ < REFUSALS_MAX) {
-            refusals.add(new LoadResult.Refusal(key.key().toString(), reason));
+        if (refused++ < NAMES_MAX) {
+            refusals.add(new LoadResult.Refusal(KeyNames.printable(key.key().toString()), reason));
         }
     }
 
     synchronized LoadResult result() {
-        return new LoadResult(loaded, existed, expired, refused, withoutSiblings, bytes, refusals);
+        return new LoadResult(loaded, existed, expired, refused, withoutSiblings, bytes, refusals, possiblyIncomplete);
     }
 }

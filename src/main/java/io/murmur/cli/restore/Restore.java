@@ -160,5 +160,6 @@ record Restore(
         if (result.existed() > 0) {
             out.println(result.existed() + " keys exist and were left as they are; --replace overwrites them.");
         }
+        result.warning().ifPresent(out::println);
     }
 }

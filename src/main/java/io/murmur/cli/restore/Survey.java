@@ -2,6 +2,7 @@ package io.murmur.cli.restore;
 
 import io.murmur.cli.archive.ClusterState;
 import io.murmur.cli.command.TextTable;
+import io.murmur.cli.load.KeyNames;
 import io.murmur.cli.load.TargetCluster;
 import io.murmur.cli.load.TargetNamespace;
 import io.murmur.encoding.rdb.DumpedKey;
@@ -33,7 +34,9 @@ final class Survey {
         }
 
         String sentence(String rest) {
-            String names = examples.stream().map(Key::toString).collect(Collectors.joining(", "));
+            String names = examples.stream()
+                    .map(key -> KeyNames.printable(key.toString()))
+                    .collect(Collectors.joining(", "));
             return count + " keys " + rest + " (" + names + (count > EXAMPLES ? ", ...)" : ")");
         }
     }

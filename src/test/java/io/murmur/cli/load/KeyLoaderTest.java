@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -125,10 +126,41 @@ final class KeyLoaderTest {
         LoadResult first = load(cluster, false, keys);
         assertEquals(List.of(599L, 1L), List.of(first.loaded(), first.existed()));
         assertEquals("old", Words.text(session.send(1, "GET", "spread:1")));
+        assertEquals(Optional.empty(), first.warning());
 
         assertEquals(20, load(cluster, true, keys.subList(0, 20)).loaded());
         for (DumpedKey key : keys) {
             assertHolds(key);
+        }
+    }
+
+    @Test
+    void aStringThatExistsDoesNotKeepOutTheOthersOfItsGroup() throws Exception {
+        List<DumpedKey> keys = IntStream.range(0, 10)
+                .mapToObj(i -> key(0, "group-" + i, DumpedKey.NEVER, text("v" + i)))
+                .toList();
+        session.require(0, "SET", "group-0", "old", "PXAT", FAR);
+
+        LoadResult result = load(cluster, false, keys);
+        assertEquals(List.of(9L, 1L), List.of(result.loaded(), result.existed()));
+        assertEquals("old", Words.text(session.send(0, "GET", "group-0")));
+        assertHolds(keys.getLast());
+
+        assertEquals(10, load(cluster, true, keys).loaded());
+        assertHolds(keys.getFirst());
+    }
+
+    @Test
+    void aGroupWhoseReplyIsLostCountsAsLoaded() throws Exception {
+        List<DumpedKey> keys = IntStream.range(0, 10)
+                .mapToObj(i -> key(0, "lost-group-" + i, DumpedKey.NEVER, text("v" + i)))
+                .toList();
+        try (CuttingRelay relay = new CuttingRelay(node.plainPort())) {
+            TargetCluster behindRelay = node.cluster(relay.port());
+            relay.cutEvery(1000);
+            LoadResult result = load(behindRelay, false, keys);
+            assertEquals(List.of(10L, 0L), List.of(result.loaded(), result.existed()));
+            assertEquals(1, relay.cuts());
         }
     }
 
@@ -139,10 +171,10 @@ final class KeyLoaderTest {
                 false,
                 List.of(
                         key(0, "gone", 1, text("v")),
-                        key(0, "active:list", DumpedKey.NEVER, new Content.Items(List.of(Value.of("a")))),
+                        key(0, "active:list\u001b", DumpedKey.NEVER, new Content.Items(List.of(Value.of("a")))),
                         key(0, "paxos:large", DumpedKey.NEVER, text("x".repeat(3 << 20)))));
         assertEquals(List.of(0L, 1L, 2L), List.of(result.loaded(), result.expired(), result.refused()));
-        assertTrue(result.refusals().toString().contains("active:list, reason=NOTSUPPORTED"), result.toString());
+        assertTrue(result.refusals().toString().contains("active:list?, reason=NOTSUPPORTED"), result.toString());
         assertEquals(Reply.number(0), session.send(0, "EXISTS", "paxos:large"));
     }
 
@@ -167,7 +199,9 @@ final class KeyLoaderTest {
         for (DumpedKey key : keys) {
             assertHolds(key);
         }
-        assertEquals(keys.size(), load(cluster, false, keys).existed());
+        LoadResult again = load(cluster, false, keys);
+        assertEquals(keys.size(), again.existed());
+        assertTrue(again.warning().orElseThrow().contains("large-list (database 2)"));
     }
 
     @Test

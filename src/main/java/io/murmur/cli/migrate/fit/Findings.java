@@ -1,5 +1,6 @@
 package io.murmur.cli.migrate.fit;
 
+import io.murmur.cli.load.KeyNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Map;
 public final class Findings {
 
     private static final int EXAMPLES_MAX = 5;
-    private static final int NAME_CHARACTERS_MAX = 80;
 
     /// The keys that have one reason in common.
     ///
@@ -25,17 +25,11 @@ public final class Findings {
     public void add(String reason, String name) {
         Finding before = byReason.getOrDefault(reason, new Finding(reason, 0, List.of()));
         List<String> examples = before.examples();
-        if (examples.size() < EXAMPLES_MAX && !name.isEmpty() && !examples.contains(printable(name))) {
+        if (examples.size() < EXAMPLES_MAX && !name.isEmpty() && !examples.contains(KeyNames.printable(name))) {
             examples = new ArrayList<>(examples);
-            examples.add(printable(name));
+            examples.add(KeyNames.printable(name));
         }
         byReason.put(reason, new Finding(reason, before.count() + 1, examples));
-    }
-
-    /// A name that is short, and cannot control a terminal.
-    public static String printable(String name) {
-        String shortened = name.length() > NAME_CHARACTERS_MAX ? name.substring(0, NAME_CHARACTERS_MAX) + "..." : name;
-        return shortened.replaceAll("\\p{Cc}", "?");
     }
 
     public List<Finding> all() {

@@ -3,6 +3,7 @@ package io.murmur.cli.migrate.follow;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.load.KeyLoader;
+import io.murmur.cli.load.KeyNames;
 import io.murmur.cli.load.LoadResult;
 import io.murmur.cli.load.TargetCluster;
 import io.murmur.cli.load.TargetCommand;
@@ -132,7 +133,7 @@ public final class Destination implements AutoCloseable {
     private static CommandFailed unfit(String name, String reason) {
         return new CommandFailed(
                 ExitCode.FAILURE,
-                "a change in Redis does not fit into the cluster: " + Findings.printable(name) + ": " + reason);
+                "a change in Redis does not fit into the cluster: " + KeyNames.printable(name) + ": " + reason);
     }
 
     /// The changes that were left out.
