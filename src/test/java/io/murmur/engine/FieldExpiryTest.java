@@ -170,6 +170,7 @@ final class FieldExpiryTest {
         assertEquals("2", run("HLEN h"));
         assertEquals("[x, 1, y, 2]", run("HGETALL h"));
         assertEquals("[0, [x, 1, y, 2]]", run("HSCAN h 0 COUNT 100000"));
+        assertEquals("[0, [x, y]]", run("HSCAN h 0 NOVALUES COUNT 100000"));
         assertEquals(Set.of("x", "y"), Set.copyOf(list("HRANDFIELD h -50")));
         assertEquals("[nil, 1]", run("SORT list BY nosort GET *->f9999 GET *->x"));
         assertEquals("[-2]", run("HEXPIRE h 5 FIELDS 1 f9998"));

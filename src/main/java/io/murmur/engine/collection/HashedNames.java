@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /// Names of elements that stand in the order of a hash: a mark, four bytes of the hash, the member. The hash is the
 /// cursor of `HSCAN` and its like, which so stays valid whatever is added and removed.
@@ -51,20 +52,23 @@ public final class HashedNames {
         return Integer.toUnsignedLong(new BytesReader(element.name()).skip(1).i32());
     }
 
-    /// `HSCAN key cursor [MATCH pattern] [COUNT count]` and its like.
+    /// `HSCAN key cursor [MATCH pattern] [COUNT count] [NOVALUES]` and its like.
     ///
-    /// @param shown makes the answer for the elements of a page
+    /// @param shown makes the answer for the elements of a page; for a hash, fields alternate with their values
     public static Reply scan(Invocation call, CollectionType type, Function<List<Element>, List<Reply>> shown) {
         Request request = call.request();
         long cursor = cursorOf(request.text(2));
         Elements elements = Elements.of(call.keys(), call.key(1), type);
         long count = COUNT_DEFAULT;
         GlobPattern pattern = null;
-        for (int i = 3; elements.exists() && i < request.size(); i += 2) {
+        boolean hasValues = true;
+        for (int i = 3; elements.exists() && i < request.size(); i++) {
             if (i + 1 < request.size() && request.is(i, "MATCH")) {
-                pattern = new GlobPattern(request.at(i + 1));
+                pattern = new GlobPattern(request.at(++i));
             } else if (i + 1 < request.size() && request.is(i, "COUNT") && request.number(i + 1) > 0) {
-                count = request.number(i + 1);
+                count = request.number(++i);
+            } else if (type == CollectionType.HASH && request.is(i, "NOVALUES")) {
+                hasValues = false;
             } else {
                 throw Invocation.syntaxError();
             }
@@ -83,7 +87,15 @@ public final class HashedNames {
                 page.add(element);
             }
         }
-        return Reply.listing(Reply.bulk(Long.toString(2 * next)), new Reply.Listing(shown.apply(page)));
+        List<Reply> replies = shown.apply(page);
+        return Reply.listing(
+                Reply.bulk(Long.toString(2 * next)), new Reply.Listing(hasValues ? replies : fieldsOf(replies)));
+    }
+
+    private static List<Reply> fieldsOf(List<Reply> pairs) {
+        return IntStream.range(0, pairs.size() / 2)
+                .mapToObj(i -> pairs.get(2 * i))
+                .toList();
     }
 
     public static long cursorOf(String text) {
