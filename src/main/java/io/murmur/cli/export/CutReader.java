@@ -36,8 +36,7 @@ final class CutReader {
 
     private static final long KEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int ROWS_AT_ONCE = 256;
-    private static final Engine ENGINE =
-            new Engine(Integer.MAX_VALUE, (commands, _) -> KeyCommands.addExactDumpTo(commands));
+    private static final Engine ENGINE = new Engine(Integer.MAX_VALUE);
 
     private final BackupCalls calls;
     private final Layout.Space space;

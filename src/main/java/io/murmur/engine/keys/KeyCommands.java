@@ -26,11 +26,6 @@ public final class KeyCommands {
 
     private KeyCommands() {}
 
-    /// Adds [#EXACT_DUMP].
-    public static void addExactDumpTo(NameTable<Command> commands) {
-        commands.put(EXACT_DUMP, call -> PayloadCommands.dump(call, DumpWriter::writeExactly));
-    }
-
     public static void addTo(NameTable<Command> commands) {
         commands.put("DEL", KeyCommands::delete);
         commands.put("UNLINK", KeyCommands::delete);
@@ -47,6 +42,7 @@ public final class KeyCommands {
         commands.put("OBJECT", ObjectCommands::object);
         commands.put("MEMORY", ObjectCommands::memory);
         commands.put("DUMP", call -> PayloadCommands.dump(call, DumpWriter::write));
+        commands.put(EXACT_DUMP, call -> PayloadCommands.dump(call, DumpWriter::writeExactly));
         commands.put("RESTORE", PayloadCommands::restore);
         commands.put("RESTORE-ASKING", PayloadCommands::restore);
         ExpiryCommands.addTo(commands);

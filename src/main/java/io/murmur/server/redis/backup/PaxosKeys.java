@@ -3,11 +3,13 @@ package io.murmur.server.redis.backup;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.Lookups;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
@@ -36,18 +38,22 @@ record PaxosKeys(Call call, GroupQueries queries, GroupId group) implements KeyP
 
     @Override
     public CompletableFuture<Reply> read(Key key) {
+        // The first command selects the register, so it must be one whose key the command table knows.
         List<Request> commands = List.of(
-                Request.ofBytes(Value.of("DUMP").bytes(), key.name()),
                 Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()),
+                Request.ofBytes(Value.of(KeyCommands.EXACT_DUMP).bytes(), key.name()),
                 Lookups.UNCOUNTED);
         return queries.ask(group, key.database(), new GroupOperation.Transaction(commands, List.of()))
                 .thenApply(reply -> reply instanceof Reply.Listing(var parts) ? dumped(key, parts) : reply);
     }
 
     private static Reply dumped(Key key, List<Reply> parts) {
-        return parts.get(0) instanceof Reply.Bulk payload && parts.get(1) instanceof Reply.Whole(var expiresAt)
+        return parts.get(1) instanceof Reply.Bulk payload && parts.get(0) instanceof Reply.Whole(var expiresAt)
                 ? KeyPage.replyOf(
                         new DumpedKey(key, expiresAt < 0 ? DumpedKey.NEVER : expiresAt, Value.ofOwned(payload.bytes())))
-                : parts.getFirst();
+                : parts.stream()
+                        .filter(Reply.Failure.class::isInstance)
+                        .findFirst()
+                        .orElse(Replies.NULL);
     }
 }
