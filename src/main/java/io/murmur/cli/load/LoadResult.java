@@ -2,6 +2,7 @@ package io.murmur.cli.load;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// What a [KeyLoader] has done with the keys that it was given.
 ///
@@ -25,7 +26,13 @@ public record LoadResult(
         List<String> possiblyIncomplete) {
 
     /// A key that was not loaded, and why.
-    public record Refusal(String key, String reason) {}
+    public record Refusal(String key, String reason) {
+
+        /// The key and the reason, as a line for a terminal.
+        public String printable() {
+            return KeyNames.printable(key) + ": " + reason;
+        }
+    }
 
     public LoadResult {
         refusals = List.copyOf(refusals);
@@ -37,7 +44,8 @@ public record LoadResult(
         return possiblyIncomplete.isEmpty()
                 ? Optional.empty()
                 : Optional.of("If an earlier run was interrupted, these large keys can be incomplete; load them with"
-                        + " --replace: " + String.join(", ", possiblyIncomplete));
+                        + " --replace: "
+                        + possiblyIncomplete.stream().map(KeyNames::printable).collect(Collectors.joining(", ")));
     }
 
     /// The number of keys, whatever became of them.

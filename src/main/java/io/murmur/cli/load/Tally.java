@@ -30,7 +30,7 @@ final class Tally {
 
     synchronized void existedInPieces(DumpedKey key) {
         if (possiblyIncomplete.size() < NAMES_MAX) {
-            possiblyIncomplete.add(KeyNames.printable(key.key().toString()));
+            possiblyIncomplete.add(key.key().toString());
         }
     }
 
@@ -40,7 +40,7 @@ final class Tally {
 
     synchronized void refused(DumpedKey key, String reason) {
         if (refused++ < NAMES_MAX) {
-            refusals.add(new LoadResult.Refusal(KeyNames.printable(key.key().toString()), reason));
+            refusals.add(new LoadResult.Refusal(key.key().toString(), reason));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.cli.migrate;
 
+import io.murmur.cli.load.KeyNames;
 import io.murmur.cli.load.LoadResult;
 import io.murmur.cli.load.ProgressLine;
 import io.murmur.cli.migrate.fit.Findings;
@@ -67,7 +68,7 @@ final class ImportOutput {
         }
         for (Findings.Finding finding : findings) {
             say(String.format(Locale.ROOT, "  %,d x %s", finding.count(), finding.reason()));
-            finding.examples().forEach(name -> say("      " + name));
+            finding.examples().forEach(name -> say("      " + KeyNames.printable(name)));
         }
     }
 
@@ -87,7 +88,7 @@ final class ImportOutput {
         result.warning().ifPresent(this::say);
         sayIfAny(result.expired(), "expired");
         sayIfAny(result.refused(), "refused:");
-        result.refusals().forEach(one -> say("      " + one.key() + ": " + one.reason()));
+        result.refusals().forEach(one -> say("      " + one.printable()));
     }
 
     private static long millisSince(long nanos) {

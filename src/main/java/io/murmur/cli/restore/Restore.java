@@ -128,7 +128,7 @@ record Restore(
         if (result.refused() > 0) {
             result.refusals().stream()
                     .limit(REFUSALS_SHOWN)
-                    .forEach(refusal -> out.println("Refused: " + refusal.key() + ": " + refusal.reason()));
+                    .forEach(refusal -> out.println("Refused: " + refusal.printable()));
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "the restore is incomplete: the cluster has refused " + result.refused() + " keys");

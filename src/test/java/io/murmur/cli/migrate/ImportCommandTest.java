@@ -161,7 +161,9 @@ final class ImportCommandTest {
 
     @Test
     void exportsWhatItHasImported() throws IOException {
-        murmurImport().run(saved()).assertEnds(0, "Loaded 9 keys");
+        // This consumer was seen, but never active. Only the format of Redis 7.2 has both times.
+        send(redis, "XGROUP CREATECONSUMER stream g idle\nCOPY stream paxos:stream");
+        murmurImport().run(saved(), "--use-namespaces").assertEnds(0, "Loaded 10 keys");
         Path other = Files.createDirectory(folder.resolve("exported"));
         CommandLine export =
                 new CommandLine(new ExportCommand(Map.of(), false)).setOut(new PrintWriter(new StringWriter()));
@@ -169,7 +171,8 @@ final class ImportCommandTest {
 
         try (RealRedis second = new RealRedis(other);
                 RedisConnection copy = connect(second.port())) {
-            for (String line : List.of("DEBUG DIGEST", "PEXPIRETIME text", "XINFO STREAM stream FULL")) {
+            for (String line : List.of(
+                    "DEBUG DIGEST", "PEXPIRETIME text", "XINFO STREAM stream FULL", "XINFO STREAM paxos:stream FULL")) {
                 Reply original = redis.ask(line.split(" ", -1));
                 assertFalse(original instanceof Reply.Failure, line);
                 assertEquals(original, copy.ask(line.split(" ", -1)), line);
@@ -187,6 +190,7 @@ final class ImportCommandTest {
         murmurImport()
                 .run(file, "--use-namespaces")
                 .assertEnds(1, "functions", "mine", "a list, which the active", "key-bytes-max", "2 x a string or");
+        murmurImport().run(file, "--json").assertEnds(1, " " + "k".repeat(80) + "...", '"' + "k".repeat(5_000) + '"');
         assertNothingWasWritten();
 
         murmurImport().run(file, "--use-namespaces", "--skip-unfit").assertEnds(0, "Loaded 10 keys");

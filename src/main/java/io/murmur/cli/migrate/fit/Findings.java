@@ -1,6 +1,5 @@
 package io.murmur.cli.migrate.fit;
 
-import io.murmur.cli.load.KeyNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +12,7 @@ public final class Findings {
 
     /// The keys that have one reason in common.
     ///
-    /// @param examples the first few names, in a printable form
+    /// @param examples the first few names
     public record Finding(String reason, long count, List<String> examples) {
         public Finding {
             examples = List.copyOf(examples);
@@ -25,9 +24,9 @@ public final class Findings {
     public void add(String reason, String name) {
         Finding before = byReason.getOrDefault(reason, new Finding(reason, 0, List.of()));
         List<String> examples = before.examples();
-        if (examples.size() < EXAMPLES_MAX && !name.isEmpty() && !examples.contains(KeyNames.printable(name))) {
+        if (examples.size() < EXAMPLES_MAX && !name.isEmpty() && !examples.contains(name)) {
             examples = new ArrayList<>(examples);
-            examples.add(KeyNames.printable(name));
+            examples.add(name);
         }
         byReason.put(reason, new Finding(reason, before.count() + 1, examples));
     }
