@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes one backup: first its parts, one at a time, and then the manifest. Not thread-safe.
 ///
-/// Each part is compared with the same part of the cluster's previous backup. The finished parts are noted in the
-/// target from time to time, and a backup that follows an interrupted one compares with those instead.
+/// Each part is compared with the same part of the cluster's previous backup. The keys that are written so far are
+/// noted in the target from time to time, and a backup that follows an interrupted one compares with those instead.
 public final class BackupWriter implements AutoCloseable {
 
-    /// The manifest of the parts that an interrupted backup had finished.
+    /// The manifest of what an interrupted backup had written.
     static final String UNFINISHED = "unfinished";
 
     private static final Duration NOTE_INTERVAL = Duration.ofSeconds(10);
@@ -82,16 +82,18 @@ public final class BackupWriter implements AutoCloseable {
         /// Adds a key that is greater than all before it.
         public void add(DumpedKey key) throws IOException {
             checkOpen();
+            // After a failure the layer can end within an entry, so it must not be noted.
+            open = null;
             writer.add(key);
+            open = this;
+            noteProgressIfDue();
         }
 
         public void finish() throws IOException {
             checkOpen();
-            finished.put(place, writer.finish(place.namespace(), place.partition()));
             open = null;
-            if (System.nanoTime() - notedNanos > NOTE_INTERVAL.toNanos()) {
-                noteProgress();
-            }
+            finished.put(place, writer.finish(place.namespace(), place.partition()));
+            noteProgressIfDue();
         }
 
         private void checkOpen() {
@@ -116,12 +118,12 @@ public final class BackupWriter implements AutoCloseable {
             return List.of();
         }
         List<Manifest.Layer> layers = part.layers();
-        long changedBytes =
-                layers.stream().skip(1).mapToLong(Manifest.Layer::bytes).sum();
+        long currentBytes = part.bytes() + part.keys() * LayerEntry.OVERHEAD_BYTES;
+        long outdatedBytes = layers.stream().mapToLong(Manifest.Layer::bytes).sum() - currentBytes;
         boolean isDue = layers.size() > LAYERS_ALWAYS_KEPT && (sequence + place.partition()) % REWRITE_CYCLE == 0;
         // Interrupted backups add layers without advancing the sequence.
         boolean isDeep = layers.size() > LAYERS_ALWAYS_KEPT + REWRITE_CYCLE;
-        return isDue || isDeep || changedBytes > layers.getFirst().bytes() / 2 ? List.of() : layers;
+        return isDue || isDeep || outdatedBytes > currentBytes / 2 ? List.of() : layers;
     }
 
     /// What has been written to the target so far, after compression.
@@ -164,13 +166,23 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     private static List<Manifest.Part> withKeys(Map<Place, Manifest.Part> parts) {
-        return parts.values().stream().filter(part -> part.keys() > 0).toList();
+        return parts.values().stream().filter(part -> !part.layers().isEmpty()).toList();
+    }
+
+    private void noteProgressIfDue() throws IOException {
+        if (System.nanoTime() - notedNanos > NOTE_INTERVAL.toNanos()) {
+            noteProgress();
+        }
     }
 
     private void noteProgress() throws IOException {
-        uploads.awaitAll();
         Map<Place, Manifest.Part> parts = new LinkedHashMap<>(earlier);
         parts.putAll(finished);
+        if (open != null) {
+            Manifest.Part partial = open.writer.soFar(open.place.namespace(), open.place.partition());
+            parts.put(open.place, partial);
+        }
+        uploads.awaitAll();
         ClusterState none = new ClusterState(Instant.EPOCH, List.of(), List.of(), List.of(), Map.of());
         files.write(
                 UNFINISHED,

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// @param content null if the key was deleted since the layers below
 record LayerEntry(Key key, @Nullable DumpedKey content) {
 
+    /// What the entry of a key without siblings takes besides the key and its payload.
+    static final int OVERHEAD_BYTES = 1 + Long.BYTES + 3 * Integer.BYTES;
+
     private static final int DELETED = 0;
     private static final int PRESENT = 1;
 

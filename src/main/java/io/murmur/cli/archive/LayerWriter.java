@@ -27,8 +27,9 @@ final class LayerWriter {
         entry.writeTo(entries);
     }
 
-    /// Ends the layer, and returns it on top of `below`. An empty layer is left out.
-    List<Manifest.Layer> finishOn(List<Manifest.Layer> below) throws IOException {
+    /// Ends the current chunk, and returns the entries so far as a layer on top of `below`.
+    /// An empty layer is left out.
+    List<Manifest.Layer> flushOnto(List<Manifest.Layer> below) throws IOException {
         if (chunk.size() > 0) {
             cut();
         }

@@ -52,12 +52,24 @@ final class PartWriter {
         }
     }
 
+    /// The keys so far, followed by the rest of the earlier ones. It is only fit as the base of another attempt.
+    Manifest.Part soFar(String namespace, int partition) throws IOException {
+        List<Manifest.Layer> layers = layer.flushOnto(below);
+        // All stored bytes count as current, so that the next attempt keeps these layers.
+        return new Manifest.Part(
+                namespace,
+                partition,
+                keys,
+                layers.stream().mapToLong(Manifest.Layer::bytes).sum(),
+                layers);
+    }
+
     Manifest.Part finish(String namespace, int partition) throws IOException {
         if (keys == 0) {
             return new Manifest.Part(namespace, partition, 0, 0, List.of());
         }
         skipTo(null);
-        return new Manifest.Part(namespace, partition, keys, bytes, layer.finishOn(below));
+        return new Manifest.Part(namespace, partition, keys, bytes, layer.flushOnto(below));
     }
 
     /// Deletes the earlier keys before `key`, or all that are left if it is null. Returns the earlier content of `key`.
@@ -79,7 +91,7 @@ final class PartWriter {
 
     /// Copies the keys that were added so far into a new first layer. The chunks that hold them have been read before.
     private void rewriteInFull() throws IOException {
-        List<Manifest.Layer> soFar = layer.finishOn(below);
+        List<Manifest.Layer> soFar = layer.flushOnto(below);
         uploads.awaitAll();
         below = List.of();
         earlier = new PartReader(files, below);

@@ -109,6 +109,37 @@ final class ArchiveTest {
         assertEquals(keys, Backups.read(open(), resumed.name()));
     }
 
+    @Test
+    void resumesWithinAPartitionSeveralTimes() throws IOException {
+        NavigableMap<Key, DumpedKey> keys = Backups.keys(2000, 200);
+        for (int written : List.of(300, 0, 1800)) {
+            try (BackupWriter interrupted = open().begin("cluster")) {
+                BackupWriter.Part part = interrupted.part("default", 0);
+                for (DumpedKey key : keys.values().stream().limit(written).toList()) {
+                    part.add(key);
+                }
+            }
+            // This shifts all bytes, so no chunk would be the same again.
+            keys.pollFirstEntry();
+        }
+        for (int share : List.of(5, 100)) {
+            Manifest backup = Backups.write(open(), keys, 1);
+            assertTrue(backup.uploadedBytes() < backup.bytes() / share, backup::toString);
+            assertEquals(keys, Backups.read(open(), backup.name()));
+        }
+    }
+
+    @Test
+    void rewritesAPartitionWhoseStoredKeysAreMostlyDeleted() throws IOException {
+        NavigableMap<Key, DumpedKey> keys = Backups.keys(100, 200);
+        Backups.write(open(), keys, 1);
+        IntStream.range(0, 60).forEach(_ -> keys.pollFirstEntry());
+        assertEquals(
+                2, Backups.write(open(), keys, 1).parts().getFirst().layers().size());
+        assertEquals(
+                1, Backups.write(open(), keys, 1).parts().getFirst().layers().size());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void backupAfterDamagedOneIsIntact(int damagedChunk) throws IOException {
