@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -47,6 +48,7 @@ public final class CarelessOperator implements Callable<Integer> {
 
     private static final int TCP_RETRIES = 15;
     private static final int DEFAULT_MINUTES = 10;
+    private static final String BACKUP_TO = "--backup-to";
 
     /// Why there can be no network partition; empty if there can.
     private final String networkObstacle;
@@ -72,6 +74,15 @@ public final class CarelessOperator implements Callable<Integer> {
     private boolean hasTransactions;
 
     @Option(
+            names = BACKUP_TO,
+            split = ",",
+            paramLabel = "WORD",
+            description =
+                    "The target of online-backup, followed by its options (default: a directory). The nodes then run"
+                            + " on loopback, without network partitions.")
+    private List<String> backupTarget = List.of();
+
+    @Option(
             names = "--without",
             split = ",",
             paramLabel = "SAFEGUARD",
@@ -92,7 +103,9 @@ public final class CarelessOperator implements Callable<Integer> {
 
     /// Runs the drill in an [Enclosure] if there can be one.
     public static void main(String[] arguments) throws IOException {
-        String obstacle = Enclosure.obstacle();
+        String obstacle = Stream.of(arguments).anyMatch(word -> word.startsWith(BACKUP_TO))
+                ? "separate networks cannot reach the target of " + BACKUP_TO
+                : Enclosure.obstacle();
         System.exit(
                 obstacle.isEmpty()
                         ? Enclosure.run("512m", Inside.class, List.of(arguments))
@@ -167,7 +180,8 @@ public final class CarelessOperator implements Callable<Integer> {
                 possible,
                 Objects.requireNonNullElse(steps, Integer.MAX_VALUE),
                 minutes == null ? unlimited : Duration.ofMillis((long) (minutes * 60_000)),
-                hasTransactions);
+                hasTransactions,
+                backupTarget);
     }
 
     private Map<String, String> environment(Path data) throws IOException {

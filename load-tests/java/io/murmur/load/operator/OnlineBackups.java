@@ -6,7 +6,6 @@ import io.murmur.load.target.Caller;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Site;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -15,7 +14,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /// Backs up the running cluster while one of its nodes is killed, and restores the backup into other clusters.
-record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspection inspection) {
+///
+/// @param target see [OperatorPlan#backupTarget]
+record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspection inspection, List<String> target) {
 
     private static final List<Integer> SIZES = List.of(1, 5);
     private static final int WRITES_BEFORE = 40;
@@ -29,13 +30,12 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         inspection.awaitWrites(Kind.all(), WRITES_BEFORE);
         List<Integer> nodes = cluster.shuffled(random);
         int victim = nodes.get(random.nextInt(2));
-        Path target = cluster.fleet().dataDirectory(Cluster.FOUNDER).resolveSibling("online-backups");
         Ledgers.Moment began = ledgers.now();
         FutureTask<String> backup = new FutureTask<>(() -> cluster.questions()
-                .succeed(nodes.getFirst(), "backup", "--to", target.toString(), "--max-rate", MIB_PER_SECOND));
+                .succeed(nodes.getFirst(), withTarget("backup", "--max-rate", MIB_PER_SECOND, "--to")));
         Thread.ofPlatform().daemon().start(backup);
         // Nodes must be known to the command before the one that it asks first can fail.
-        cluster.await("the backup has begun", () -> backup.isDone() || isLeased(target) ? "" : "it has not");
+        cluster.await("the backup has begun", () -> backup.isDone() || isReadAt(nodes.getFirst()) ? "" : "it has not");
         cluster.pass(random.nextInt(KILL_MILLIS_MAX));
         cluster.say(backup.isDone() ? "the backup has ended already" : "the backup is running");
         cluster.kill(victim);
@@ -48,19 +48,27 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         cluster.say(backup.resultNow());
         writers.use(List.of());
         for (int size : SIZES) {
-            restore(target, size, began);
+            restore(size, began);
         }
         writers.use(Kind.all());
     }
 
-    private static boolean isLeased(Path target) throws IOException {
-        try (Stream<Path> leases = Files.list(target.resolve("running"))) {
-            return leases.findAny().isPresent();
-        }
+    private boolean isReadAt(int node) {
+        return cluster.questions().ask(node, "CLIENT", "LIST").contains("cmd=kv.backup");
     }
 
-    private void restore(Path target, int size, Ledgers.Moment began) throws IOException {
-        Path folder = target.resolveSibling("restored-" + size);
+    private Path directory(String name) {
+        return cluster.fleet().dataDirectory(Cluster.FOUNDER).resolveSibling(name);
+    }
+
+    private String[] withTarget(String... words) {
+        List<String> rest =
+                target.isEmpty() ? List.of(directory("online-backups").toString()) : target;
+        return Stream.concat(Stream.of(words), rest.stream()).toArray(String[]::new);
+    }
+
+    private void restore(int size, Ledgers.Moment began) throws IOException {
+        Path folder = directory("restored-" + size);
         Folders.renew(folder);
         List<Application> banks =
                 ledgers.applications().stream().filter(Bank.class::isInstance).toList();
@@ -80,7 +88,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             }
             cluster.say("restore into " + size + ": "
                     + questions
-                            .succeed(0, "restore", "--from", target.toString())
+                            .succeed(0, withTarget("restore", "--from"))
                             .lines()
                             .filter(line -> line.endsWith(" keys."))
                             .toList());

@@ -130,7 +130,8 @@ final class OperatorDrill implements AutoCloseable {
             case RESTORE -> losses.restoreOne(random);
             case RESTORE_ALL -> losses.restoreAll(random);
             case RECOVER -> losses.loseMajority(random);
-            case ONLINE_BACKUP -> new OnlineBackups(cluster, ledgers, writers, inspection).backUpAndRestore(random);
+            case ONLINE_BACKUP ->
+                new OnlineBackups(cluster, ledgers, writers, inspection, plan.backupTarget()).backUpAndRestore(random);
         }
     }
 

@@ -11,8 +11,15 @@ import java.util.stream.Collectors;
 /// @param steps the most steps
 /// @param duration after which no further step begins
 /// @param hasTransactions whether banks and locks run, too
+/// @param backupTarget the target of online backups and its options; empty for a directory
 record OperatorPlan(
-        long seed, int firstNodes, List<Action> actions, int steps, Duration duration, boolean hasTransactions) {
+        long seed,
+        int firstNodes,
+        List<Action> actions,
+        int steps,
+        Duration duration,
+        boolean hasTransactions,
+        List<String> backupTarget) {
 
     OperatorPlan {
         if (firstNodes != 1 && firstNodes != 3) {
@@ -25,6 +32,7 @@ record OperatorPlan(
             throw new IllegalArgumentException("--steps and --minutes must be greater than 0");
         }
         actions = List.copyOf(actions);
+        backupTarget = List.copyOf(backupTarget);
     }
 
     /// The options that repeat the first `done` steps.
@@ -32,7 +40,8 @@ record OperatorPlan(
         String names = actions.stream().map(Action::toString).collect(Collectors.joining(","));
         return "--seed " + seed + " --from " + firstNodes + " --steps " + Math.max(1, done)
                 + (actions.equals(List.of(Action.values())) ? "" : " --actions " + names)
-                + (hasTransactions ? " --transactions" : "");
+                + (hasTransactions ? " --transactions" : "")
+                + (backupTarget.isEmpty() ? "" : " --backup-to '" + String.join(",", backupTarget) + "'");
     }
 
     /// Creates the applications of a run.
