@@ -1,7 +1,7 @@
 """Imports a Redis that is being written, moves the writer to Murmur, and checks that no write is lost.
 
 Exit code 0 if the import succeeds, every acknowledged write is in Murmur once, and the writer paused for less than a
-second.
+second. With --file, exit code 0 if Redis finds the same data in the exported file as in the imported one.
 """
 
 import argparse
@@ -85,15 +85,15 @@ def checked(replies):
     return replies
 
 
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+def free_ports(count):
+    with contextlib.ExitStack() as stack:
+        probes = [stack.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
+        return [probe.getsockname()[1] for probe in probes]
 
 
 def await_true(what, condition):
     for _ in range(1200):
-        with contextlib.suppress(OSError, Refused):
+        with contextlib.suppress(OSError, EOFError, Refused):
             if condition():
                 return
         time.sleep(0.1)
@@ -101,17 +101,19 @@ def await_true(what, condition):
 
 
 def start(stack, command, log):
-    process = subprocess.Popen(command, stdout=stack.enter_context(open(log, "w")), stderr=subprocess.STDOUT)
+    process = subprocess.Popen(command, stdout=stack.enter_context(open(log, "a")), stderr=subprocess.STDOUT)
     stack.callback(process.wait)
     stack.callback(process.kill)
+    return process
 
 
-def start_redis(stack, work, count):
-    ports, buses = [free_port() for _ in range(count)], [free_port() for _ in range(count)]
+def start_redis(stack, work, count, *settings):
+    free = free_ports(2 * count)
+    ports, buses = free[:count], free[count:]
     for port, bus in zip(ports, buses):
         os.mkdir(f"{work}/{port}")
         cluster = ["--cluster-enabled", "yes", "--cluster-port", str(bus)] if count > 1 else []
-        options = ["--port", str(port), "--bind", "127.0.0.1", "--dir", f"{work}/{port}", "--save", ""]
+        options = ["--port", str(port), "--bind", "127.0.0.1", "--dir", f"{work}/{port}", "--save", "", *settings]
         start(stack, [os.environ.get("REDIS_SERVER", "redis-server"), *options, *cluster], f"{work}/{port}.log")
         await_true("Redis", lambda: Client(port).ask("PING"))
     if count > 1:
@@ -122,18 +124,40 @@ def start_redis(stack, work, count):
     return ports
 
 
-def start_murmur(stack, work):
-    plain, http, internal = free_port(), free_port(), free_port()
-    with open(f"{work}/node.conf", "w") as conf:
-        conf.write(f"""murmur {{
-          node {{ name = n1, data = "{work}/data" }}
-          ports {{ single = {plain}, redis = {free_port()}, http = {http}, internal = {internal} }}
-          cluster {{ nodes = ["n1=127.0.0.1:{internal}"], replicas = 1 }}
-          namespaces.default.protocol = raft
-        }}""")
-    start(stack, ["bin/murmur", "node", "--config", f"{work}/node.conf"], f"{work}/node.log")
-    await_true("Murmur", lambda: Client(plain).ask("DBSIZE") == 0)
-    return plain, http
+class Murmur:
+    """Three nodes. The commands of bin/murmur ask the first one, and the writer uses the second."""
+
+    def __init__(self, stack, work):
+        self.stack, self.work = stack, work
+        ports = free_ports(12)
+        plain, redis, http, internal = (ports[i::4] for i in range(4))
+        members = ", ".join(f'"n{node}=127.0.0.1:{port}"' for node, port in enumerate(internal))
+        for node in range(3):
+            with open(f"{work}/n{node}.conf", "w") as conf:
+                conf.write(f"""murmur {{
+                  node {{ name = n{node}, data = "{work}/n{node}" }}
+                  ports {{ single = {plain[node]}, redis = {redis[node]}, http = {http[node]} }}
+                  ports.internal = {internal[node]}
+                  cluster.nodes = [{members}]
+                  namespaces.default.protocol = raft
+                }}""")
+        self.port, self.address = plain[1], ["--address", f"127.0.0.1:{http[0]}"]
+        self.plain, self.nodes = plain, [self.start(node) for node in range(3)]
+        await_true("Murmur", lambda: all(Client(port).ask("DBSIZE") == 0 for port in plain))
+
+    def start(self, node):
+        name = f"{self.work}/n{node}"
+        return start(self.stack, ["bin/murmur", "node", "--config", f"{name}.conf"], f"{name}.log")
+
+    def kill_each(self):
+        """Kills and restarts one node after the other, so that the leader and the importer's node are among them."""
+        for node, port in enumerate(self.plain):
+            time.sleep(2)
+            print(f"Killing n{node}.", flush=True)
+            self.nodes[node].kill()
+            self.nodes[node].wait()
+            self.nodes[node] = self.start(node)
+            await_true(f"n{node}", lambda: Client(port).ask("EXISTS", "absent") == 0)
 
 
 def creation(n):
@@ -152,6 +176,15 @@ def creation(n):
         ],
     }.get(n % 12, [("SET", key, f"{n:0100}")])
     return commands + ([("EXPIRE", key, 86400)] if n % 5 == 0 else [])
+
+
+def batches(keys):
+    return (range(first, min(keys, first + 1000)) for first in range(0, keys, 1000))
+
+
+def fill(redis, keys):
+    for numbers in batches(keys):
+        checked(redis.pipeline([command for n in numbers for command in creation(n)]))
 
 
 def change(draw, keys):
@@ -182,7 +215,7 @@ class Writer(threading.Thread):
 
     def __init__(self, ports, murmur, options):
         super().__init__(daemon=True)
-        self.servers, self.murmur, self.options = Servers(ports), Servers([murmur]), options
+        self.servers, self.murmur, self.options = Servers(ports), murmur, options
         self.cut_over, self.done = threading.Event(), threading.Event()
         self.counts = {}
         self.pause = None
@@ -196,9 +229,9 @@ class Writer(threading.Thread):
             while len(commands) < ROUND_WRITES:
                 commands += change(draw, self.options.keys)
             refused = self.send(commands)
-            if refused and self.servers is not self.murmur:
+            if refused and self.pause is None:
                 self.cut_over.wait()
-                self.servers = self.murmur
+                self.servers = Servers([self.murmur.port])
                 self.send(refused)
                 self.pause = time.monotonic() - began
             time.sleep(max(0, began + len(commands) / self.options.rate - time.monotonic()))
@@ -214,14 +247,12 @@ class Writer(threading.Thread):
 
 def take_over(stack, work, options):
     ports = start_redis(stack, work, 3 if options.cluster else 1)
-    plain, http = start_murmur(stack, work)
-    redis = Servers(ports)
-    for first in range(0, options.keys, 1000):
-        checked(redis.pipeline([c for n in range(first, min(options.keys, first + 1000)) for c in creation(n)]))
-    writer = Writer(ports, plain, options)
+    murmur = Murmur(stack, work)
+    fill(Servers(ports), options.keys)
+    writer = Writer(ports, murmur, options)
     writer.start()
     importer = subprocess.Popen(
-        ["bin/murmur", "import", f"redis://127.0.0.1:{ports[0]}", "--address", f"127.0.0.1:{http}", "--stop-writes"]
+        ["bin/murmur", "import", f"redis://127.0.0.1:{ports[0]}", *murmur.address, "--stop-writes"]
         + ["--cut-over-file", f"{work}/now"],
         stdout=subprocess.PIPE,
         text=True,
@@ -229,6 +260,8 @@ def take_over(stack, work, options):
     stack.callback(importer.kill)
     for line in importer.stdout:
         print(line, end="", flush=True)
+        if options.kill and ("keys to import" in line or "has caught up" in line):
+            murmur.kill_each()
         if "has caught up" in line:
             threading.Timer(3, lambda: open(f"{work}/now", "w").close()).start()
         elif "Point the clients at Murmur" in line:
@@ -236,11 +269,38 @@ def take_over(stack, work, options):
     writer.done.set()
     writer.cut_over.set()
     writer.join()
-    murmur = Client(plain)
-    wrong = [key for key, count in writer.counts.items() if murmur.ask("GET", key) != str(count)]
+    client = Client(murmur.port)
+    wrong = [key for key, count in writer.counts.items() if client.ask("GET", key) != str(count)]
     print(f"{sum(writer.counts.values())} acknowledged increments; counters that are wrong: {wrong}")
     print("The writer never moved." if writer.pause is None else f"The writer paused for {writer.pause:.3f} s.")
     return importer.wait() == 0 and not wrong and writer.pause is not None and writer.pause < 1
+
+
+def details(redis, numbers):
+    """What DEBUG DIGEST leaves out."""
+    commands = [("PEXPIRETIME", f"key{n}") for n in numbers]
+    commands += [("XINFO", "STREAM", f"key{n}", "FULL") for n in numbers if creation(n)[0][0] == "XADD"]
+    return checked(redis.pipeline(commands))
+
+
+def round_trip(stack, work, options):
+    def redis_with(file):
+        settings = ["--enable-debug-command", "local", "--dir", work, "--dbfilename", file]
+        return Client(start_redis(stack, work, 1, *settings)[0])
+
+    original = redis_with("original.rdb")
+    fill(original, options.keys)
+    original.ask("SAVE")
+    murmur = Murmur(stack, work)
+    for command, file in (("import", "original.rdb"), ("export", "exported.rdb")):
+        began = time.monotonic()
+        subprocess.run(["bin/murmur", command, f"{work}/{file}", *murmur.address], check=True)
+        print(f"The {command} took {time.monotonic() - began:.1f} s.", flush=True)
+    copy = redis_with("exported.rdb")
+    digests = [redis.ask("DEBUG", "DIGEST") for redis in (original, copy)]
+    wrong = sum(details(original, numbers) != details(copy, numbers) for numbers in batches(options.keys))
+    print(f"Digests: {digests}. Batches of keys with other expiry times or streams: {wrong}")
+    return digests[0] == digests[1] and wrong == 0
 
 
 def main():
@@ -248,9 +308,13 @@ def main():
     parser.add_argument("--keys", type=int, default=1_000_000, help="default: a million")
     parser.add_argument("--rate", type=int, default=2_000, help="writes per second; default: 2,000")
     parser.add_argument("--cluster", action="store_true", help="three primaries of Redis Cluster 7 or later")
+    parser.add_argument("--kill", action="store_true", help="kills each node while keys load, and again afterwards")
+    parser.add_argument("--file", action="store_true", help="imports and exports an RDB file instead; Redis 7 or later")
     options = parser.parse_args()
+    if options.file and (options.cluster or options.kill):
+        parser.error("--file excludes --cluster and --kill")
     with tempfile.TemporaryDirectory() as work, contextlib.ExitStack() as stack:
-        is_right = take_over(stack, work, options)
+        is_right = (round_trip if options.file else take_over)(stack, work, options)
     print("right" if is_right else "WRONG")
     sys.exit(0 if is_right else 1)
 
