@@ -281,7 +281,8 @@ public final class Backup {
         try {
             byte[] stored = new DurableFile(folder.resolve(MANIFEST)).read();
             if (stored == null) {
-                return new Outcome.Refused(folder + " is no whole backup: it has no manifest. Make it again.");
+                String reason = Files.exists(folder) ? "it has no manifest. Make it again." : "it does not exist.";
+                return new Outcome.Refused(folder + " is no whole backup: " + reason);
             }
             int format = Manifest.formatOf(stored);
             if (format == Manifest.FORMAT_OF_BEGUN) {

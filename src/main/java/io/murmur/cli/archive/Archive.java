@@ -41,8 +41,14 @@ public final class Archive implements AutoCloseable {
 
     /// @param create whether an empty store becomes an archive
     static Archive open(Store store, @Nullable ArchiveKey key, boolean create) throws IOException {
+        Archive archive = new Archive(store, key);
         if (!Descriptor.check(store, key)) {
-            if (!create) {
+            if (!archive.names().isEmpty()) {
+                throw new DamagedFile(
+                        store.locate(Descriptor.NAME),
+                        "is missing; make a backup to a new target, with the same key if any, and copy its file of"
+                                + " this name");
+            } else if (!create) {
                 throw new IOException(store.locate("") + " holds no online backups: it has no file " + Descriptor.NAME);
             } else if (!store.isEmpty()) {
                 throw new IOException(
@@ -50,7 +56,7 @@ public final class Archive implements AutoCloseable {
             }
             Descriptor.create(store, key);
         }
-        return new Archive(store, key);
+        return archive;
     }
 
     /// Whether a directory is an archive, or what is left of one.

@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.stream.Stream;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.KDF;
@@ -41,19 +42,36 @@ final class ArchiveKey {
 
     /// Reads a key file. Line breaks at its end do not count, since editors add and remove them.
     static ArchiveKey read(Path file) throws IOException {
-        byte[] secret;
-        try (InputStream in = Files.newInputStream(file)) {
-            secret = in.readNBytes(SECRET_BYTES_MAX + 1);
+        if (Files.isDirectory(file)) {
+            throw new IOException("the key file " + file + " is a directory");
         }
+        byte[] stored;
+        try (InputStream in = Files.newInputStream(file)) {
+            stored = in.readNBytes(SECRET_BYTES_MAX + 1);
+        }
+        byte[] secret = normalized(stored);
         int length = secret.length;
         while (length > 0 && (secret[length - 1] == '\n' || secret[length - 1] == '\r')) {
             length--;
         }
-        if (length < SECRET_BYTES_MIN || secret.length > SECRET_BYTES_MAX) {
+        if (length < SECRET_BYTES_MIN || stored.length > SECRET_BYTES_MAX) {
             throw new IOException("the key file " + file + " must have " + SECRET_BYTES_MIN + " to " + SECRET_BYTES_MAX
                     + " random characters; create one with: openssl rand -base64 32");
         }
         return new ArchiveKey(Arrays.copyOf(secret, length));
+    }
+
+    /// A key of ASCII text is the same in every encoding, with any line ends and surrounding spaces.
+    private static byte[] normalized(byte[] stored) {
+        return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16BE, StandardCharsets.UTF_16LE)
+                .map(charset -> new String(stored, charset)
+                        .replace("\uFEFF", "")
+                        .replace("\r\n", "\n")
+                        .strip())
+                .filter(text -> text.matches("[\\p{Print}\n]+"))
+                .findFirst()
+                .map(text -> text.getBytes(StandardCharsets.US_ASCII))
+                .orElse(stored);
     }
 
     private static byte[] derive(byte[] secret, String purpose) {

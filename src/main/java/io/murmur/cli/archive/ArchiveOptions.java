@@ -11,8 +11,10 @@ import io.murmur.cli.command.PathConverter;
 import io.murmur.tls.Certificates;
 import io.murmur.tls.TlsFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,7 +27,8 @@ import picocli.CommandLine.TypeConversionException;
 /// those.
 public final class ArchiveOptions {
 
-    private static final Pattern URL = Pattern.compile("[A-Za-z][A-Za-z0-9+]*:/.*");
+    /// Also `user@host:path`.
+    private static final Pattern URL = Pattern.compile("[A-Za-z][A-Za-z0-9+]*:/.*|[^/@]+@[^/:]+:.*");
 
     @Option(
             names = "--key-file",
@@ -100,13 +103,29 @@ public final class ArchiveOptions {
     private Archive open(String target, boolean create) throws IOException, CommandFailed {
         ArchiveKey key = keyFile == null ? null : ArchiveKey.read(keyFile);
         Path directory = directoryOf(target);
-        Store store = directory == null ? bucket(target) : new DirectoryStore(directory);
+        Store store = directory == null ? bucket(target) : directory(directory);
         try {
             return Archive.open(store, key, create);
         } catch (IOException failure) {
             store.close();
             throw failure;
         }
+    }
+
+    private Store directory(Path directory) throws CommandFailed {
+        if (pathStyle
+                || Stream.of(endpoint, region, authorities, credentialsFile).anyMatch(Objects::nonNull)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "the --s3 options need a target of the form s3://BUCKET/PREFIX, not the directory " + directory);
+        } else if (Files.isRegularFile(directory)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    directory
+                            + " is a file, but a backup target is a directory. --backup NAME selects one of its"
+                            + " backups, and bin/murmur import loads an RDB file");
+        }
+        return new DirectoryStore(directory);
     }
 
     private Store bucket(String target) throws IOException, CommandFailed {

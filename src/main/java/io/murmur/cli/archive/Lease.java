@@ -3,7 +3,6 @@ package io.murmur.cli.archive;
 import io.murmur.cli.archive.store.Store;
 import io.murmur.cli.process.Pause;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,8 +37,9 @@ final class Lease implements AutoCloseable {
         this.renewer = Thread.ofVirtual().name("backup-lease").start(this::renewUntilClosed);
     }
 
+    /// The file is empty, so that a full disk can still be pruned.
     private void write() throws IOException {
-        store.write(name, (Instant.now() + "\n").getBytes(StandardCharsets.UTF_8));
+        store.write(name, new byte[0]);
     }
 
     private void renewUntilClosed() {

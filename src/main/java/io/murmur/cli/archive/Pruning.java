@@ -46,15 +46,24 @@ public final class Pruning {
         List<String> old = new ArrayList<>();
         Set<String> needed = new HashSet<>();
         Map<String, Integer> seenByCluster = new HashMap<>();
+        // These always stay, so that the backups after a FLUSHALL do not displace the last one with data.
+        Map<String, Manifest> newestWithKeys = new HashMap<>();
+        Set<String> prunedClusters = new HashSet<>();
         for (String name : names.reversed()) {
             Manifest manifest = manifest(name);
-            if (seenByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep) {
+            boolean stays = manifest.keys() > 0 && newestWithKeys.putIfAbsent(manifest.clusterId(), manifest) == null;
+            if (seenByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep && !stays) {
                 old.addFirst(name);
+                prunedClusters.add(manifest.clusterId());
             } else {
                 manifest.files().forEach(needed::add);
             }
         }
         List<Store.Listed> unused = chunksBut(needed);
+        newestWithKeys.keySet().retainAll(prunedClusters);
+        for (Manifest newest : newestWithKeys.values()) {
+            requireIntact(newest);
+        }
         delete(old.stream().map(Archive::manifestFile).toList());
         lease.deleteExpired();
         if (isBackupRunning) {
@@ -71,6 +80,17 @@ public final class Pruning {
         } catch (DamagedFile damaged) {
             throw new IOException(
                     damaged.getMessage() + ". Nothing was pruned; delete that file to give up this backup", damaged);
+        }
+    }
+
+    private void requireIntact(Manifest backup) throws IOException {
+        try {
+            archive.verify(backup);
+        } catch (DamagedFile damaged) {
+            throw new IOException(
+                    damaged.getMessage() + ". Nothing was pruned, because " + backup.name()
+                            + " needs it; make a new backup first",
+                    damaged);
         }
     }
 

@@ -48,6 +48,10 @@ final class ArchiveActionOptions {
                 && (keep == null) == (prune == null);
     }
 
+    boolean hasKeepWithoutPrune() {
+        return keep != null && prune == null;
+    }
+
     /// The directory of `--verify`, unless it has online backups.
     @Nullable
     Path copyToVerify() throws CommandFailed {

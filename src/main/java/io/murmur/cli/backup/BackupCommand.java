@@ -83,6 +83,10 @@ public final class BackupCommand implements Callable<Integer> {
         if (!actions.isGiven() && data == null && target != null) {
             return backUpCluster(target);
         }
+        if (actions.hasKeepWithoutPrune()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--keep needs a command of its own: backup --prune TARGET --keep N");
+        }
         // A copy is never encrypted or uploaded, so it must not accept the options for that.
         boolean hasOthers = spec.commandLine().getParseResult().matchedOptions().size() > 2;
         Path copy = target == null || hasOthers ? null : ArchiveOptions.directoryOf(target);

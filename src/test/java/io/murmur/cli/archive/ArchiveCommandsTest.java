@@ -1,10 +1,12 @@
 package io.murmur.cli.archive;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.archive.store.DirectoryStore;
 import io.murmur.cli.backup.BackupCommand;
+import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.command.ExitCode;
 import java.io.IOException;
@@ -59,6 +61,8 @@ final class ArchiveCommandsTest {
     @Test
     void refusesWrongArguments() {
         backup(ExitCode.USAGE, "--prune");
+        assertTrue(backup(ExitCode.USAGE, "--list", "--s3-path-style").contains("s3://BUCKET"));
+        assertThrows(CommandFailed.class, () -> ArchiveOptions.directoryOf("me@host:/backups"));
         backup(ExitCode.USAGE, "--prune", "--keep", "0");
         backup(ExitCode.USAGE, "--list", "--keep", "1");
         assertTrue(backup(ExitCode.FAILURE, "--list").contains("holds no online backups"));

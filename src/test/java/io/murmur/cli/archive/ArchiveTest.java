@@ -12,6 +12,7 @@ import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -246,6 +247,44 @@ final class ArchiveTest {
         Files.delete(chunk(Backups.write(open(), Backups.keys(11, 10), 1), 1, 0));
         assertFails("Nothing was pruned", () -> open().prune(1));
         assertEquals(2, open().names().size());
+    }
+
+    @Test
+    void pruneKeepsOldBackupsIfTheNewestIsDamaged() throws IOException {
+        Backups.write(open(), Backups.keys(10, 10), 1);
+        Files.writeString(chunk(Backups.write(open(), Backups.keys(11, 10), 1), 1, 0), "");
+        assertFails("is truncated. Nothing was pruned", () -> open().prune(1));
+        assertEquals(2, open().names().size());
+    }
+
+    @Test
+    void pruneKeepsTheLastBackupThatHasKeys() throws IOException {
+        String full = Backups.write(open(), Backups.keys(10, 10), 1).name();
+        String empty = Backups.write(open(), new TreeMap<>(), 1).name();
+        Backups.write(open(), new TreeMap<>(), 1);
+        assertEquals(List.of(empty), open().prune(1).deleted());
+        assertEquals(Backups.keys(10, 10), Backups.read(open(), full));
+    }
+
+    @Test
+    void explainsHowToReplaceALostDescriptor(@TempDir Path other) throws IOException {
+        Files.createFile(directory.resolve(".DS_Store"));
+        String name = Backups.write(open(), Backups.keys(10, 10), 1).name();
+        Files.delete(directory.resolve(Descriptor.NAME));
+        assertFails("copy its file of this name", this::open);
+        Archive.open(new DirectoryStore(other), null, true).close();
+        Files.copy(other.resolve(Descriptor.NAME), directory.resolve(Descriptor.NAME));
+        assertEquals(Backups.keys(10, 10), Backups.read(open(), name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16BE", "UTF-16LE"})
+    void keyIsTheSameHoweverAnEditorSavesIt(String charset) throws IOException {
+        String line = "k".repeat(32);
+        Path clean = Files.writeString(directory.resolve("clean"), line + "\n" + line);
+        Path saved = Files.writeString(
+                directory.resolve("saved"), "\uFEFF" + line + "\r\n" + line + " \r\n", Charset.forName(charset));
+        assertEquals(ArchiveKey.read(clean).check(), ArchiveKey.read(saved).check());
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -22,6 +23,8 @@ public final class DirectoryStore implements Store {
 
     /// The end of the name of a file that is still being written.
     public static final String TEMPORARY = ".tmp";
+
+    private static final List<String> LEFT_BY_SYSTEMS = List.of("lost+found", ".DS_Store", "Thumbs.db", "desktop.ini");
 
     private final Path root;
 
@@ -127,8 +130,8 @@ public final class DirectoryStore implements Store {
     @Override
     public boolean isEmpty() throws IOException {
         try (Stream<Path> children = Files.list(root)) {
-            return children.allMatch(
-                    child -> child.endsWith("lost+found") || child.toString().endsWith(TEMPORARY));
+            return children.allMatch(child -> LEFT_BY_SYSTEMS.stream().anyMatch(child::endsWith)
+                    || child.toString().endsWith(TEMPORARY));
         } catch (NoSuchFileException missing) {
             return true;
         }

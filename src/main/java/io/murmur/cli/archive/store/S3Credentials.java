@@ -38,7 +38,8 @@ public record S3Credentials(
         Map<String, String> values = new TreeMap<>();
         boolean applies = true;
         for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
-            String[] sides = line.strip().split("\\s*=\\s*", 2);
+            // The first line can begin with the byte order mark of UTF-8.
+            String[] sides = line.replace("\u00EF\u00BB\u00BF", "").strip().split("\\s*=\\s*", 2);
             if (sides[0].startsWith("[")) {
                 applies = sides[0].equals("[" + profile + "]");
             } else if (applies && sides.length == 2) {

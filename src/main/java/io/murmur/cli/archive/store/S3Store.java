@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// A store in a bucket of Amazon S3 or a compatible server.
@@ -209,6 +210,8 @@ public final class S3Store implements Store {
                     + "); name its authority with --s3-authorities";
         } else if (failure instanceof ConnectException) {
             return "the host is unknown or refuses connections; check --s3-endpoint and --s3-path-style";
+        } else if (failure instanceof SSLException) {
+            return "TLS has failed (" + failure.getMessage() + "); a server without TLS needs http://";
         }
         return FileTrouble.sentence(failure);
     }
