@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.zip.CRC32C;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
+import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +93,9 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
         if (compressed == null) {
             throw damaged(name, "was changed, renamed, or encrypted with another key");
         }
-        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(compressed))) {
+        try (Inflater inflater = new Inflater();
+                InputStream in =
+                        new InflaterInputStream(new ByteArrayInputStream(compressed), inflater, BUFFER_BYTES)) {
             return in.readNBytes(CONTENT_BYTES_MAX);
         } catch (IOException malformed) {
             throw damaged(name, "cannot be decompressed");

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class BatchLoad {
 
     private static final Reply BUSY = new Reply.Failure("BUSYKEY", "");
+    private static final Reply INCOMPLETE = Reply.error(
+            "the key exists, but is shorter or lacks an expiry time, as after an interrupted run; delete it and run"
+                    + " the command again, or use --replace");
 
     private final TargetCluster cluster;
     private final TargetSession session;
@@ -37,6 +40,7 @@ final class BatchLoad {
 
     void load(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
         Map<StringGroup.Scope, StringGroup> groups = new LinkedHashMap<>();
+        Map<TargetNamespace, List<DumpedKey>> transactions = new LinkedHashMap<>();
         List<DumpedKey> single = new ArrayList<>();
         for (DumpedKey key : keys) {
             TargetNamespace namespace = cluster.namespaceOf(key.key());
@@ -48,12 +52,28 @@ final class BatchLoad {
             } else if (text != null) {
                 var scope = new StringGroup.Scope(key.key().database(), namespace);
                 groups.computeIfAbsent(scope, _ -> new StringGroup(replaces)).add(key, text);
+            } else if (namespace.together()) {
+                transactions.computeIfAbsent(namespace, _ -> new ArrayList<>()).add(key);
             } else {
                 single.add(key);
             }
         }
         loadGroups(List.copyOf(groups.values()));
+        for (List<DumpedKey> together : transactions.values()) {
+            loadInTransaction(together);
+        }
         loadEach(single, false);
+    }
+
+    /// A transaction is one entry of the Raft log, which costs the cluster less than an entry for each key.
+    private void loadInTransaction(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
+        if (session.transaction(keys.stream().map(this::restoreOf).toList()) instanceof Reply.Listing(var replies)) {
+            for (int i = 0; i < keys.size(); i++) {
+                complete(keys.get(i), replies.get(i), false);
+            }
+        } else {
+            loadEach(keys, false);
+        }
     }
 
     /// If a group is not written, a command for each of its keys finds out which of them is the reason.
@@ -75,13 +95,18 @@ final class BatchLoad {
         List<TargetSession.Answer> answers =
                 session.sendAll(keys.stream().map(this::restoreOf).toList());
         for (int i = 0; i < keys.size(); i++) {
-            DumpedKey key = keys.get(i);
-            Reply reply = settled(
-                    key, answers.get(i).reply(), isRepeated || answers.get(i).isRepeated());
-            boolean isTooLarge =
-                    isTooLarge(reply) && cluster.namespaceOf(key.key()).isRaft();
-            count(key, isTooLarge ? loadInPieces(key) : reply, false);
+            complete(
+                    keys.get(i),
+                    answers.get(i).reply(),
+                    isRepeated || answers.get(i).isRepeated());
         }
+    }
+
+    private void complete(DumpedKey key, Reply received, boolean isRepeated)
+            throws CommandFailed, InterruptedException {
+        Reply reply = settled(key, received, isRepeated);
+        boolean isTooLarge = isTooLarge(reply) && cluster.namespaceOf(key.key()).isRaft();
+        count(key, isTooLarge ? loadInPieces(key) : reply, false);
     }
 
     private boolean isLeaderless(DumpedKey key) {
@@ -184,17 +209,17 @@ final class BatchLoad {
     }
 
     private Reply loadInPieces(DumpedKey key) throws CommandFailed, InterruptedException {
-        Pieces pieces;
+        Content content;
         try {
-            pieces = new Pieces(key.key(), Payloads.content(key.payload().bytes()), cluster.valueBytesMax());
+            content = Payloads.content(key.payload().bytes());
         } catch (MalformedBytes malformed) {
             return Reply.error(String.valueOf(malformed.getMessage()));
         }
+        Pieces pieces = new Pieces(key.key(), content, cluster.valueBytesMax());
         Reply reply = restore(new DumpedKey(key.key(), DumpedKey.NEVER, payloadOf(pieces.first())));
-        if (hasCode(reply, "BUSYKEY")) {
-            tally.existedInPieces(key);
-        }
-        if (reply instanceof Reply.Failure) {
+        if (hasCode(reply, "BUSYKEY") && new LargeValues(session).mayBeIncomplete(key, content)) {
+            return INCOMPLETE;
+        } else if (reply instanceof Reply.Failure) {
             return reply;
         }
         boolean isRaft = cluster.namespaceOf(key.key()).isRaft();

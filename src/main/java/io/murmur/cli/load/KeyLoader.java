@@ -4,10 +4,10 @@ import io.murmur.cli.command.CommandFailed;
 import io.murmur.encoding.rdb.DumpedKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -16,31 +16,53 @@ import org.jspecify.annotations.Nullable;
 /// must not be added twice without a [#finish] in between. One thread adds keys; any thread may ask for [#progress].
 public final class KeyLoader implements AutoCloseable {
 
-    private static final int CONNECTIONS = 8;
-    private static final int BATCH_KEYS = 512;
-    private static final int BATCH_BYTES = 512 << 10;
     /// A larger batch waits until it is the only one.
     private static final int BYTES_IN_FLIGHT = 4 << 20;
+
+    /// Collects the keys for one connection.
+    private static final class Batch {
+
+        private final int keysMax;
+        /// Its part of the bytes in flight. Each batch takes at least so many, which limits the connections.
+        private final int share;
+
+        private final List<DumpedKey> keys = new ArrayList<>();
+        private long bytes;
+
+        Batch(int keysMax, int connections) {
+            this.keysMax = keysMax;
+            this.share = BYTES_IN_FLIGHT / connections;
+        }
+
+        /// Returns whether the batch is full.
+        boolean add(DumpedKey key) {
+            keys.add(key);
+            bytes += key.key().length() + key.payload().length();
+            key.siblings().forEach(sibling -> bytes += sibling.length());
+            return keys.size() >= keysMax || bytes >= share;
+        }
+    }
+
+    /// A Raft leader commits a whole pipeline at once.
+    private final Batch pipelined = new Batch(512, 8);
+
+    /// The other protocols execute one `RESTORE` of a connection at a time, so they need many connections.
+    private final Batch sequential = new Batch(32, 128);
 
     private final TargetCluster cluster;
     private final boolean replaces;
     private final Tally tally = new Tally();
-    private final List<TargetSession> sessions = new ArrayList<>();
-    private final BlockingQueue<TargetSession> idle = new ArrayBlockingQueue<>(CONNECTIONS);
+    private final BlockingQueue<TargetSession> idle = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(BYTES_IN_FLIGHT);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-    private List<DumpedKey> batch = new ArrayList<>();
-    private long batchBytes;
+    private int sessions;
+    private boolean mayAddSession = true;
 
     /// @param replaces whether keys that exist are overwritten
     public KeyLoader(TargetCluster cluster, boolean replaces) {
         this.cluster = cluster;
         this.replaces = replaces;
-        for (int i = 0; i < CONNECTIONS; i++) {
-            sessions.add(cluster.session());
-        }
-        idle.addAll(sessions);
     }
 
     /// Queues a key, and waits while too many are in flight. A key whose expiry time has passed by the clock of this
@@ -53,23 +75,24 @@ public final class KeyLoader implements AutoCloseable {
         } else if (key.key().database() >= cluster.databases()) {
             tally.refused(key, "its database is switched off; run murmur databases --on");
         } else {
-            batch.add(key);
-            batchBytes += key.key().length() + key.payload().length();
-            key.siblings().forEach(sibling -> batchBytes += sibling.length());
-            if (batch.size() >= BATCH_KEYS || batchBytes >= BATCH_BYTES) {
-                dispatch();
+            Batch batch = cluster.namespaceOf(key.key()).isRaft() ? pipelined : sequential;
+            if (batch.add(key)) {
+                dispatch(batch);
             }
         }
     }
 
-    private void dispatch() throws CommandFailed, InterruptedException {
-        List<DumpedKey> keys = batch;
-        int bytes = Math.clamp(batchBytes, 1, BYTES_IN_FLIGHT);
-        batch = new ArrayList<>();
-        batchBytes = 0;
+    private void dispatch(Batch batch) throws CommandFailed, InterruptedException {
+        if (batch.keys.isEmpty()) {
+            return;
+        }
+        List<DumpedKey> keys = List.copyOf(batch.keys);
+        int bytes = Math.clamp(batch.bytes, batch.share, BYTES_IN_FLIGHT);
+        batch.keys.clear();
+        batch.bytes = 0;
         throwFailure();
         room.acquire(bytes);
-        TargetSession session = idle.take();
+        TargetSession session = nextSession();
         threads.execute(() -> {
             try {
                 new BatchLoad(cluster, session, replaces, tally).load(keys);
@@ -80,6 +103,19 @@ public final class KeyLoader implements AutoCloseable {
                 room.release(bytes);
             }
         });
+    }
+
+    /// Adds sessions while all are busy, until the cluster refuses one because of `connections-max`.
+    private TargetSession nextSession() throws InterruptedException {
+        if (idle.isEmpty() && mayAddSession) {
+            TargetSession added = cluster.session();
+            mayAddSession = added.connect();
+            // The first session is needed in any case. It retries, and reports the error.
+            if (sessions++ == 0 || mayAddSession) {
+                return added;
+            }
+        }
+        return idle.take();
     }
 
     private void throwFailure() throws CommandFailed {
@@ -99,9 +135,8 @@ public final class KeyLoader implements AutoCloseable {
     ///
     /// @throws CommandFailed if loading cannot go on, see [TargetSession]
     public LoadResult finish() throws CommandFailed, InterruptedException {
-        if (!batch.isEmpty()) {
-            dispatch();
-        }
+        dispatch(pipelined);
+        dispatch(sequential);
         room.acquire(BYTES_IN_FLIGHT);
         room.release(BYTES_IN_FLIGHT);
         throwFailure();
@@ -113,6 +148,6 @@ public final class KeyLoader implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         threads.close();
-        sessions.forEach(TargetSession::close);
+        idle.forEach(TargetSession::close);
     }
 }

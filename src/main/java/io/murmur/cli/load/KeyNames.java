@@ -10,6 +10,11 @@ public final class KeyNames {
     /// A name that is short, and cannot control a terminal.
     public static String printable(String name) {
         String shortened = name.length() > CHARACTERS_MAX ? name.substring(0, CHARACTERS_MAX) + "..." : name;
-        return shortened.replaceAll("\\p{Cc}", "?");
+        return masked(shortened);
+    }
+
+    /// A text that may quote a key, without control characters.
+    static String masked(String text) {
+        return text.replaceAll("\\p{Cc}", "?");
     }
 }

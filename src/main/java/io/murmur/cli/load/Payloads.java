@@ -95,7 +95,7 @@ public final class Payloads {
     }
 
     /// A payload can have fields that have expired but are not deleted yet.
-    private static Content withoutExpired(Content content) {
+    static Content withoutExpired(Content content) {
         if (!(content instanceof Content.ExpiringHash(var held, var expiresAt))) {
             return content;
         }

@@ -10,7 +10,6 @@ final class Tally {
     private static final int NAMES_MAX = 100;
 
     private final List<LoadResult.Refusal> refusals = new ArrayList<>();
-    private final List<String> possiblyIncomplete = new ArrayList<>();
     private long loaded;
     private long existed;
     private long expired;
@@ -28,12 +27,6 @@ final class Tally {
         existed++;
     }
 
-    synchronized void existedInPieces(DumpedKey key) {
-        if (possiblyIncomplete.size() < NAMES_MAX) {
-            possiblyIncomplete.add(key.key().toString());
-        }
-    }
-
     synchronized void expired() {
         expired++;
     }
@@ -45,6 +38,6 @@ final class Tally {
     }
 
     synchronized LoadResult result() {
-        return new LoadResult(loaded, existed, expired, refused, withoutSiblings, bytes, refusals, possiblyIncomplete);
+        return new LoadResult(loaded, existed, expired, refused, withoutSiblings, bytes, refusals);
     }
 }

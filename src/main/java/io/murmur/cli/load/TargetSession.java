@@ -67,6 +67,21 @@ public final class TargetSession implements AutoCloseable {
         this.patience = patience;
     }
 
+    /// Tries each node once, and returns whether one has accepted the connection.
+    boolean connect() {
+        for (int tried = 0; tried < ports.size(); tried++) {
+            try {
+                if (!isConnectionLimit(opened().ask("PING"))) {
+                    return true;
+                }
+            } catch (IOException _) {
+                // The node is down, or has refused the login.
+            }
+            moveOn();
+        }
+        return false;
+    }
+
     /// Sends a command that is safe to execute twice. The words are those of [Words#request].
     public Reply send(int inDatabase, Object... words) throws CommandFailed, InterruptedException {
         return send(new TargetCommand(inDatabase, Words.request(words)));
@@ -191,7 +206,7 @@ public final class TargetSession implements AutoCloseable {
         return replies;
     }
 
-    private RedisConnection connectionFor(List<TargetCommand> commands) throws IOException, CommandFailed {
+    private RedisConnection opened() throws IOException {
         RedisConnection open = connection;
         if (open == null) {
             open = new RedisConnection(ports.get(node).host(), ports.get(node).port(), login, READ_TIMEOUT);
@@ -200,6 +215,11 @@ public final class TargetSession implements AutoCloseable {
             selectable.clear();
             selectable.set(0);
         }
+        return open;
+    }
+
+    private RedisConnection connectionFor(List<TargetCommand> commands) throws IOException, CommandFailed {
+        RedisConnection open = opened();
         // If a SELECT failed inside a pipeline, the commands behind it would run in the wrong database.
         for (TargetCommand command : commands) {
             if (!selectable.get(command.database())) {
@@ -229,7 +249,7 @@ public final class TargetSession implements AutoCloseable {
         int[] received = {0};
         open.exchange(requests, reply -> {
             if (!selects.get(received[0]++)) {
-                replies.add(reply);
+                replies.add(isConnectionLimit(reply) ? new Reply.Failure("CLUSTERDOWN", Words.text(reply)) : reply);
             }
         });
     }
@@ -246,11 +266,17 @@ public final class TargetSession implements AutoCloseable {
     private static CommandFailed forbidden(String error) {
         return new CommandFailed(
                 ExitCode.FAILURE,
-                "the Redis port of the cluster refuses this user; check --user and its rules: " + error);
+                "the Redis port of the cluster refuses this user; check --user and its rules: "
+                        + KeyNames.masked(error));
     }
 
     private static boolean isTemporary(Reply reply) {
         return reply instanceof Reply.Failure failure && TEMPORARY.contains(failure.code());
+    }
+
+    /// A node with too many connections sends this in place of the first reply, and executes nothing.
+    private static boolean isConnectionLimit(Reply reply) {
+        return reply instanceof Reply.Failure failure && failure.text().startsWith("ERR max number of clients");
     }
 
     private static boolean isUnknown(Reply reply) {

@@ -85,7 +85,6 @@ final class ImportOutput {
         load = result;
         say(String.format(Locale.ROOT, "Loaded %s in %.1f s.", keys(result.loaded()), millisSince(sinceNanos) / 1e3));
         sayIfAny(result.existed(), "left unchanged in the cluster");
-        result.warning().ifPresent(this::say);
         sayIfAny(result.expired(), "expired");
         sayIfAny(result.refused(), "refused:");
         result.refusals().forEach(one -> say("      " + one.printable()));

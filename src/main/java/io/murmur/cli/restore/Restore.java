@@ -86,7 +86,9 @@ record Restore(
         }
         if (survey.keys() == 0 && !keys.selection().isFull()) {
             throw new CommandFailed(
-                    ExitCode.FAILURE, "the backup has no key that matches; an older one may have (--backup)");
+                    ExitCode.FAILURE,
+                    "the backup has no key that matches. Names and prefixes are literal, without wildcards. An older"
+                            + " backup may have the key (--backup)");
         }
         survey.print(out);
         if (options.isDryRun) {
@@ -160,6 +162,5 @@ record Restore(
         if (result.existed() > 0) {
             out.println(result.existed() + " keys exist and were left as they are; --replace overwrites them.");
         }
-        result.warning().ifPresent(out::println);
     }
 }

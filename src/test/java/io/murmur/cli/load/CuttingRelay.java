@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Forwards connections to a port of this machine, and can end one in place of delivering replies.
@@ -52,7 +53,9 @@ public final class CuttingRelay implements AutoCloseable {
             for (int count = from.getInputStream().read(buffer);
                     count > 0;
                     count = from.getInputStream().read(buffer)) {
-                if (mayCut && readsLeft.decrementAndGet() == 0) {
+                // A session begins with PING, and losing its reply would test nothing.
+                boolean isPong = new String(buffer, 0, count, StandardCharsets.ISO_8859_1).equals("+PONG\r\n");
+                if (mayCut && !isPong && readsLeft.decrementAndGet() == 0) {
                     readsLeft.set(every + cuts.getAndIncrement());
                     return;
                 }

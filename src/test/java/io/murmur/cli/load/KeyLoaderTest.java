@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -78,7 +78,7 @@ final class KeyLoaderTest {
         return Value.of(number + "x".repeat(500));
     }
 
-    private static Content many(KeyType type) {
+    private static Content.Elements many(KeyType type) {
         SequencedMap<Value, Value> held = new LinkedHashMap<>();
         for (int i = 0; i < MANY; i++) {
             Value value = type == KeyType.HASH ? Value.of("v" + i) : DumpReader.score(i / 3.0);
@@ -126,7 +126,6 @@ final class KeyLoaderTest {
         LoadResult first = load(cluster, false, keys);
         assertEquals(List.of(599L, 1L), List.of(first.loaded(), first.existed()));
         assertEquals("old", Words.text(session.send(1, "GET", "spread:1")));
-        assertEquals(Optional.empty(), first.warning());
 
         assertEquals(20, load(cluster, true, keys.subList(0, 20)).loaded());
         for (DumpedKey key : keys) {
@@ -174,7 +173,11 @@ final class KeyLoaderTest {
                         key(0, "active:list\u001b", DumpedKey.NEVER, new Content.Items(List.of(Value.of("a")))),
                         key(0, "paxos:large", DumpedKey.NEVER, text("x".repeat(3 << 20)))));
         assertEquals(List.of(0L, 1L, 2L), List.of(result.loaded(), result.expired(), result.refused()));
-        assertTrue(result.refusals().toString().contains("active:list?, reason=NOTSUPPORTED"), result.toString());
+        assertTrue(
+                result.refusals().stream()
+                        .anyMatch(one -> one.key().equals("active:list\u001b")
+                                && one.printable().startsWith("active:list?: NOTSUPPORTED")),
+                result.toString());
         assertEquals(Reply.number(0), session.send(0, "EXISTS", "paxos:large"));
     }
 
@@ -192,7 +195,12 @@ final class KeyLoaderTest {
                 key(0, "large-hash", DumpedKey.NEVER, many(KeyType.HASH)),
                 key(0, "active:large-set", FAR, many(KeyType.SET)),
                 key(0, "spread:large-ranking", FAR, many(KeyType.SORTED_SET)),
-                key(0, "large-stream", FAR, stream),
+                key(0, "large-stream", DumpedKey.NEVER, stream),
+                key(
+                        0,
+                        "large-fields",
+                        DumpedKey.NEVER,
+                        new Content.ExpiringHash(many(KeyType.HASH).held(), Map.of(element(7), FAR))),
                 key(0, "active:largest-text", FAR, text("x".repeat(1 << 20))),
                 key(0, "large-text", FAR, text("0123456789".repeat(250_000))));
         assertEquals(List.of(), load(cluster, false, keys).refusals());
@@ -201,7 +209,19 @@ final class KeyLoaderTest {
         }
         LoadResult again = load(cluster, false, keys);
         assertEquals(keys.size(), again.existed());
-        assertTrue(again.warning().orElseThrow().contains("large-list (database 2)"));
+
+        // An interrupted load leaves keys like these.
+        session.require(2, "RPOP", "large-list");
+        session.require(0, "PERSIST", "active:large-set");
+        session.require(0, "XSETID", "large-stream", "90000-0", "ENTRIESADDED", MANY);
+        session.require(0, "HPERSIST", "large-fields", "FIELDS", 1, element(7));
+        assertEquals(
+                List.of("active:large-set", "large-fields", "large-list (database 2)", "large-stream"),
+                load(cluster, false, keys).refusals().stream()
+                        .map(LoadResult.Refusal::key)
+                        .sorted()
+                        .toList());
+        assertEquals(Reply.number(MANY - 1), session.send(2, "LLEN", "large-list"));
     }
 
     @Test
@@ -239,6 +259,20 @@ final class KeyLoaderTest {
         for (DumpedKey key : keys) {
             assertHolds(key);
         }
+    }
+
+    @Test
+    void usesOnlyTheConnectionsThatItsUserMayHave() throws Exception {
+        TargetCluster limited = TargetCluster.at(
+                new Address("127.0.0.1", node.plainPort()),
+                new RedisLogin(null, "limited", "secret"),
+                Duration.ofSeconds(60),
+                1);
+        List<DumpedKey> keys = IntStream.range(0, 400)
+                .mapToObj(i -> key(0, "active:limited-" + i, FAR, text("v" + i)))
+                .toList();
+        assertEquals(400, load(limited, false, keys).loaded());
+        assertHolds(keys.getLast());
     }
 
     @Test

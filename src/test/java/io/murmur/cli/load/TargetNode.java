@@ -32,6 +32,7 @@ public final class TargetNode implements AutoCloseable {
                       ports { redis = 0, single = 0, http = 0, internal = %d }
                       cluster { nodes = ["n1=127.0.0.1:%d"], replicas = 1, partitions = 4 }
                       redis.value-bytes-max = 1 MiB
+                      access.users.limited { password = secret, rules = "+@all allkeys", connections-max = 3 }
                       namespaces {
                         default.protocol = raft
                         spread { protocol = raft, together = off }

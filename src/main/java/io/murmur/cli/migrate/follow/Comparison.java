@@ -1,6 +1,7 @@
 package io.murmur.cli.migrate.follow;
 
 import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.load.LargeValues;
 import io.murmur.cli.load.Payloads;
 import io.murmur.cli.load.ProgressLine;
 import io.murmur.cli.load.TargetCommand;
@@ -14,7 +15,6 @@ import io.murmur.cli.redis.Words;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.RdbEntry;
-import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
@@ -135,28 +135,13 @@ public final class Comparison {
         } else if (!(dump instanceof Reply.Failure)) {
             return "missing in the cluster";
         }
-        boolean hasSameLength = switch (Payloads.contentOrNull(key.payload().bytes())) {
-            case Content.Text(var text) -> hasLength(key, "STRLEN", text.length());
-            case Content.Items(var items) -> hasLength(key, "LLEN", items.size());
-            case Content.ExpiringHash(var held, _) -> hasLength(key, "HLEN", held.size());
-            case StreamContent stream -> hasLength(key, "XLEN", stream.entries().size());
-            case Content.Elements(var type, var held) ->
-                hasLength(
-                        key,
-                        switch (type) {
-                            case HASH, STRING -> "HLEN";
-                            case SET -> "SCARD";
-                            case SORTED_SET -> "ZCARD";
-                        },
-                        held.size());
-            case Content.Unserved _ -> false;
-            case null -> false;
-        };
+        Content content = Payloads.contentOrNull(key.payload().bytes());
+        boolean hasSameLength = content != null
+                && new LargeValues(destination.session())
+                                .missingLength(key.key(), content)
+                                .orElse(-1)
+                        == 0;
         return hasSameLength ? null : "another length";
-    }
-
-    private boolean hasLength(DumpedKey key, String command, int length) throws CommandFailed, InterruptedException {
-        return Words.number(destination.session().send(TargetCommand.on(key.key(), command)), -1) == length;
     }
 
     /// A key that the scan of Redis did not return must be about to expire.
