@@ -54,7 +54,13 @@ public final class Main {
         HostNames.forgetQuickly();
         System.exit(new Main(new ThisProcess(), System.getenv())
                 .commandLine(Main.class)
+                .setExpandAtFiles(!takesKeys(arguments))
                 .execute(arguments));
+    }
+
+    /// A key can begin with `@`, which picocli would otherwise replace with the content of a file.
+    private static boolean takesKeys(String[] arguments) {
+        return arguments.length > 0 && (arguments[0].equals("restore") || arguments[0].equals("explain"));
     }
 
     /// The command line with all commands.

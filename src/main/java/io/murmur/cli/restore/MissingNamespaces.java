@@ -31,7 +31,7 @@ final class MissingNamespaces {
         if (!commands.isEmpty()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "the cluster lacks namespaces that these keys need; nothing was restored. Create them:\n" + commands
+                    "the cluster lacks namespaces of the backup; nothing was restored. Create them:\n" + commands
                             + "Or add --into-default to put their keys into the default namespace.");
         }
     }

@@ -75,15 +75,15 @@ public final class RestoreCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         try (Archive archive = archives.open(target);
                 NodeClient node = servers.open()) {
-            Manifest backup = archive.find(name);
+            NodeStatus.Cluster cluster = node.status().cluster();
+            String clusterId = cluster == null ? "" : cluster.id();
+            Manifest backup = name == null ? DefaultBackup.of(archive, clusterId) : archive.find(name);
             out.println("Backup " + backup.name() + " of cluster " + backup.clusterId() + ", started at "
                     + backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS) + ".");
             out.flush();
-            NodeStatus.Cluster cluster = node.status().cluster();
-            boolean isSameCluster = cluster != null && cluster.id().equals(backup.clusterId());
             SelectedKeys keys = new SelectedKeys(archive, backup, selecting.of(backup.state()));
             new Restore(keys, TargetCluster.of(node), options, out, new ProgressLine(out, isTerminal))
-                    .run(isSameCluster);
+                    .run(clusterId.equals(backup.clusterId()));
             return ExitCode.OK;
         } catch (DamagedFile damaged) {
             throw new CommandFailed(ExitCode.REFUSED, damaged.getMessage() + "; choose another backup with --backup");

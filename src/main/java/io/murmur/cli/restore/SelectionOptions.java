@@ -5,6 +5,8 @@ import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -28,6 +30,9 @@ final class SelectionOptions {
     @Option(names = "--as", paramLabel = "NEW", description = "Replace the namespace, prefix or key with NEW.")
     private @Nullable String renamed;
 
+    @Option(names = "--hex", description = "The values of --prefix, --key and --as are hexadecimal, for binary keys.")
+    private boolean isHex;
+
     @Option(
             names = "--database",
             paramLabel = "N",
@@ -43,6 +48,14 @@ final class SelectionOptions {
         } else if (namespace != null && renamed != null && (renamed.isEmpty() || renamed.contains(":"))) {
             throw new ParameterException(
                     command, "With --namespace, --as takes the name of a namespace, without a colon.");
+        } else if ("".equals(prefix) && (renamed == null || renamed.isEmpty())) {
+            throw new ParameterException(command, "--prefix is empty. Leave it out to restore all keys.");
+        } else if (key != null && "".equals(renamed)) {
+            throw new ParameterException(command, "--as is empty.");
+        } else if (isHex
+                && ((prefix == null && key == null)
+                        || !Stream.of(prefix, key, renamed).allMatch(SelectionOptions::isHexOrAbsent))) {
+            throw new ParameterException(command, "--hex needs --prefix or --key, with two digits for each byte.");
         } else if (database != null && (database < 0 || database >= Key.DATABASES)) {
             throw new ParameterException(command, "--database must be from 0 to " + (Key.DATABASES - 1) + ".");
         }
@@ -72,10 +85,18 @@ final class SelectionOptions {
         }
         return new Selection(
                 key == null ? Selection.Kind.PREFIX : Selection.Kind.KEY,
-                namespacesWith(start, all),
-                Value.of(start),
-                Value.of(Objects.requireNonNullElse(renamed, start)),
+                namespacesWith(new String(bytesOf(start).bytes(), StandardCharsets.UTF_8), all),
+                bytesOf(start),
+                bytesOf(Objects.requireNonNullElse(renamed, start)),
                 databases);
+    }
+
+    private static boolean isHexOrAbsent(@Nullable String text) {
+        return text == null || (text.length() % 2 == 0 && text.chars().allMatch(HexFormat::isHexDigit));
+    }
+
+    private Value bytesOf(String text) {
+        return isHex ? Value.ofOwned(HexFormat.of().parseHex(text)) : Value.of(text);
     }
 
     /// The namespaces that can have keys which begin with `start`.

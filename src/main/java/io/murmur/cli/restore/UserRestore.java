@@ -22,6 +22,7 @@ final class UserRestore {
 
     private final TargetSession session;
     private final List<String> kept = new ArrayList<>();
+    private final List<String> keptProtected = new ArrayList<>();
 
     /// The rules of the users to set, by name.
     private final Map<String, List<String>> changes = new LinkedHashMap<>();
@@ -38,6 +39,8 @@ final class UserRestore {
                 return;
             } else if (present.containsKey(name) && !replaces) {
                 kept.add(name);
+            } else if (isOpen(rules) && !isOpen(present.getOrDefault(name, rules))) {
+                keptProtected.add(name);
             } else {
                 changes.put(name, rules);
             }
@@ -48,6 +51,10 @@ final class UserRestore {
         if (ownRules != null) {
             changes.put(self, ownRules);
         }
+    }
+
+    private static boolean isOpen(List<String> rules) {
+        return rules.contains("on") && rules.contains("nopass");
     }
 
     /// Parses lines of the form `user NAME RULE...`.
@@ -67,6 +74,10 @@ final class UserRestore {
         if (!kept.isEmpty()) {
             out.println("Users that differ from the backup, and stay as they are without --replace: "
                     + String.join(", ", kept) + ".");
+        }
+        if (!keptProtected.isEmpty()) {
+            out.println("Users that stay as they are, because the backup would let them log in without a password: "
+                    + String.join(", ", keptProtected) + ".");
         }
         if (kept.contains(DEFAULT)) {
             out.println("Warning: the user default does not get the password and the rules that it has in the backup.");

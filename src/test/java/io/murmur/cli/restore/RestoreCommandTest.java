@@ -57,6 +57,7 @@ final class RestoreCommandTest {
     private TargetNode node;
     private TargetSession session;
     private Path directory;
+    private String clusterId;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
@@ -67,6 +68,7 @@ final class RestoreCommandTest {
     @BeforeEach
     void chooseTarget(@TempDir Path folder) {
         directory = folder;
+        clusterId = "another cluster";
     }
 
     @AfterAll
@@ -93,7 +95,7 @@ final class RestoreCommandTest {
                 .sorted(Comparator.comparing(DumpedKey::key))
                 .collect(Collectors.groupingBy(key -> namespaceOf(key.key().toString())));
         try (Archive archive = new ArchiveOptions(Map.of()).openOrCreate(directory.toString());
-                BackupWriter writer = archive.begin("another cluster")) {
+                BackupWriter writer = archive.begin(clusterId)) {
             List<ClusterState.Namespace> namespaces = new ArrayList<>();
             for (Map.Entry<String, List<DumpedKey>> namespace : parts.entrySet()) {
                 namespaces.add(new ClusterState.Namespace(
@@ -173,6 +175,27 @@ final class RestoreCommandTest {
         assertSays("user changed off", users());
     }
 
+    @Test
+    void removesNoPassword() throws Exception {
+        backUp(List.of("user guarded on nopass ~* resetchannels +@all"), List.of(), 0);
+        ask("ACL", "SETUSER", "guarded", "on", ">secret");
+        String before = users();
+        assertSays("without a password: guarded", restore(ExitCode.OK, "--replace"));
+        assertEquals(before, users());
+    }
+
+    @Test
+    void asksForANameIfTheNewestBackupMayBeTheWrongOne() throws Exception {
+        String wanted = backUp(text("chosen", "production")).name();
+        backUp();
+        assertSays("--backup " + wanted, restore(ExitCode.USAGE));
+        clusterId = "a third cluster";
+        backUp(text("chosen", "staging"));
+        assertSays("several clusters", restore(ExitCode.USAGE));
+        restore(ExitCode.OK, "--backup", wanted);
+        assertEquals("production", ask("GET", "chosen"));
+    }
+
     private String users() throws Exception {
         return Words.elements(session.require(0, "ACL", "LIST")).stream()
                 .map(Words::text)
@@ -200,6 +223,11 @@ final class RestoreCommandTest {
         assertSays("no key that matches", restore(ExitCode.FAILURE, "--key", "some"));
         assertSays("no key that matches", restore(ExitCode.FAILURE, "--key", "some1", "--database", "1"));
         assertSays("has no namespace other", restore(ExitCode.FAILURE, "--namespace", "other"));
+        restore(ExitCode.OK, "--hex", "--key", "736f6d6531", "--as", "ff00");
+        assertEquals("a", ask("GET", new byte[] {-1, 0}));
+        restore(ExitCode.USAGE, "--hex", "--key", "some1");
+        restore(ExitCode.USAGE, "--prefix", "", "--replace");
+        restore(ExitCode.USAGE, "--key", "some1", "--as", "");
         restore(ExitCode.USAGE, "--as", "x");
         restore(ExitCode.USAGE, "--key", "a", "--prefix", "b");
     }
