@@ -4,13 +4,13 @@ import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
 import io.murmur.load.drill.Questions;
+import io.murmur.load.raft.Leader;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import io.murmur.load.target.RespClient;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +54,7 @@ public final class BackupCost implements Callable<Integer> {
     private static final int BASELINE_SECONDS = 10;
     private static final Pattern UPLOADED = Pattern.compile("Uploaded ([0-9.]+) MiB");
     private static final Pattern PEAK = Pattern.compile("VmHWM:\\s*(\\d+) kB");
+    private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
 
     private final Findings findings = new Findings();
 
@@ -63,6 +64,9 @@ public final class BackupCost implements Callable<Integer> {
     @Option(names = "--protocol", description = "Of their namespace (default: ${DEFAULT-VALUE}).")
     private String protocol = "raft";
 
+    @Option(names = "--mixed", description = "Uses equally many expiring strings, hashes, sets and sorted sets.")
+    private boolean isMixed;
+
     @Mixin
     private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/backup-cost.txt");
 
@@ -71,7 +75,8 @@ public final class BackupCost implements Callable<Integer> {
     /// A program that has ended with exit code 0.
     ///
     /// @param peakMebibytes of resident memory
-    private record Ran(double seconds, long peakMebibytes, String output) {
+    /// @param nodeMebibytes the most resident memory that a node had meanwhile
+    private record Ran(double seconds, long peakMebibytes, long nodeMebibytes, String output) {
 
         double uploaded() {
             Matcher found = UPLOADED.matcher(output);
@@ -107,7 +112,7 @@ public final class BackupCost implements Callable<Integer> {
             if (!restore.output().contains("Restored " + (keys + 1) + " keys")) {
                 findings.fault("the restore is incomplete: " + restore.output());
             }
-            client.expect(VALUE_BYTES, "STRLEN", "key" + (keys - 1));
+            client.expect(1, "EXISTS", "key" + (keys - 1));
             if (restore.seconds() > pipe.seconds()) {
                 findings.fault("the restore was slower than redis-cli --pipe");
             }
@@ -132,23 +137,45 @@ public final class BackupCost implements Callable<Integer> {
         return new Questions(fleet, options.program(), List.of(), List.of(), LIMIT_MILLIS);
     }
 
+    /// Both ways of loading use the leader, so that neither pays for forwarding by chance.
+    private int entryOf(MurmurFleet fleet) throws IOException {
+        return protocol.equals("raft") ? Leader.of(fleet) : 0;
+    }
+
     /// Writes one of `step` keys.
     private Ran pipe(MurmurFleet fleet, int step) throws IOException, InterruptedException {
         Path commands = data.resolve("commands");
         Random random = new Random(step);
         byte[] value = new byte[VALUE_BYTES];
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(commands))) {
+        try (Writer out = Files.newBufferedWriter(commands, StandardCharsets.ISO_8859_1)) {
             for (int number = 0; number < keys; number += step) {
-                String key = "key" + number;
                 random.nextBytes(value);
-                out.write(("*3\r\n$3\r\nSET\r\n$" + key.length() + "\r\n" + key + "\r\n$" + VALUE_BYTES + "\r\n")
-                        .getBytes(StandardCharsets.US_ASCII));
-                out.write(value);
-                out.write(new byte[] {'\r', '\n'});
+                List<String> words = commandFor(number, new String(value, StandardCharsets.ISO_8859_1));
+                out.write("*" + words.size() + "\r\n");
+                for (String word : words) {
+                    out.write("$" + word.length() + "\r\n" + word + "\r\n");
+                }
             }
         }
-        String port = String.valueOf(questionsTo(fleet).status(0).node().singlePort());
-        return run(new ProcessBuilder("redis-cli", "-p", port, "--pipe").redirectInput(commands.toFile()));
+        String port =
+                String.valueOf(questionsTo(fleet).status(entryOf(fleet)).node().singlePort());
+        return run(fleet, new ProcessBuilder("redis-cli", "-p", port, "--pipe").redirectInput(commands.toFile()));
+    }
+
+    private List<String> commandFor(int number, String value) {
+        String key = "key" + number;
+        if (!isMixed) {
+            return List.of("SET", key, value);
+        }
+        String first = value.substring(0, VALUE_BYTES / 2);
+        String second = value.substring(VALUE_BYTES / 2);
+        // The second term lets every hundredth key have all types too.
+        return switch ((number + number / 100) % 4) {
+            case 0 -> List.of("SET", key, value, "EX", "86400");
+            case 1 -> List.of("HSET", key, "a", first, "b", second);
+            case 2 -> List.of("SADD", key, first, second);
+            default -> List.of("ZADD", key, "1", first, "2", second);
+        };
     }
 
     private Ran backUpBesideClient(MurmurFleet fleet, String target)
@@ -174,7 +201,7 @@ public final class BackupCost implements Callable<Integer> {
                 client.call(
                         nanos.size() % 2 == 0
                                 ? new String[] {"SET", "client", "value"}
-                                : new String[] {"STRLEN", "key" + random.nextInt(keys)});
+                                : new String[] {"TYPE", "key" + random.nextInt(keys)});
                 nanos.add(System.nanoTime() - beganNanos);
                 Pause.millis(1);
             } while (!isOver.getAsBoolean());
@@ -192,30 +219,34 @@ public final class BackupCost implements Callable<Integer> {
     private Ran murmur(MurmurFleet fleet, String... words) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of(options.program().toString()));
         all.addAll(List.of(words));
-        all.addAll(List.of("--address", fleet.httpServer(0)));
-        return run(new ProcessBuilder(all));
+        all.addAll(List.of("--address", fleet.httpServer(entryOf(fleet))));
+        return run(fleet, new ProcessBuilder(all));
     }
 
-    private Ran run(ProcessBuilder program) throws IOException, InterruptedException {
+    private Ran run(MurmurFleet fleet, ProcessBuilder program) throws IOException, InterruptedException {
         Path output = data.resolve("output");
         long beganNanos = System.nanoTime();
         Process process = program.redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
-        long peakKibibytes = 0;
+        long peak = 0;
+        long nodePeak = 0;
         while (!process.waitFor(100, TimeUnit.MILLISECONDS)) {
-            peakKibibytes = Math.max(peakKibibytes, peakOf(process));
+            peak = Math.max(peak, mebibytesOf(process.pid(), PEAK));
+            for (int node = 0; node < fleet.size(); node++) {
+                nodePeak = Math.max(nodePeak, mebibytesOf(fleet.pid(node), RESIDENT));
+            }
         }
         if (process.exitValue() != 0) {
             throw new IOException(program.command() + " has failed: " + Files.readString(output));
         }
-        return new Ran((System.nanoTime() - beganNanos) / 1e9, peakKibibytes >> 10, Files.readString(output));
+        return new Ran((System.nanoTime() - beganNanos) / 1e9, peak, nodePeak, Files.readString(output));
     }
 
-    private static long peakOf(Process process) {
+    private static long mebibytesOf(long pid, Pattern line) {
         try {
-            Matcher peak = PEAK.matcher(Files.readString(Path.of("/proc", Long.toString(process.pid()), "status")));
-            return peak.find() ? Long.parseLong(peak.group(1)) : 0;
+            Matcher found = line.matcher(Files.readString(Path.of("/proc", Long.toString(pid), "status")));
+            return found.find() ? Long.parseLong(found.group(1)) >> 10 : 0;
         } catch (IOException ended) {
             return 0;
         }
@@ -223,7 +254,12 @@ public final class BackupCost implements Callable<Integer> {
 
     private Ran report(String name, Ran ran) {
         String line = String.format(
-                Locale.ROOT, "%s: %.1f s, at most %d MiB of memory", name, ran.seconds(), ran.peakMebibytes());
+                Locale.ROOT,
+                "%s: %.1f s, at most %d MiB of memory, and %d MiB in a node",
+                name,
+                ran.seconds(),
+                ran.peakMebibytes(),
+                ran.nodeMebibytes());
         System.err.println(line);
         findings.say(line);
         return ran;
