@@ -4,6 +4,7 @@ import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.load.ProgressLine;
 import io.murmur.storage.DurableFile;
+import io.murmur.storage.failure.FileTrouble;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -55,7 +56,10 @@ public final class ExportCommand implements Callable<Integer> {
     public Integer call() throws IOException, CommandFailed, InterruptedException {
         Path target = file.toAbsolutePath();
         Path directory = target.getParent();
-        if (directory == null || !Files.isDirectory(directory)) {
+        if (file.toString().equals("-")) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "an export cannot go to standard output; name a file such as dump.rdb");
+        } else if (directory == null || !Files.isDirectory(directory)) {
             throw new CommandFailed(ExitCode.USAGE, "the directory of " + target + " does not exist");
         } else if (Files.exists(target) && !Files.isRegularFile(target)) {
             throw new CommandFailed(ExitCode.USAGE, target + " is not a regular file; name a file such as dump.rdb");
@@ -71,6 +75,8 @@ public final class ExportCommand implements Callable<Integer> {
             spec.commandLine().getOut().print(target + summary);
             spec.commandLine().getOut().flush();
             return ExitCode.OK;
+        } catch (IOException failure) {
+            throw new IOException(target + " cannot be written: " + FileTrouble.sentence(failure), failure);
         } finally {
             Files.deleteIfExists(unfinished);
         }

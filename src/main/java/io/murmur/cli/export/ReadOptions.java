@@ -33,7 +33,7 @@ public final class ReadOptions {
             throw new CommandFailed(ExitCode.USAGE, "--max-rate must be 0 or a positive number");
         }
         try (NodeClient node = servers.open()) {
-            return new ClusterReader(TargetCluster.of(node), new Pace(rate, progress));
+            return new ClusterReader(TargetCluster.of(node, progress::say), new Pace(rate, progress));
         }
     }
 }

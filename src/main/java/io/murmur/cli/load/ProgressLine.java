@@ -31,6 +31,13 @@ public final class ProgressLine {
         }
     }
 
+    /// Prints a line that stays.
+    public synchronized void say(String line) {
+        clear();
+        out.println(line);
+        out.flush();
+    }
+
     /// Removes the line from a terminal. Call it before anything else is printed.
     public synchronized void clear() {
         out.print(isTerminal ? CLEAR_LINE : "");

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The cluster that keys are loaded into: its plain ports, namespaces and limits. Immutable.
 public final class TargetCluster {
@@ -48,15 +49,21 @@ public final class TargetCluster {
 
     /// The cluster of a node, with the login and the timeout of that client.
     ///
+    /// @param warnings gets a sentence if commands may have to wait
     /// @throws CommandFailed if the node has no plain port, or that port cannot be used
-    public static TargetCluster of(NodeClient node) throws CommandFailed, InterruptedException {
+    public static TargetCluster of(NodeClient node, Consumer<String> warnings)
+            throws CommandFailed, InterruptedException {
         NodeStatus status = node.status();
         Integer port = status.node().singlePort();
+        String name = status.node().name();
         if (port == null) {
-            throw new CommandFailed(
-                    ExitCode.FAILURE,
-                    status.node().name() + " has no plain Redis port, which this command needs; set"
-                            + " murmur.ports.single, and wait until the node is ready");
+            String reason = status.node().isReady()
+                    ? " has no plain Redis port, which this command needs; set murmur.ports.single"
+                    : " is " + status.node().state() + "; retry when bin/murmur status shows it as ready";
+            throw new CommandFailed(ExitCode.FAILURE, name + reason);
+        } else if (!status.disk().hasRoom()) {
+            warnings.accept("Warning: the disk of " + name
+                    + " is full. If most disks are, this command may wait, and fail after --timeout.");
         }
         int databases = status.databases() != null && status.databases().on() ? Key.DATABASES : 1;
         return at(new Address(node.address().host(), port), node.redisLogin(), node.timeout(), databases);

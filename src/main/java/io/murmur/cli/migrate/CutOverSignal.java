@@ -2,6 +2,7 @@ package io.murmur.cli.migrate;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -9,26 +10,25 @@ import java.util.Objects;
 /// Tells whether the user has asked for the cut-over: with an option, a line on standard input, or a file.
 final class CutOverSignal {
 
+    private static final int BLOCK_BYTES = 8 << 10;
+
     private final Path file;
     private final InputStream input;
-    private final boolean isTerminal;
     private boolean isGiven;
 
-    CutOverSignal(ImportOptions options, InputStream input, boolean isTerminal) {
+    CutOverSignal(ImportOptions options, InputStream input) {
         this.file = Objects.requireNonNullElse(
                         options.cutOverFile,
                         Path.of("murmur-cut-over-" + ProcessHandle.current().pid()))
                 .toAbsolutePath();
         this.input = input;
-        this.isTerminal = isTerminal;
         this.isGiven = options.cutsOverAtOnce;
     }
 
-    /// Says how to give the signal. Keys that were pressed earlier do not count.
+    /// Says how to give the signal. Earlier input does not count. It can even be a file of the JVM, if standard
+    /// input was closed.
     String prompt() {
-        if (isTerminal) {
-            readsLineEnd();
-        }
+        readsLineEnd();
         return isGiven ? "" : " To cut over, press Enter or create the file " + file;
     }
 
@@ -41,8 +41,9 @@ final class CutOverSignal {
     private boolean readsLineEnd() {
         try {
             boolean found = false;
-            for (byte next : input.readNBytes(input.available())) {
-                found |= next == '\n';
+            for (int left = input.available(); left > 0; left -= BLOCK_BYTES) {
+                found |= new String(input.readNBytes(Math.min(left, BLOCK_BYTES)), StandardCharsets.ISO_8859_1)
+                        .contains("\n");
             }
             return found;
         } catch (IOException _) {

@@ -76,7 +76,7 @@ public final class ImportCommand implements Callable<Integer> {
         ImportOutput output = new ImportOutput(options.isJson ? line.getErr() : line.getOut(), isTerminal);
         TargetCluster cluster;
         try (NodeClient node = servers.open()) {
-            cluster = TargetCluster.of(node);
+            cluster = TargetCluster.of(node, output::say);
         }
         try (TargetSession session = cluster.session()) {
             KeyImport keys = new KeyImport(cluster, session, options, output);
@@ -111,7 +111,9 @@ public final class ImportCommand implements Callable<Integer> {
         } else if (spool != null && !(Files.isDirectory(spool) && Files.isWritable(spool))) {
             throw wrong(spool + " is not a directory that can be written");
         } else if (!isServer && !Files.isRegularFile(Path.of(source))) {
-            throw wrong(source + (Files.exists(Path.of(source)) ? " is not a regular file" : " does not exist")
+            // A URL without its scheme can have a password.
+            throw wrong(source.replaceFirst("(?s):.*@", ":...@")
+                    + (Files.exists(Path.of(source)) ? " is not a regular file" : " does not exist")
                     + "; name an RDB file or a redis:// URL");
         }
     }
@@ -138,7 +140,7 @@ public final class ImportCommand implements Callable<Integer> {
             throws CommandFailed, InterruptedException, IOException {
         try (SourceServers redis = SourceServers.find(url);
                 ServerImport running = new ServerImport(redis, keys, options, output)) {
-            running.run(new CutOverSignal(options, input, isTerminal));
+            running.run(new CutOverSignal(options, input));
         }
     }
 }

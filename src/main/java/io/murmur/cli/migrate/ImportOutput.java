@@ -26,7 +26,6 @@ final class ImportOutput {
     /// @param skipped changes that did not fit
     record Followed(long changes, long millis, List<Findings.Finding> skipped) {}
 
-    private final PrintWriter out;
     private final ProgressLine progress;
     private Survey.@Nullable Report report;
     private @Nullable LoadResult load;
@@ -34,7 +33,6 @@ final class ImportOutput {
     private Comparison.@Nullable Result comparison;
 
     ImportOutput(PrintWriter out, boolean isTerminal) {
-        this.out = out;
         this.progress = new ProgressLine(out, isTerminal);
     }
 
@@ -47,9 +45,7 @@ final class ImportOutput {
     }
 
     void say(String line) {
-        progress.clear();
-        out.println(line);
-        out.flush();
+        progress.say(line);
     }
 
     private static String keys(long count) {
@@ -109,6 +105,7 @@ final class ImportOutput {
         say("Compared with Redis: " + keys(result.equal()) + " with equal values and expiry times.");
         sayIfAny(result.equalInLength(), "too large to compare, with equal lengths and expiry times");
         sayIfAny(result.changedSince(), "expired, or written in the cluster since the import");
+        sayIfAny(result.onlyInCluster(), "only in the cluster, which was not empty before the import");
         list("These keys differ:", result.differences());
         if (!result.isCertain() && !result.differences().isEmpty()) {
             say("Not all writes to the cluster could be tracked, so these may be writes of its clients.");

@@ -45,6 +45,9 @@ final class ServerImport implements AutoCloseable {
     }
 
     void run(CutOverSignal signal) throws CommandFailed, InterruptedException, IOException {
+        if (options.stopsWrites || !keys.isTargetEmpty()) {
+            WriteStop.refuseEarlierStop(redis.all());
+        }
         if (!keys.isTargetEmpty() && !options.replaces) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
@@ -134,6 +137,9 @@ final class ServerImport implements AutoCloseable {
         cutOver.followUntil(() -> true);
         long pauseNanos = System.nanoTime();
         cutOver.finish(stop);
+        if (stop == null) {
+            redis.requireUpToDate();
+        }
         clientWrites.record();
         output.cutOver(cutOver.changes(), pauseNanos, destination.skipped());
         Comparison.Result result = compare();
@@ -144,6 +150,10 @@ final class ServerImport implements AutoCloseable {
                     "Redis has accepted " + late + " writes after the cut-over, which the cluster does not have");
         }
         requireEqual(result);
+        if (stop == null) {
+            output.say(
+                    "Redis still accepts writes, and the cluster does not get them. Check that no client uses Redis.");
+        }
     }
 
     private List<Snapshot> awaitSnapshots() throws CommandFailed, InterruptedException {

@@ -82,7 +82,8 @@ public final class RestoreCommand implements Callable<Integer> {
                     + backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS) + ".");
             out.flush();
             SelectedKeys keys = new SelectedKeys(archive, backup, selecting.of(backup.state()));
-            new Restore(keys, TargetCluster.of(node), options, out, new ProgressLine(out, isTerminal))
+            ProgressLine progress = new ProgressLine(out, isTerminal);
+            new Restore(keys, TargetCluster.of(node, progress::say), options, out, progress)
                     .run(clusterId.equals(backup.clusterId()));
             return ExitCode.OK;
         } catch (DamagedFile damaged) {

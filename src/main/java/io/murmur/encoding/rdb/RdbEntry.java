@@ -10,5 +10,11 @@ public sealed interface RdbEntry {
     ///
     /// @param name of the key, or of the library or module
     /// @param reason the same text for all entries with the same cause
-    record Foreign(String name, String reason) implements RdbEntry {}
+    record Foreign(String name, String reason) implements RdbEntry {
+
+        /// A library of `FUNCTION LOAD`.
+        public static Foreign library(String name) {
+            return new Foreign(name, "a library of functions; Murmur has only EVAL");
+        }
+    }
 }

@@ -151,8 +151,7 @@ public final class RdbFileReader {
     private RdbEntry functions() {
         byte[] code = in.text(NAME_BYTES_MAX);
         String first = code == null ? "" : new String(code, StandardCharsets.UTF_8).split("\n", 2)[0];
-        return new RdbEntry.Foreign(
-                first.replaceFirst("^.*?name=", "").strip(), "a library of functions; Murmur has only EVAL");
+        return RdbEntry.Foreign.library(first.replaceFirst("^.*?name=", "").strip());
     }
 
     /// Returns the name of the type, which is in the upper 54 bits of its id.

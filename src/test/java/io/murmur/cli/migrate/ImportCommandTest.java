@@ -190,6 +190,7 @@ final class ImportCommandTest {
         murmurImport()
                 .run(file, "--use-namespaces")
                 .assertEnds(1, "functions", "mine", "a list, which the active", "key-bytes-max", "2 x a string or");
+        murmurImport().run(url, "--scan").assertEnds(1, "functions", "mine");
         murmurImport().run(file, "--json").assertEnds(1, " " + "k".repeat(80) + "...", '"' + "k".repeat(5_000) + '"');
         assertNothingWasWritten();
 
@@ -249,6 +250,10 @@ final class ImportCommandTest {
         assertSameReplies(READS + "\nLRANGE paxos:list 0 -1\nZCARD spread:ranking\nSELECT 7\nGET moved");
         assertSameReplies("SELECT 5\nDBSIZE\nSELECT 0");
         assertEquals("NOREPLICAS", ((Reply.Failure) redis.ask("SET", "late", "1")).code());
+        murmurImport()
+                .run(url, "--use-namespaces", "--replace", "--cut-over")
+                .assertEnds(1, "an earlier import has stopped");
+        assertEquals("50", Words.text(murmur.ask("GET", "active:count")));
     }
 
     /// The first expiry time has passed when the importer applies it.
@@ -273,7 +278,7 @@ final class ImportCommandTest {
         murmurImport()
                 .at("Loaded", () -> send(redis, "RPUSH queue new"))
                 .run(url, "--cut-over", "--replace")
-                .assertEnds(0, "10 keys with equal values");
+                .assertEnds(0, "10 keys with equal values", "1 key only in the cluster", "Redis still accepts writes");
         assertSameReplies("LRANGE queue 0 -1");
         murmurImport()
                 .at("Loaded", () -> send(redis, "FLUSHALL"))
@@ -313,5 +318,21 @@ final class ImportCommandTest {
             murmurImport().run(bad).assertEnds(2, "the URL of Redis cannot be used");
         }
         murmurImport().run("redis://" + node.address()).assertEnds(1, "does not answer");
+        murmurImport().run("redis://127.0.0.1:" + node.plainPort()).assertEnds(2, "is a node of Murmur");
+        murmurImport().run("user:secret@host").assertEnds(2, " user:...@host does not exist");
+    }
+
+    @Test
+    void refusesSourcesThatLackRecentWrites() throws Exception {
+        send(redis, "CONFIG SET appendonly yes");
+        Path base = folder.resolve("appendonlydir/appendonly.aof.1.base.rdb");
+        while (!Files.exists(base)) {
+            Pause.millis(20);
+        }
+        murmurImport().run(base).assertEnds(1, "the later changes of this append-only file");
+        // A server cannot synchronise with itself, so the link stays down.
+        send(redis, "REPLICAOF 127.0.0.1 " + server.port());
+        murmurImport().run(url, "--scan").assertEnds(1, "a replica without a link to its primary");
+        assertNothingWasWritten();
     }
 }

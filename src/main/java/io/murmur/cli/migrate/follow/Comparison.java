@@ -40,9 +40,15 @@ public final class Comparison {
     /// @param equal keys with the same value and expiry time
     /// @param equalInLength keys that are too large for `DUMP`, and have the same length and expiry time
     /// @param changedSince keys that differ because they have expired, or clients have written them in the cluster
+    /// @param onlyInCluster keys that Redis lacks, if the cluster had keys before; otherwise these are differences
     /// @param isCertain false if some of the differences may be writes of clients too
     public record Result(
-            long equal, long equalInLength, long changedSince, List<Findings.Finding> differences, boolean isCertain) {}
+            long equal,
+            long equalInLength,
+            long changedSince,
+            long onlyInCluster,
+            List<Findings.Finding> differences,
+            boolean isCertain) {}
 
     private final Destination destination;
     private final ClientWrites clientWrites;
@@ -56,6 +62,7 @@ public final class Comparison {
     private long equal;
     private long equalInLength;
     private long changedSince;
+    private long onlyInCluster;
 
     public Comparison(Destination destination, ClientWrites clientWrites, ProgressLine progress) {
         this.destination = destination;
@@ -70,11 +77,10 @@ public final class Comparison {
             source.forEach(this::add);
             compareBatch();
         }
-        if (destination.wasEmpty()) {
-            destination.scan(this::findSurplus);
-        }
+        destination.scan(this::findSurplus);
         judgeSuspects();
-        return new Result(equal, equalInLength, changedSince, differences.all(), clientWrites.isComplete());
+        return new Result(
+                equal, equalInLength, changedSince, onlyInCluster, differences.all(), clientWrites.isComplete());
     }
 
     private void add(RdbEntry entry) throws CommandFailed, InterruptedException {
@@ -144,9 +150,13 @@ public final class Comparison {
         return hasSameLength ? null : "another length";
     }
 
-    /// A key that the scan of Redis did not return must be about to expire.
+    /// A key that the scan of Redis did not return must be about to expire, unless the cluster had keys before.
     private void findSurplus(List<Key> keys) throws CommandFailed, InterruptedException {
         List<Key> unseen = keys.stream().filter(key -> !seen.mayContain(key)).toList();
+        if (!destination.wasEmpty()) {
+            onlyInCluster += unseen.size();
+            return;
+        }
         List<TargetSession.Answer> answers = destination
                 .session()
                 .sendAll(unseen.stream()

@@ -4,6 +4,7 @@ import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.migrate.source.SourceServer;
 import io.murmur.cli.redis.Words;
+import io.murmur.resp.Reply;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +21,35 @@ public final class WriteStop {
     /// Checks that it will work, and changes nothing.
     public WriteStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
         for (SourceServer server : servers) {
-            if (!SourceServer.isPrimary(server.require("ROLE"))
-                    || setting(server, "min-replicas-max-lag").equals("0")) {
-                throw new CommandFailed(
-                        ExitCode.USAGE,
-                        "--stop-writes needs a primary whose min-replicas-max-lag is not 0, unlike " + server);
+            if (!SourceServer.isPrimary(server.require("ROLE"))) {
+                throw impossible(server + " is a replica; name its primary");
+            } else if (server.ask("CONFIG", "GET", SETTING) instanceof Reply.Failure refusal) {
+                throw impossible(server + " refuses CONFIG; allow it (+config), or stop the clients yourself: "
+                        + refusal.text());
+            } else if (setting(server, "min-replicas-max-lag").equals("0")) {
+                throw impossible("min-replicas-max-lag of " + server + " is 0");
             }
             String value = setting(server, SETTING);
             server.require("CONFIG", "SET", SETTING, value);
             before.put(server, value);
+        }
+    }
+
+    private static CommandFailed impossible(String reason) {
+        return new CommandFailed(ExitCode.USAGE, "--stop-writes cannot work, because " + reason);
+    }
+
+    /// Fails if an earlier import has stopped the writes of a server. The cluster can have newer data by now.
+    public static void refuseEarlierStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
+        for (SourceServer server : servers) {
+            if (Words.number(Words.field(server.ask("CONFIG", "GET", SETTING), SETTING), 0) == UNREACHABLE) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "an earlier import has stopped the writes of " + server
+                                + ". Another one would overwrite what clients have written to Murmur since. If you"
+                                + " want that, first send each primary CONFIG SET "
+                                + SETTING + " 0");
+            }
         }
     }
 

@@ -35,6 +35,10 @@ public final class Snapshot implements KeySource {
             for (RdbEntry entry = reader.next(); entry != null; entry = reader.next()) {
                 sink.accept(entry);
             }
+            if ("1".equals(reader.property("aof-base"))) {
+                sink.accept(new RdbEntry.Foreign(
+                        "", "the later changes of this append-only file; make a complete file with redis-cli --rdb"));
+            }
             String database = Objects.requireNonNullElse(reader.property("repl-stream-db"), "");
             streamDatabase = database.matches("[0-9]{1,9}") ? Integer.parseInt(database) : 0;
             hasChecksum = reader.hasChecksum();

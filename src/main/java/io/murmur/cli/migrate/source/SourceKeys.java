@@ -43,6 +43,9 @@ public final class SourceKeys implements KeySource {
 
     @Override
     public void forEach(Sink sink) throws CommandFailed, InterruptedException {
+        for (Reply library : Words.elements(server.ask("FUNCTION", "LIST"))) {
+            sink.accept(Foreign.library(Words.text(Words.field(library, "library_name"))));
+        }
         List<Integer> databases = DATABASE.matcher(Words.text(server.require("INFO", "keyspace")))
                 .results()
                 .map(match -> Integer.valueOf(match.group(1)))

@@ -92,12 +92,11 @@ public final class SourceServer implements AutoCloseable {
             } catch (IOException lost) {
                 close();
                 if (!hasAnswered || attempt == ATTEMPTS) {
+                    String advice = login.tls() == null
+                            ? "and use rediss:// for TLS"
+                            : "--source-authorities, and that it needs no client certificate (tls-auth-clients)";
                     throw new CommandFailed(
-                            ExitCode.FAILURE,
-                            this
-                                    + " does not answer; check the address, and for TLS rediss:// and"
-                                    + " --source-authorities: "
-                                    + lost);
+                            ExitCode.FAILURE, this + " does not answer; check the address, " + advice + ": " + lost);
                 }
                 Pause.millis(PAUSE_MILLIS);
             }

@@ -42,11 +42,29 @@ public final class SourceServers implements AutoCloseable {
         if (facts.contains("_mode:sentinel")) {
             throw new CommandFailed(
                     ExitCode.USAGE, named + " is a Sentinel, which has no keys; name the primary in the URL");
+        } else if (facts.contains("murmur_version:")) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    url.address() + " is a node of Murmur; bin/murmur backup and restore copy keys between clusters");
         } else if (facts.contains("_mode:cluster")) {
             owners = askOwners();
             owners.forEach(owner -> servers.computeIfAbsent(owner, _ -> new SourceServer(owner, url.login())));
         } else {
             servers.put(url.address(), named);
+        }
+        requireUpToDate();
+    }
+
+    /// Checks that no server is a replica that has lost its primary.
+    public void requireUpToDate() throws CommandFailed, InterruptedException {
+        for (SourceServer server : servers.values()) {
+            if (Words.text(server.require("INFO", "replication")).contains("master_link_status:down")) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        server
+                                + " is a replica without a link to its primary, so its data may be old; name the"
+                                + " primary, or promote this server with REPLICAOF NO ONE");
+            }
         }
     }
 
