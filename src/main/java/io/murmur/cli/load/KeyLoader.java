@@ -57,7 +57,9 @@ public final class KeyLoader implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private int sessions;
-    private boolean mayAddSession = true;
+
+    /// The node of the newest session, so that the next one does not wait for a dead node again; -1 after a refusal.
+    private int node;
 
     /// @param replaces whether keys that exist are overwritten
     public KeyLoader(TargetCluster cluster, boolean replaces) {
@@ -107,11 +109,11 @@ public final class KeyLoader implements AutoCloseable {
 
     /// Adds sessions while all are busy, until the cluster refuses one because of `connections-max`.
     private TargetSession nextSession() throws InterruptedException {
-        if (idle.isEmpty() && mayAddSession) {
+        if (idle.isEmpty() && node >= 0) {
             TargetSession added = cluster.session();
-            mayAddSession = added.connect();
+            node = added.connect(node);
             // The first session is needed in any case. It retries, and reports the error.
-            if (sessions++ == 0 || mayAddSession) {
+            if (sessions++ == 0 || node >= 0) {
                 return added;
             }
         }

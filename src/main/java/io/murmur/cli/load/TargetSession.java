@@ -67,19 +67,20 @@ public final class TargetSession implements AutoCloseable {
         this.patience = patience;
     }
 
-    /// Tries each node once, and returns whether one has accepted the connection.
-    boolean connect() {
+    /// Tries each node once, and returns the index of the one that has accepted the connection, or -1.
+    int connect(int firstNode) {
+        node = firstNode;
         for (int tried = 0; tried < ports.size(); tried++) {
             try {
                 if (!isConnectionLimit(opened().ask("PING"))) {
-                    return true;
+                    return node;
                 }
             } catch (IOException _) {
                 // The node is down, or has refused the login.
             }
             moveOn();
         }
-        return false;
+        return -1;
     }
 
     /// Sends a command that is safe to execute twice. The words are those of [Words#request].
