@@ -5,8 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -33,6 +36,20 @@ public final class ShiftedClock implements Site {
 
     public static boolean isPossible() {
         return Files.exists(LIBRARY);
+    }
+
+    /// Returns the environment for processes whose wall clock shows `time` now, and runs on from there.
+    public static Map<String, String> startingAt(Instant time) {
+        long seconds = Duration.between(Instant.now(), time).toSeconds();
+        return Map.of(
+                "LD_PRELOAD",
+                LIBRARY.toString(),
+                "FAKETIME",
+                String.format(Locale.ROOT, "%+d", seconds),
+                "FAKETIME_DONT_FAKE_MONOTONIC",
+                "1",
+                "FAKETIME_FORCE_MONOTONIC_FIX",
+                "0");
     }
 
     /// Chooses the nodes that get the shifted clock at their next start. It slows them down.

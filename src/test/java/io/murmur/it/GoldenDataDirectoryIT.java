@@ -2,7 +2,9 @@ package io.murmur.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
 import java.io.IOException;
@@ -10,8 +12,11 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
@@ -30,6 +35,7 @@ final class GoldenDataDirectoryIT {
 
     private static final Path GOLDEN = Path.of("src/test/resources/golden/volume");
     private static final int START_SECONDS = 120;
+    private static final int RETRIES_MAX = 20;
 
     @TempDir
     private Path folder;
@@ -56,18 +62,59 @@ final class GoldenDataDirectoryIT {
 
     @Test
     void raftNodeAnswersAsVersionThatWroteIt() throws Exception {
-        assertRaftDialogue("2-raft", List.of(unpack(GOLDEN.resolve("2-raft.zip"))));
+        assertRaftDialogue("2-raft", "raft.conf", Map.of(), List.of(unpack(GOLDEN.resolve("2-raft.zip"))));
     }
 
     /// The third node was killed before the others, so it has to catch up from their logs.
     @Test
     void raftClusterAnswersAsVersionThatWroteIt() throws Exception {
         Path all = unpack(GOLDEN.resolve("2-raft-cluster.zip"));
-        assertRaftDialogue("2-raft-cluster", List.of(all.resolve("n0"), all.resolve("n1"), all.resolve("n2")));
+        assertRaftDialogue(
+                "2-raft-cluster",
+                "raft.conf",
+                Map.of(),
+                List.of(all.resolve("n0"), all.resolve("n1"), all.resolve("n2")));
+    }
+
+    /// Release 520e5395 was killed with four blocked two-phase transactions. The clocks are set to shortly after that,
+    /// because the replies of `KV.ONCE` expire.
+    @Test
+    void clusterWithAllProtocolsAnswersAsVersionThatWroteIt() throws Exception {
+        assumeTrue(ShiftedClock.isPossible(), "libfaketime is not installed");
+        Path all = unpack(GOLDEN.resolve("3-all.zip"));
+        assertRaftDialogue(
+                "3-all",
+                "all.conf",
+                ShiftedClock.startingAt(Instant.parse("2026-01-01T00:10:00Z")),
+                List.of(all.resolve("n0"), all.resolve("n1"), all.resolve("n2")));
+    }
+
+    @Test
+    void restoresPlainAndEncryptedBackupsOfAllProtocols() throws Exception {
+        Path cli = Tools.installed("redis-cli");
+        Path targets = unpack(GOLDEN.resolve("3-all-backups.zip"));
+        String key = GOLDEN.resolveSibling("online-backup/key.txt").toString();
+        String dialogue = Files.readString(GOLDEN.resolve("3-all-backups.txt"), StandardCharsets.ISO_8859_1);
+        SingleNode node = SingleNode.on(folder.resolve("data"));
+        String address = "--address=127.0.0.1:" + node.httpPort();
+        String port = Ports.free(1).getFirst().toString();
+        try (NodeRuns nodes = new NodeRuns(folder, MurmurFleet.SHORT_LIVED)) {
+            String configuration = Files.readString(GOLDEN.resolve("all.conf")) + node.configuration()
+                    + "murmur.ports.single = " + port;
+            nodes.startServing("node", nodes.configure("node", configuration), node);
+
+            Tools.output(Tools.MURMUR, "restore", address, "--from=" + targets.resolve("plain"));
+            assertEquals(dialogue, dialogueWith(cli, List.of(port), questionsOf(dialogue)));
+
+            assertEquals("OK\n", Tools.output(cli, "-p", port, "FLUSHALL"));
+            Tools.output(Tools.MURMUR, "restore", address, "--from=" + targets.resolve("encrypted"), "--key-file", key);
+            assertEquals(dialogue, dialogueWith(cli, List.of(port), questionsOf(dialogue)));
+        }
     }
 
     /// Starts a node on each directory, asks them in turn, and compares their replicas.
-    private void assertRaftDialogue(String name, List<Path> dataDirectories) throws Exception {
+    private void assertRaftDialogue(String name, String settings, Map<String, String> clock, List<Path> dataDirectories)
+            throws Exception {
         Path cli = Tools.installed("redis-cli");
         int count = dataDirectories.size();
         List<SingleNode> members = new ArrayList<>();
@@ -79,12 +126,14 @@ final class GoldenDataDirectoryIT {
         }
         List<String> plainPorts =
                 Ports.free(count).stream().map(String::valueOf).toList();
-        try (NodeRuns nodes = new NodeRuns(folder, MurmurFleet.SHORT_LIVED)) {
+        Map<String, String> environment = new HashMap<>(MurmurFleet.SHORT_LIVED);
+        environment.putAll(clock);
+        try (NodeRuns nodes = new NodeRuns(folder, environment)) {
             for (int index = 0; index < count; index++) {
                 String own = """
                     murmur { node.name = n%d, ports.single = %s, cluster { nodes = %s, replicas = %d } }
                     """.formatted(index, plainPorts.get(index), addresses, count);
-                String configuration = Files.readString(GOLDEN.resolve("raft.conf"))
+                String configuration = Files.readString(GOLDEN.resolve(settings))
                         + members.get(index).configuration()
                         + own;
                 nodes.start("n" + index, nodes.configure("n" + index, configuration));
@@ -150,10 +199,14 @@ final class GoldenDataDirectoryIT {
             String question = questions.get(index);
             List<String> arguments = new ArrayList<>(List.of("-p", ports.get(index % ports.size())));
             arguments.addAll(List.of(question.split(" ")));
-            dialogue.append("> ")
-                    .append(question)
-                    .append('\n')
-                    .append(Tools.output(cli, arguments.toArray(String[]::new)));
+            String reply = Tools.output(cli, arguments.toArray(String[]::new));
+            // A transaction that was open at the kill keeps its keys locked until it has been recovered.
+            for (int retry = 0;
+                    retry < RETRIES_MAX && question.startsWith("EVAL ") && reply.startsWith("TRYAGAIN");
+                    retry++) {
+                reply = Tools.output(cli, arguments.toArray(String[]::new));
+            }
+            dialogue.append("> ").append(question).append('\n').append(reply);
         }
         return dialogue.toString();
     }
