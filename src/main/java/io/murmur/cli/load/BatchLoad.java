@@ -105,8 +105,7 @@ final class BatchLoad {
     private void complete(DumpedKey key, Reply received, boolean isRepeated)
             throws CommandFailed, InterruptedException {
         Reply reply = settled(key, received, isRepeated);
-        boolean isTooLarge = isTooLarge(reply) && cluster.namespaceOf(key.key()).isRaft();
-        count(key, isTooLarge ? loadInPieces(key) : reply, false);
+        count(key, mayFitInPieces(key, reply) ? loadInPieces(key) : reply, false);
     }
 
     private boolean isLeaderless(DumpedKey key) {
@@ -177,10 +176,11 @@ final class BatchLoad {
         return reply instanceof Reply.Failure failure && failure.code().equals(code);
     }
 
-    private static boolean isTooLarge(Reply reply) {
-        return hasCode(reply, "TOOLARGE")
-                || (reply instanceof Reply.Failure(_, var sentence)
-                        && (sentence.startsWith("the value ") || sentence.startsWith("string exceeds")));
+    /// A node reports some limits of one command as a plain `ERR`. Any other error comes again with the first piece.
+    private boolean mayFitInPieces(DumpedKey key, Reply reply) {
+        return (hasCode(reply, "TOOLARGE") || hasCode(reply, "ERR"))
+                && (cluster.namespaceOf(key.key()).isRaft()
+                        || Payloads.isLargerThan(key.payload().bytes(), cluster.valueBytesMax()));
     }
 
     /// A write whose context is empty replaces no value. `GET` shows the newest one, so the payload comes last.

@@ -72,7 +72,7 @@ public final class KeyLoader implements AutoCloseable {
     ///
     /// @throws CommandFailed if loading cannot go on, see [TargetSession]
     public void add(DumpedKey key) throws CommandFailed, InterruptedException {
-        if (key.expiresAt() <= System.currentTimeMillis()) {
+        if (Payloads.hasExpired(key)) {
             tally.expired();
         } else if (key.key().database() >= cluster.databases()) {
             tally.refused(key, "its database is switched off; run murmur databases --on");

@@ -7,6 +7,11 @@ public final class KeyNames {
 
     private KeyNames() {}
 
+    /// "1 key" or "2 keys".
+    public static String count(long keys) {
+        return keys + (keys == 1 ? " key" : " keys");
+    }
+
     /// A name that is short, and cannot control a terminal.
     public static String printable(String name) {
         String shortened = name.length() > CHARACTERS_MAX ? name.substring(0, CHARACTERS_MAX) + "..." : name;
@@ -14,7 +19,7 @@ public final class KeyNames {
     }
 
     /// A text that may quote a key, without control characters.
-    static String masked(String text) {
+    public static String masked(String text) {
         return text.replaceAll("\\p{Cc}", "?");
     }
 }

@@ -7,9 +7,12 @@ import io.murmur.encoding.hyperloglog.RedisForm;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpLimits;
 import io.murmur.encoding.rdb.DumpReader;
+import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.machine.Value;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,12 +44,11 @@ public final class Payloads {
         Content content;
         try {
             content = DumpReader.readAnyType(payload, LIMITS);
-        } catch (MalformedBytes malformed) {
-            if (String.valueOf(malformed.getMessage()).startsWith("the value ")) {
-                throw new MalformedBytes(
-                        "a value that is too large for the heap of this command; raise MURMUR_HEAP_MAX");
-            }
-            throw malformed;
+        } catch (MalformedBytes _) {
+            throw new MalformedBytes(
+                    DumpReader.exceeds(payload, LIMITS)
+                            ? "a value that is too large for the heap of this command; raise MURMUR_HEAP_MAX"
+                            : "a damaged value");
         }
         if (content instanceof Content.Unserved(var what)) {
             throw new MalformedBytes(what + ", which Murmur does not have");
@@ -61,6 +63,26 @@ public final class Payloads {
         } catch (MalformedBytes _) {
             return null;
         }
+    }
+
+    /// Whether the strings of a payload are larger than a limit once they are decompressed.
+    static boolean isLargerThan(byte[] payload, int bytes) {
+        return DumpReader.exceeds(payload, new DumpLimits(bytes, LIMITS.elementsMax()));
+    }
+
+    /// See [DumpReader#losses].
+    public static List<String> losses(byte[] payload) {
+        return DumpReader.losses(payload, LIMITS);
+    }
+
+    /// Whether the key, or every field of it, has expired by the clock of this machine.
+    public static boolean hasExpired(DumpedKey key) {
+        long now = System.currentTimeMillis();
+        return key.expiresAt() <= now
+                || (DumpWriter.mayHaveExpiringFields(key.payload().bytes())
+                        && contentOrNull(key.payload().bytes()) instanceof Content.ExpiringHash(var held, var ends)
+                        && ends.size() == held.size()
+                        && Collections.max(ends.values()) <= now);
     }
 
     /// Whether two payloads hold the same value, in whichever encodings.

@@ -1,7 +1,9 @@
 package io.murmur.cli.migrate;
 
+import io.murmur.cli.fit.FitOptions;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options of `murmur import` that say what to do.
@@ -16,8 +18,8 @@ final class ImportOptions {
     @Option(names = "--keep-existing", description = "Leave keys that the cluster has already. Only for a file.")
     boolean keepsExisting;
 
-    @Option(names = "--skip-unfit", description = "Leave out what does not fit, and import the rest.")
-    boolean skipsUnfit;
+    @Mixin
+    final FitOptions fit = new FitOptions();
 
     @Option(
             names = "--use-namespaces",

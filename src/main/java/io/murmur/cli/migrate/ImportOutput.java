@@ -1,10 +1,9 @@
 package io.murmur.cli.migrate;
 
-import io.murmur.cli.load.KeyNames;
+import io.murmur.cli.fit.Findings;
+import io.murmur.cli.fit.FitReport;
 import io.murmur.cli.load.LoadResult;
 import io.murmur.cli.load.ProgressLine;
-import io.murmur.cli.migrate.fit.Findings;
-import io.murmur.cli.migrate.fit.Survey;
 import io.murmur.cli.migrate.follow.Comparison;
 import java.io.PrintWriter;
 import java.util.List;
@@ -59,21 +58,14 @@ final class ImportOutput {
     }
 
     private void list(String heading, List<Findings.Finding> findings) {
-        if (!findings.isEmpty()) {
-            say(heading);
-        }
-        for (Findings.Finding finding : findings) {
-            say(String.format(Locale.ROOT, "  %,d x %s", finding.count(), finding.reason()));
-            finding.examples().forEach(name -> say("      " + KeyNames.printable(name)));
-        }
+        Findings.print(heading, findings, this::say);
     }
 
-    void surveyed(String source, Survey.Report found) {
+    void surveyed(String source, Survey.Report found, FitReport fit) {
         report = found;
         say(source + " has " + keys(found.fittingKeys()) + " to import.");
         found.fitting().forEach((namespace, count) -> sayIfAny(count, "for the namespace " + namespace));
-        sayIfAny(found.expired(), "left out as expired");
-        list("This does not fit:", found.unfit());
+        fit.print();
         list("This exists:", found.existing());
     }
 
@@ -81,7 +73,7 @@ final class ImportOutput {
         load = result;
         say(String.format(Locale.ROOT, "Loaded %s in %.1f s.", keys(result.loaded()), millisSince(sinceNanos) / 1e3));
         sayIfAny(result.existed(), "left unchanged in the cluster");
-        sayIfAny(result.expired(), "expired");
+        sayIfAny(result.expired() - (report == null ? 0 : report.expired()), "expired since the check");
         sayIfAny(result.refused(), "refused:");
         result.refusals().forEach(one -> say("      " + one.printable()));
     }

@@ -2,12 +2,12 @@ package io.murmur.cli.migrate;
 
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.fit.Fit;
+import io.murmur.cli.fit.FitReport;
 import io.murmur.cli.load.KeyLoader;
 import io.murmur.cli.load.LoadResult;
 import io.murmur.cli.load.TargetCluster;
 import io.murmur.cli.load.TargetSession;
-import io.murmur.cli.migrate.fit.Fit;
-import io.murmur.cli.migrate.fit.Survey;
 import io.murmur.cli.migrate.follow.Destination;
 import io.murmur.cli.migrate.source.KeySource;
 import io.murmur.encoding.rdb.DumpedKey;
@@ -27,6 +27,7 @@ final class KeyImport {
     private final ImportOptions options;
     private final ImportOutput output;
     private final Fit fit;
+    private final FitReport fitReport;
     private final Survey survey;
     private Survey.@Nullable Report report;
 
@@ -37,7 +38,8 @@ final class KeyImport {
         this.options = options;
         this.output = output;
         this.fit = new Fit(cluster, session, options.usesNamespaces);
-        this.survey = new Survey(cluster, session, fit);
+        this.fitReport = new FitReport(fit, options.fit, output::say);
+        this.survey = new Survey(cluster, session, fitReport);
     }
 
     TargetCluster cluster() {
@@ -50,7 +52,7 @@ final class KeyImport {
 
     /// The same cluster for following and comparing.
     Destination destination() {
-        return new Destination(cluster, session, fit, options.skipsUnfit);
+        return new Destination(cluster, session, fit, options.fit.skipsUnfit());
     }
 
     /// Reads all keys, and prints the report.
@@ -60,7 +62,7 @@ final class KeyImport {
             output.progress().show(() -> String.format(Locale.ROOT, "Checking: %,d keys", survey.entries()));
         });
         report = survey.report();
-        output.surveyed(name, report);
+        output.surveyed(name, report, fitReport);
     }
 
     /// Whether to go on after the survey.
@@ -69,7 +71,7 @@ final class KeyImport {
     boolean mayLoad() throws CommandFailed {
         Survey.Report found = Objects.requireNonNull(report);
         List<String> advice = new ArrayList<>();
-        if (!found.unfit().isEmpty() && !options.skipsUnfit) {
+        if (!found.unfit().isEmpty() && !options.fit.skipsUnfit()) {
             advice.add("some data does not fit: remove the causes, or add --skip-unfit to leave it out");
         }
         if (!found.existing().isEmpty() && !options.replaces && !options.keepsExisting) {
@@ -109,8 +111,7 @@ final class KeyImport {
     private void add(RdbEntry entry, KeyLoader loader, Survey.Report found, BiConsumer<DumpedKey, Boolean> observer)
             throws CommandFailed, InterruptedException {
         if (entry instanceof RdbEntry.Stored(var key)) {
-            // Decoding is the larger part of the work here, and the survey has found nothing against most sources.
-            boolean fits = found.unfit().isEmpty() || fit.against(key) == null;
+            boolean fits = fitReport.fits(key, Fit.REDIS);
             observer.accept(key, fits);
             if (fits) {
                 loader.add(key);
@@ -120,7 +121,7 @@ final class KeyImport {
                 .show(() -> String.format(
                         Locale.ROOT,
                         "Loading: %,d of %,d keys",
-                        loader.progress().keys(),
+                        loader.progress().loaded(),
                         found.fittingKeys()));
     }
 }

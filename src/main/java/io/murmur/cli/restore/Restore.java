@@ -3,6 +3,8 @@ package io.murmur.cli.restore;
 import io.murmur.cli.archive.ClusterState;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.fit.Fit;
+import io.murmur.cli.fit.FitReport;
 import io.murmur.cli.load.KeyLoader;
 import io.murmur.cli.load.LoadResult;
 import io.murmur.cli.load.ProgressLine;
@@ -67,7 +69,7 @@ record Restore(
 
     /// Reads all selected keys, and prints what would become of them. A dry run also asks which of them exist.
     private Survey survey(TargetSession session) throws IOException, CommandFailed, InterruptedException {
-        Survey survey = new Survey(cluster);
+        Survey survey = new Survey(cluster, new FitReport(new Fit(cluster, session, true), options.fit, progress::say));
         List<Key> unasked = new ArrayList<>();
         AtomicLong existing = new AtomicLong();
         try {
@@ -105,10 +107,10 @@ record Restore(
         if (!fit) {
             out.println("Does not fit: " + scripts.size() + " scripts need a raft or paxos namespace.");
         }
-        if ((!fit || survey.misfits() > 0) && !options.skipsUnsupported) {
+        if ((!fit || survey.misfits() > 0) && !options.fit.skipsUnfit()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "a part of the backup does not fit into this cluster; nothing was restored. Add --skip-unsupported"
+                    "a part of the backup does not fit into this cluster; nothing was restored. Add --skip-unfit"
                             + " to restore the rest");
         }
         return fit ? scripts : List.of();
@@ -142,8 +144,7 @@ record Restore(
         try (KeyLoader loader = new KeyLoader(cluster, options.replaces)) {
             try {
                 keys.forEach((source, key) -> {
-                    if (survey.misfits() == 0
-                            || Misfit.of(key, source.protocol(), cluster.namespaceOf(key.key()), cluster) == null) {
+                    if (survey.fits(source, key)) {
                         loader.add(key);
                     }
                     progress.show(() -> "Loaded " + loader.progress().keys() + " of " + expected + " keys");

@@ -1,5 +1,7 @@
 package io.murmur.cli.restore;
 
+import io.murmur.cli.fit.FitOptions;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options that say what a restore may do.
@@ -14,8 +16,8 @@ final class RestoreOptions {
     @Option(names = "--skip-users", description = "Do not restore users.")
     boolean skipsUsers;
 
-    @Option(names = "--skip-unsupported", description = "Restore the rest if some keys or scripts do not fit.")
-    boolean skipsUnsupported;
+    @Mixin
+    final FitOptions fit = new FitOptions();
 
     @Option(
             names = "--into-default",

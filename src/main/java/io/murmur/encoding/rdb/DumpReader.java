@@ -58,6 +58,32 @@ public final class DumpReader {
         }
     }
 
+    /// Whether [#readAnyType] fails because of these limits, and not because the payload is damaged.
+    public static boolean exceeds(byte[] payload, DumpLimits limits) {
+        if (payload.length <= DumpWriter.FOOTER_BYTES) {
+            return false;
+        }
+        RdbInput in = new RdbInput(payload, payload.length - DumpWriter.FOOTER_BYTES, limits);
+        try {
+            new DumpReader(in, true).content(versionIn(payload));
+            return false;
+        } catch (MalformedBytes _) {
+            return in.excess() != null;
+        }
+    }
+
+    /// Describes what a valid payload has, but its [Content] lacks.
+    public static List<String> losses(byte[] payload, DumpLimits limits) {
+        RdbInput in = new RdbInput(payload, payload.length - DumpWriter.FOOTER_BYTES, limits);
+        int type = in.type();
+        if (!RdbType.isStream(type)) {
+            return List.of();
+        }
+        StreamReader stream = new StreamReader(in, type);
+        stream.read();
+        return stream.losses();
+    }
+
     private static long checksumIn(byte[] payload) {
         return Long.reverseBytes(new BytesReader(payload, payload.length - Long.BYTES, Long.BYTES).i64());
     }

@@ -61,7 +61,7 @@ public final class DumpWriter {
 
     /// Whether the type of a payload is that of a hash whose fields can expire.
     public static boolean mayHaveExpiringFields(byte[] payload) {
-        int type = payload[0] & 0xFF;
+        int type = payload.length == 0 ? -1 : payload[0] & 0xFF;
         return type >= RdbType.HASH_EXPIRING_EARLY && type <= RdbType.HASH_LISTPACK_EXPIRING;
     }
 

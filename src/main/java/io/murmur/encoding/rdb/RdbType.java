@@ -42,4 +42,8 @@ final class RdbType {
     static final int VALKEY_HASH_EXPIRING = 22;
 
     private RdbType() {}
+
+    static boolean isStream(int type) {
+        return type == STREAM || type == STREAM_2 || type == STREAM_3 || type == STREAM_4 || type == STREAM_5;
+    }
 }

@@ -25,6 +25,7 @@ final class StreamReader {
     private final RdbInput in;
     private final int type;
     private final List<StreamContent.Entry> entries = new ArrayList<>();
+    private final List<String> losses = new ArrayList<>();
     private StreamId greatest = StreamId.ZERO;
     private boolean hasReleasedEntries;
 
@@ -59,10 +60,17 @@ final class StreamReader {
                 : new StreamContent(entries, lastId, deletedIdMax, added, groups);
     }
 
+    /// What [#read] has left out.
+    List<String> losses() {
+        return losses;
+    }
+
     /// Passes what `XADD ... IDMP` remembers to detect duplicates: two settings, the ids by producer, two counters.
     private void skipProducers() {
         id();
-        named(_ -> named(_ -> id()));
+        if (!named(_ -> named(_ -> id())).isEmpty()) {
+            losses.add("a stream that loses the ids with which XADD ... IDMP detects duplicates");
+        }
         id();
     }
 

@@ -194,7 +194,9 @@ final class ImportCommandTest {
         murmurImport().run(file, "--json").assertEnds(1, " " + "k".repeat(80) + "...", '"' + "k".repeat(5_000) + '"');
         assertNothingWasWritten();
 
-        murmurImport().run(file, "--use-namespaces", "--skip-unfit").assertEnds(0, "Loaded 10 keys");
+        murmurImport()
+                .run(file, "--use-namespaces", "--skip-unsupported")
+                .assertEnds(0, "has 10 keys", "SETBIT\n      active:text", "Loaded 10 keys");
         assertSameReplies(READS + "\nGET active:text");
     }
 

@@ -14,7 +14,9 @@ import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.load.TargetNode;
 import io.murmur.cli.load.TargetSession;
 import io.murmur.cli.redis.Words;
+import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpReader;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
@@ -32,6 +34,8 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -251,7 +255,7 @@ final class RestoreCommandTest {
                 text("active:fits", "a"),
                 key(Key.of("active:list"), DumpedKey.NEVER, new Content.Items(List.of(Value.of("x")))));
         assertSays(
-                "1 keys are lists, which the active namespace active cannot store (active:list)",
+                "1 x a list, which the active namespace \"active\" cannot hold\n      active:list",
                 restore(ExitCode.FAILURE));
         assertEquals("0", ask("EXISTS", "active:fits"));
         restore(ExitCode.OK, "--skip-unsupported");
@@ -259,9 +263,55 @@ final class RestoreCommandTest {
     }
 
     @Test
+    void namesAndCountsEveryKeyThatWillNotWorkAsBefore() throws Exception {
+        Content list = new Content.Items(List.of(Value.of("x")));
+        SequencedMap<Value, Value> fields = new TreeMap<>(Map.of(Value.of("f"), Value.of("v")));
+        backUp(Stream.concat(
+                        IntStream.range(10, 35).mapToObj(i -> key(Key.of("active:list" + i), DumpedKey.NEVER, list)),
+                        Stream.of(
+                                text("active:lock", "1798321500123000:me"),
+                                text("k".repeat(5000), "too long a name"),
+                                key(Key.of("active:old"), 1, list),
+                                key(
+                                        Key.of("old-fields"),
+                                        DumpedKey.NEVER,
+                                        new Content.ExpiringHash(fields, Map.of(Value.of("f"), 1L)))))
+                .toArray(DumpedKey[]::new));
+        String report = restore(ExitCode.FAILURE).replaceAll(" +", " ");
+        assertSays("active (raft) active (active) 1\n", report);
+        assertSays("default (raft) default (raft) 0\n", report);
+        assertSays("Left out as expired: 2 keys", report);
+        assertSays("1 x a key that is longer than", report);
+        assertSays("\n and 5 more", report);
+        assertSays("APPEND and SETBIT\n active:lock\nAdd --all-names", report);
+
+        String full = restore(ExitCode.OK, "--skip-unfit", "--all-names");
+        IntStream.range(10, 35).forEach(i -> assertSays("Does not fit: active:list" + i + ": a list", full));
+        assertSays("Restored 1 key", full);
+    }
+
+    /// Both payloads are far below 2 MiB, but a sorted set stores each member twice.
+    @Test
+    void countsTheOverheadOfPaxosKeys() throws Exception {
+        backUp(ranking("paxos:small", 7_000), ranking("paxos:large", 9_500));
+        assertSays("cannot hold\n      paxos:large\n", restore(ExitCode.OK, "--skip-unfit"));
+        assertEquals("7000", ask("ZCARD", "paxos:small"));
+        assertSays(
+                "TOOLARGE",
+                Words.text(session.send(
+                        0, "RESTORE", "paxos:large", 0, ranking("", 9_500).payload())));
+    }
+
+    private static DumpedKey ranking(String name, int members) {
+        SequencedMap<Value, Value> held = new TreeMap<>();
+        IntStream.range(0, members).forEach(i -> held.put(Value.of(i + "m".repeat(96)), DumpReader.score(i)));
+        return key(Key.of(name), DumpedKey.NEVER, new Content.Elements(KeyType.SORTED_SET, held));
+    }
+
+    @Test
     void failsIfTheClusterRefusesKey() throws Exception {
-        backUp(text("k".repeat(5000), "too long a name"));
-        assertSays("the cluster has refused 1 keys", restore(ExitCode.FAILURE));
+        backUp(new DumpedKey(Key.of("refused"), DumpedKey.NEVER, Value.of("not a payload of DUMP")));
+        assertSays("the cluster has refused 1 key", restore(ExitCode.FAILURE));
     }
 
     @Test

@@ -1,12 +1,13 @@
 package io.murmur.cli.migrate.follow;
 
 import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.fit.Findings;
+import io.murmur.cli.fit.Fit;
 import io.murmur.cli.load.LargeValues;
 import io.murmur.cli.load.Payloads;
 import io.murmur.cli.load.ProgressLine;
 import io.murmur.cli.load.TargetCommand;
 import io.murmur.cli.load.TargetSession;
-import io.murmur.cli.migrate.fit.Findings;
 import io.murmur.cli.migrate.source.SourceKeys;
 import io.murmur.cli.migrate.source.SourceServer;
 import io.murmur.cli.migrate.source.SourceServers;
@@ -123,7 +124,7 @@ public final class Comparison {
             equalInLength += dump instanceof Reply.Bulk ? 0 : 1;
         } else if (isExpiring(key)) {
             changedSince++;
-        } else if (destination.fit().against(key) == null) {
+        } else if (destination.fit().against(key, Fit.REDIS) == null) {
             suspect(key.key(), difference);
         }
     }

@@ -2,15 +2,16 @@ package io.murmur.cli.migrate.follow;
 
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.fit.Findings;
+import io.murmur.cli.fit.Fit;
 import io.murmur.cli.load.KeyLoader;
 import io.murmur.cli.load.KeyNames;
 import io.murmur.cli.load.LoadResult;
+import io.murmur.cli.load.Payloads;
 import io.murmur.cli.load.TargetCluster;
 import io.murmur.cli.load.TargetCommand;
 import io.murmur.cli.load.TargetNamespace;
 import io.murmur.cli.load.TargetSession;
-import io.murmur.cli.migrate.fit.Findings;
-import io.murmur.cli.migrate.fit.Fit;
 import io.murmur.cli.migrate.source.SourceKeys;
 import io.murmur.cli.redis.Words;
 import io.murmur.encoding.rdb.DumpWriter;
@@ -112,14 +113,14 @@ public final class Destination implements AutoCloseable {
 
     /// Returns whether the value takes the place of the key's old one. The loader skips a value that has expired.
     private boolean load(DumpedKey value) throws CommandFailed, InterruptedException {
-        String reason = fit.against(value);
+        String reason = fit.against(value, Fit.REDIS);
         note(value, reason == null);
         if (reason != null) {
             leaveOut(value.key().toString(), reason);
             return false;
         }
         loader.add(value);
-        return value.expiresAt() > System.currentTimeMillis();
+        return !Payloads.hasExpired(value);
     }
 
     /// Handles something new in Redis that does not fit.

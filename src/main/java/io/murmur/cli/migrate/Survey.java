@@ -1,6 +1,9 @@
-package io.murmur.cli.migrate.fit;
+package io.murmur.cli.migrate;
 
 import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.fit.Findings;
+import io.murmur.cli.fit.Fit;
+import io.murmur.cli.fit.FitReport;
 import io.murmur.cli.load.TargetCluster;
 import io.murmur.cli.load.TargetSession;
 import io.murmur.encoding.rdb.DumpedKey;
@@ -15,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Counts what an import would do. Not thread-safe.
-public final class Survey {
+final class Survey {
 
     private static final int KEYS_AT_ONCE = 1_000;
 
@@ -23,30 +26,30 @@ public final class Survey {
     ///
     /// @param fitting the number of keys that fit, by namespace
     /// @param expired keys whose expiry time has passed
+    /// @param different what does not stop the import, but will not work as it did in Redis
     /// @param existing those of the fitting keys that the cluster has already; one finding at most
-    public record Report(
+    record Report(
             SortedMap<String, Long> fitting,
             long expired,
             List<Findings.Finding> unfit,
+            List<Findings.Finding> different,
             List<Findings.Finding> existing) {
 
-        public long fittingKeys() {
+        long fittingKeys() {
             return fitting.values().stream().mapToLong(Long::longValue).sum();
         }
     }
 
     private final TargetCluster cluster;
     private final TargetSession session;
-    private final Fit fit;
+    private final FitReport fit;
     private final BitSet usedDatabases = new BitSet();
     private final Map<String, Long> fitting = new TreeMap<>();
-    private final Findings unfit = new Findings();
     private final Findings existing = new Findings();
     private final List<Key> unasked = new ArrayList<>();
-    private long expired;
     private long entries;
 
-    public Survey(TargetCluster cluster, TargetSession session, Fit fit) throws CommandFailed, InterruptedException {
+    Survey(TargetCluster cluster, TargetSession session, FitReport fit) throws CommandFailed, InterruptedException {
         this.cluster = cluster;
         this.session = session;
         this.fit = fit;
@@ -56,23 +59,20 @@ public final class Survey {
     }
 
     /// Whether the cluster had no key when this survey was created.
-    public boolean isTargetEmpty() {
+    boolean isTargetEmpty() {
         return usedDatabases.isEmpty();
     }
 
-    public void add(RdbEntry entry) throws CommandFailed, InterruptedException {
+    void add(RdbEntry entry) throws CommandFailed, InterruptedException {
         entries++;
         switch (entry) {
-            case RdbEntry.Foreign(var name, var reason) -> unfit.add(reason, name);
-            case RdbEntry.Stored(var key) when key.expiresAt() <= System.currentTimeMillis() -> expired++;
+            case RdbEntry.Foreign(var name, var reason) -> fit.addUnfit(reason, name);
             case RdbEntry.Stored(var key) -> add(key);
         }
     }
 
     private void add(DumpedKey key) throws CommandFailed, InterruptedException {
-        String reason = fit.against(key);
-        if (reason != null) {
-            unfit.add(reason, key.key().toString());
+        if (!fit.add(key, Fit.REDIS)) {
             return;
         }
         fitting.merge(cluster.namespaceOf(key.key()).name(), 1L, Long::sum);
@@ -90,12 +90,17 @@ public final class Survey {
     }
 
     /// How many entries were added.
-    public long entries() {
+    long entries() {
         return entries;
     }
 
-    public Report report() throws CommandFailed, InterruptedException {
+    Report report() throws CommandFailed, InterruptedException {
         askForExisting();
-        return new Report(new TreeMap<>(fitting), expired, unfit.all(), existing.all());
+        return new Report(
+                new TreeMap<>(fitting),
+                fit.expired(),
+                fit.unfit().all(),
+                fit.different().all(),
+                existing.all());
     }
 }

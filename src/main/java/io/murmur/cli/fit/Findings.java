@@ -1,14 +1,17 @@
-package io.murmur.cli.migrate.fit;
+package io.murmur.cli.fit;
 
+import io.murmur.cli.load.KeyNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// Counts keys by a reason, and keeps a few names for each reason. Not thread-safe.
 public final class Findings {
 
-    private static final int EXAMPLES_MAX = 5;
+    static final int EXAMPLES_MAX = 20;
 
     /// The keys that have one reason in common.
     ///
@@ -16,6 +19,10 @@ public final class Findings {
     public record Finding(String reason, long count, List<String> examples) {
         public Finding {
             examples = List.copyOf(examples);
+        }
+
+        boolean isShortened() {
+            return examples.size() == EXAMPLES_MAX && count > EXAMPLES_MAX;
         }
     }
 
@@ -37,5 +44,24 @@ public final class Findings {
 
     public boolean isEmpty() {
         return byReason.isEmpty();
+    }
+
+    /// The number of keys, for all reasons together.
+    public long count() {
+        return byReason.values().stream().mapToLong(Finding::count).sum();
+    }
+
+    /// Prints findings under a heading, or nothing if there are none.
+    public static void print(String heading, List<Finding> findings, Consumer<String> out) {
+        if (!findings.isEmpty()) {
+            out.accept(heading);
+        }
+        for (Finding finding : findings) {
+            out.accept(String.format(Locale.ROOT, "  %,d x %s", finding.count(), finding.reason()));
+            finding.examples().forEach(name -> out.accept("      " + KeyNames.printable(name)));
+            if (finding.isShortened()) {
+                out.accept(String.format(Locale.ROOT, "      and %,d more", finding.count() - EXAMPLES_MAX));
+            }
+        }
     }
 }

@@ -1,4 +1,4 @@
-package io.murmur.cli.migrate.fit;
+package io.murmur.cli.fit;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cli.command.CommandFailed;
@@ -13,18 +13,23 @@ import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
+import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether the target cluster can hold a key. Reasons are the same text for all keys with the same cause. Not
-/// thread-safe.
+/// Decides whether the target cluster can hold a key, and what will be different there. Reasons are the same text for
+/// all keys with the same cause. Limits that a node does not report count with their defaults. Not thread-safe.
 public final class Fit {
 
-    private static final int LEADERLESS_ELEMENTS_MAX = 10_000;
-    private static final int PAXOS_BYTES_MAX = 2 << 20;
+    /// The source of imported keys. The source of a restored key is the protocol of its old namespace.
+    public static final String REDIS = "redis";
 
+    private static final int LEADERLESS_ELEMENTS_MAX = 10_000;
+
+    private final PaxosSize paxosSize = new PaxosSize();
     private final TargetCluster cluster;
     private final TargetSession session;
     private final boolean usesNamespaces;
@@ -63,18 +68,47 @@ public final class Fit {
     }
 
     /// Why the key does not fit; null if it does.
-    public @Nullable String against(DumpedKey key) throws CommandFailed, InterruptedException {
+    public @Nullable String against(DumpedKey key, String source) throws CommandFailed, InterruptedException {
         String reason = againstName(key.key());
+        TargetNamespace namespace = cluster.namespaceOf(key.key());
+        if (reason != null) {
+            return reason;
+        } else if (namespace.isLeaderless()
+                && key.siblings().stream().anyMatch(sibling -> sibling.length() > cluster.valueBytesMax())) {
+            return "a sibling that is larger than murmur.redis.value-bytes-max";
+        } else if (namespace.isRaft() && source.equals("raft") && key.payload().length() <= cluster.valueBytesMax()) {
+            // Murmur does not compress payloads, so the most common restore needs no decoding.
+            return null;
+        }
         try {
-            return reason != null
-                    ? reason
-                    : against(Payloads.content(key.payload().bytes()), cluster.namespaceOf(key.key()));
-        } catch (MalformedBytes malformed) {
-            return "Bad data format".equals(malformed.getMessage()) ? "a damaged value" : malformed.getMessage();
+            return againstValue(key, Payloads.content(key.payload().bytes()), namespace);
+        } catch (MalformedBytes unusable) {
+            return unusable.getMessage();
         }
     }
 
-    private @Nullable String against(Content content, TargetNamespace namespace) {
+    /// The ways in which a key that fits will not work as it did in the source.
+    List<String> differences(DumpedKey key, String source) {
+        TargetNamespace namespace = cluster.namespaceOf(key.key());
+        boolean hadAllCommands = source.equals(REDIS) || source.equals("raft");
+        List<String> found = new ArrayList<>();
+        if (namespace.isLeaderless() && (hadAllCommands || source.equals("paxos"))) {
+            found.add("a key for " + described(namespace) + ", which has no locks, transactions, scripts, conditional"
+                    + " writes, or commands such as APPEND and SETBIT");
+        } else if (!namespace.isRaft() && hadAllCommands) {
+            found.add("a key for " + described(namespace) + ", which has no transactions, and no atomic commands on"
+                    + " several keys");
+        }
+        if (!namespace.isLeaderless() && !key.siblings().isEmpty()) {
+            found.add("a key with siblings, which keeps only the value that GET returned");
+        }
+        if (source.equals(REDIS)) {
+            found.addAll(Payloads.losses(key.payload().bytes()));
+        }
+        return found;
+    }
+
+    private @Nullable String againstValue(DumpedKey key, Content content, TargetNamespace namespace) {
         if (namespace.isLeaderless()) {
             String lacking = lackingWithoutLeader(content);
             if (lacking != null) {
@@ -88,9 +122,9 @@ public final class Fit {
         if (sizes.getMax() > cluster.valueBytesMax()) {
             return "a string or element that is larger than murmur.redis.value-bytes-max";
         }
-        return namespace.isLeaderless() || namespace.isRaft() || sizes.getSum() + sizes.getCount() < PAXOS_BYTES_MAX
+        return namespace.isLeaderless() || namespace.isRaft() || paxosSize.fits(key, sizes)
                 ? null
-                : "a value above 2 MiB, which " + described(namespace) + " cannot hold";
+                : "a value above 2 MiB with its overhead, which " + described(namespace) + " cannot hold";
     }
 
     private static @Nullable String lackingWithoutLeader(Content content) {

@@ -1,0 +1,26 @@
+package io.murmur.cli.fit;
+
+import picocli.CommandLine.Option;
+
+/// The options of the check, for `murmur restore` and `murmur import`.
+public final class FitOptions {
+
+    @Option(
+            names = {"--skip-unfit", "--skip-unsupported"},
+            description = "Leave out what does not fit, and load the rest.")
+    private boolean skipsUnfit;
+
+    @Option(
+            names = "--all-names",
+            description = "Name all keys that do not fit or will work differently. Default: " + Findings.EXAMPLES_MAX
+                    + " for each reason.")
+    private boolean namesAll;
+
+    public boolean skipsUnfit() {
+        return skipsUnfit;
+    }
+
+    boolean namesAll() {
+        return namesAll;
+    }
+}
