@@ -67,6 +67,8 @@ final class Survey {
         entries++;
         switch (entry) {
             case RdbEntry.Foreign(var name, var reason) -> fit.addUnfit(reason, name);
+            case RdbEntry.ModuleRecord(var module) ->
+                fit.addDifferent("a module whose settings and search indexes, if it has any, are left out", module);
             case RdbEntry.Stored(var key) -> add(key);
         }
     }

@@ -60,16 +60,23 @@ public final class DumpReader {
 
     /// Whether [#readAnyType] fails because of these limits, and not because the payload is damaged.
     public static boolean exceeds(byte[] payload, DumpLimits limits) {
-        if (payload.length <= DumpWriter.FOOTER_BYTES) {
-            return false;
-        }
-        RdbInput in = new RdbInput(payload, payload.length - DumpWriter.FOOTER_BYTES, limits);
+        return inputAfterReading(payload, limits).excess() != null;
+    }
+
+    /// The size of the strings in a payload after decompression, as far as it can be read.
+    public static long unpackedBytes(byte[] payload, DumpLimits limits) {
+        return inputAfterReading(payload, limits).unpackedBytes();
+    }
+
+    private static RdbInput inputAfterReading(byte[] payload, DumpLimits limits) {
+        int length = Math.max(0, payload.length - DumpWriter.FOOTER_BYTES);
+        RdbInput in = new RdbInput(payload, length, limits);
         try {
-            new DumpReader(in, true).content(versionIn(payload));
-            return false;
+            new DumpReader(in, true).content(length == 0 ? 0 : versionIn(payload));
         } catch (MalformedBytes _) {
-            return in.excess() != null;
+            // The input tells how far the reader got.
         }
+        return in;
     }
 
     /// Describes what a valid payload has, but its [Content] lacks.
@@ -121,6 +128,7 @@ public final class DumpReader {
             case RdbType.HASH_ZIPMAP -> fields(new Zipmap(in.bytes()));
             case RdbType.HASH_ZIPLIST -> fields(new Ziplist(in.bytes()));
             case RdbType.HASH_LISTPACK -> fields(new Listpack(in.bytes()));
+            case RdbType.HASH_COMPACT, RdbType.HASH_COMPACT_LISTPACK -> compactFields(type);
             case RdbType.SORTED_SET, RdbType.SORTED_SET_AS_TEXT -> ranked(type, in.count());
             case RdbType.SORTED_SET_ZIPLIST -> ranked(new Ziplist(in.bytes()));
             default -> ranked(new Listpack(in.bytes()));
@@ -135,6 +143,7 @@ public final class DumpReader {
                 takesAnyType ? null : "a list";
             case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3, RdbType.STREAM_4, RdbType.STREAM_5 ->
                 takesAnyType ? null : "a stream";
+            case RdbType.HASH_COMPACT, RdbType.HASH_COMPACT_LISTPACK -> null;
             case RdbType.ARRAY -> "an array";
             case RdbType.MODULE_FIRST, RdbType.MODULE -> "a value of a module";
             default -> {
@@ -166,6 +175,29 @@ public final class DumpReader {
     private Content fields(PackedEntries entries) {
         for (Value field = entries.next(); field != null; field = entries.next()) {
             put(field, entries.required());
+        }
+        return elements(KeyType.HASH);
+    }
+
+    /// All names come first, and then all values. A listpack of values begins with the id of its template.
+    private Content compactFields(int type) {
+        long form = in.count();
+        if (form != HashTemplates.NAMES_PACKED && form != HashTemplates.NAMES_PLAIN) {
+            throw new MalformedBytes("field names in an unknown form");
+        }
+        PackedEntries names = form == HashTemplates.NAMES_PACKED ? new Listpack(in.bytes()) : texts(in.count());
+        List<Value> fields = new ArrayList<>();
+        for (Value name = names.next(); name != null; name = names.next()) {
+            put(name, Value.EMPTY);
+            fields.add(name);
+        }
+        PackedEntries values = type == RdbType.HASH_COMPACT ? texts(fields.size()) : new Listpack(in.bytes());
+        if (type == RdbType.HASH_COMPACT_LISTPACK) {
+            values.required();
+        }
+        fields.forEach(field -> held.put(field, values.required()));
+        if (values.next() != null) {
+            throw new MalformedBytes("more values than fields");
         }
         return elements(KeyType.HASH);
     }

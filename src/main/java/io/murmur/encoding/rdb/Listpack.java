@@ -13,6 +13,7 @@ final class Listpack implements PackedEntries {
     private static final int NUMBER_BITS = 13;
 
     private final BytesReader in;
+    private int paddingAt = -1;
 
     Listpack(byte[] bytes) {
         this.in = new BytesReader(bytes).skip(Integer.BYTES + Short.BYTES);
@@ -27,8 +28,16 @@ final class Listpack implements PackedEntries {
             return null;
         }
         byte[] entry = entry(first);
-        in.skip(lengthBytes(in.position() - from));
+        int length = in.position() - from;
+        boolean hasTwoForms = length == 16_383 || length == 2_097_151 || length == 268_435_455;
+        paddingAt = hasTwoForms && in.peek() == 0 ? in.position() : -1;
+        in.skip(lengthBytes(length) - (hasTwoForms && paddingAt < 0 ? 1 : 0));
         return Value.ofOwned(entry);
+    }
+
+    /// The position of the zero byte with which the last entry's length begins; -1 if it has none. See [BackLengths].
+    int paddingAt() {
+        return paddingAt;
     }
 
     private byte[] entry(int first) {
@@ -58,7 +67,7 @@ final class Listpack implements PackedEntries {
         };
     }
 
-    /// The size in bytes of the length field that follows an entry.
+    /// The size in bytes of the length field that follows an entry, in the [padded form][BackLengths].
     static int lengthBytes(int length) {
         return length <= 127 ? 1 : length < 16_383 ? 2 : length < 2_097_151 ? 3 : length < 268_435_455 ? 4 : 5;
     }

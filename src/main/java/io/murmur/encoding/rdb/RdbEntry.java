@@ -6,6 +6,9 @@ public sealed interface RdbEntry {
     /// A key. Its payload is complete, but has not been decoded.
     record Stored(DumpedKey key) implements RdbEntry {}
 
+    /// Data of a module outside of keys. Redis Stack writes such records even if no module was used.
+    record ModuleRecord(String module) implements RdbEntry {}
+
     /// Something that cannot become a key of Murmur.
     ///
     /// @param name of the key, or of the library or module

@@ -28,6 +28,9 @@ public final class RdbFileReader {
     /// Murmur allows no longer keys with any setting.
     private static final int NAME_BYTES_MAX = 1 << 17;
 
+    /// Redis ends a transfer with a random mark. `redis-cli --rdb -` cannot remove that from a pipe.
+    private static final int END_MARK_BYTES = 40;
+
     private static final int PROPERTY_BYTES_MAX = 256;
     private static final int PROPERTIES_MAX = 64;
     private static final String MODULE_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -38,7 +41,9 @@ public final class RdbFileReader {
     private final int payloadBytesMax;
     private final int version;
     private final ValueExtent extent;
+    private final HashTemplates templates;
     private final Map<String, String> properties = new TreeMap<>();
+    private @Nullable RdbEntry pending;
     private long database;
     private long expiresAt = DumpedKey.NEVER;
     private boolean hasEnded;
@@ -52,6 +57,7 @@ public final class RdbFileReader {
         this.payloadBytesMax = payloadBytesMax;
         this.version = versionIn(in);
         this.extent = new ValueExtent(in, version);
+        this.templates = new HashTemplates(in, payloadBytesMax);
     }
 
     private static int versionIn(RdbFileInput in) {
@@ -92,7 +98,8 @@ public final class RdbFileReader {
 
     /// The next entry; null if the file has ended and its checksum is right.
     public @Nullable RdbEntry next() {
-        RdbEntry entry = null;
+        RdbEntry entry = pending;
+        pending = null;
         while (entry == null && !hasEnded) {
             entry = read(in.u8());
         }
@@ -110,11 +117,12 @@ public final class RdbFileReader {
             case RdbOpcode.FREQUENCY -> in.u8();
             case RdbOpcode.IDLE_TIME -> in.number();
             case RdbOpcode.PROPERTY -> readProperty();
+            case RdbOpcode.HASH_TEMPLATE -> templates.readTemplate();
             case RdbOpcode.FUNCTIONS -> {
                 return functions();
             }
             case RdbOpcode.MODULE_DATA -> {
-                return new RdbEntry.Foreign(skipModule(), "data of a module outside of keys, such as a search index");
+                return new RdbEntry.ModuleRecord(skipModule());
             }
             case RdbOpcode.KEY_METADATA -> {
                 return version >= RdbType.VALKEY_VERSION ? slotImport() : keyMetadata();
@@ -133,8 +141,14 @@ public final class RdbFileReader {
         hasChecksum = stated != 0;
         if (hasChecksum && stated != computed) {
             throw new MalformedBytes("it is damaged: its checksum does not match its content");
-        } else if (!in.isAtEnd()) {
-            throw new MalformedBytes("it continues after the end of the snapshot at byte " + in.position()
+        }
+        long length = in.position();
+        StringBuilder rest = new StringBuilder();
+        while (rest.length() <= END_MARK_BYTES && !in.isAtEnd()) {
+            rest.append((char) in.u8());
+        }
+        if (!rest.isEmpty() && !rest.toString().matches("[0-9a-f]{" + END_MARK_BYTES + "}")) {
+            throw new MalformedBytes("it continues after the end of the snapshot at byte " + length
                     + ": it is damaged, or an append-only file (AOF)");
         }
     }
@@ -172,12 +186,18 @@ public final class RdbFileReader {
         return new RdbEntry.Foreign("", "a migration of slots that was in progress");
     }
 
+    /// The metadata comes directly before the type of its key.
     private RdbEntry keyMetadata() {
         in.skipEach(() -> {
             in.skip(Integer.BYTES);
             extent.skipModuleFields();
         });
-        return new RdbEntry.Foreign("", "data that a module has attached to a key");
+        RdbEntry owner = key(in.u8());
+        if (!(owner instanceof RdbEntry.Stored(var stored))) {
+            return owner;
+        }
+        pending = owner;
+        return new RdbEntry.Foreign(stored.key().toString(), "data that a module has attached to a key");
     }
 
     private RdbEntry key(int type) {
@@ -187,10 +207,8 @@ public final class RdbFileReader {
         if (type == RdbType.MODULE) {
             return foreign(name, "a value of the module type " + skipModule());
         }
-        BytesWriter payload = new BytesWriter(Long.SIZE * 2).u8(type);
-        in.startRecord(payload, payloadBytesMax);
-        extent.skip(type);
-        if (!in.endRecord()) {
+        BytesWriter payload = new BytesWriter(Long.SIZE * 2);
+        if (!copyValue(type, payload)) {
             return foreign(name, "a value that is too large for the heap of this command; raise MURMUR_HEAP_MAX");
         } else if (name == null) {
             return foreign(null, "a key that is too long");
@@ -203,6 +221,16 @@ public final class RdbFileReader {
         payload.i64(Long.reverseBytes(Crc64.of(payload.buffer(), payload.size())));
         return new RdbEntry.Stored(
                 new DumpedKey(Key.in((int) database, name), end, Value.ofOwned(payload.toByteArray())));
+    }
+
+    /// Returns false if the value is too large.
+    private boolean copyValue(int type, BytesWriter payload) {
+        if (HashTemplates.isReference(type, version)) {
+            return templates.copyHash(type, payload);
+        }
+        in.startRecord(payload.u8(type), payloadBytesMax);
+        extent.skip(type);
+        return in.endRecord();
     }
 
     private RdbEntry foreign(byte @Nullable [] name, String reason) {

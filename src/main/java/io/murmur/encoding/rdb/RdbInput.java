@@ -32,6 +32,15 @@ final class RdbInput {
         return in.u8();
     }
 
+    int position() {
+        return in.position();
+    }
+
+    /// The size of the strings so far, after decompression.
+    long unpackedBytes() {
+        return unpacked;
+    }
+
     void expectEnd() {
         in.expectEnd();
     }

@@ -3,6 +3,9 @@ package io.murmur.encoding.rdb;
 /// The bytes that begin those entries of a snapshot file that are no keys.
 final class RdbOpcode {
 
+    /// In Redis 8.10, see [HashTemplates].
+    static final int HASH_TEMPLATE = 242;
+
     /// In Redis 8.6, what modules have attached to the next key. In Valkey 9, slots that are being imported.
     static final int KEY_METADATA = 243;
 

@@ -36,6 +36,12 @@ final class RdbType {
     static final int STREAM_5 = 27;
     static final int ARRAY = 28;
 
+    // The compact hashes of Redis 8.10. A payload has the field names. A file refers to a template with them.
+    static final int HASH_COMPACT_LISTPACK = 29;
+    static final int HASH_COMPACT_LISTPACK_REFERENCE = 30;
+    static final int HASH_COMPACT = 31;
+    static final int HASH_COMPACT_REFERENCE = 32;
+
     /// From this version on the format is Valkey's, whose types from 22 on differ from those of Redis.
     static final int VALKEY_VERSION = 80;
 

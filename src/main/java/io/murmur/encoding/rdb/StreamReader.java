@@ -40,7 +40,12 @@ final class StreamReader {
             readNode(new StreamId(name.i64(), name.i64()), new Listpack(in.bytes()));
             name.expectEnd();
         }
-        require(in.count() == entries.size());
+        // Some files state more entries than they have. Redis before 8.8 loads them.
+        long length = in.count();
+        require(length >= entries.size());
+        if (length > entries.size()) {
+            losses.add("a stream whose stored length is too high; XLEN will count its entries");
+        }
         StreamId lastId = id();
         StreamId deletedIdMax = StreamId.ZERO;
         long added = entries.size();
@@ -86,8 +91,9 @@ final class StreamReader {
             fields.add(node.required());
         }
         require(number(node) == 0);
-        for (; count != 0; count--) {
-            long flags = number(node);
+        for (Value first = node.next(); first != null; first = node.next()) {
+            count--;
+            long flags = number(first);
             StreamId id = new StreamId(base.millis() + number(node), base.sequence() + number(node));
             List<Value> words = words(node, (flags & SAME_FIELDS) == 0 ? null : fields);
             number(node);
@@ -97,7 +103,7 @@ final class StreamReader {
                 entries.add(new StreamContent.Entry(id, words));
             }
         }
-        require(node.next() == null);
+        require(count >= 0);
     }
 
     private List<Value> words(Listpack node, @Nullable List<Value> fields) {
@@ -113,8 +119,12 @@ final class StreamReader {
     }
 
     private static long number(Listpack node) {
+        return number(node.required());
+    }
+
+    private static long number(Value text) {
         try {
-            return Long.parseLong(new String(node.required().bytes(), StandardCharsets.US_ASCII));
+            return Long.parseLong(new String(text.bytes(), StandardCharsets.US_ASCII));
         } catch (NumberFormatException _) {
             throw new MalformedBytes("a text where a number should be");
         }

@@ -15,6 +15,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -66,6 +67,11 @@ final class RdbFileReaderTest {
 
     private static Content contentOf(RdbEntry entry) {
         return DumpReader.readAnyType(((RdbEntry.Stored) entry).key().payload().bytes(), LIMITS);
+    }
+
+    private static String lossesOf(RdbEntry entry) {
+        return String.join(
+                "", DumpReader.losses(((RdbEntry.Stored) entry).key().payload().bytes(), LIMITS));
     }
 
     private static void assertRefused(String cause, byte[] file) {
@@ -138,6 +144,106 @@ final class RdbFileReaderTest {
         assertEquals(
                 new StreamContent(List.of(), new StreamId(9, 0), new StreamId(0, 0), 4, List.of()),
                 contentOf(read(file("REDIS0014", stream)).getFirst()));
+        assertTrue(lossesOf(read(file("REDIS0014", stream)).getFirst()).contains("IDMP"));
+    }
+
+    @Test
+    void readsAStreamThatStatesTooManyEntries() {
+        assertEquals("", lossesOf(streamStating(1, 1)));
+        assertTrue(lossesOf(streamStating(1, 3)).contains("XLEN"));
+        assertEquals(STREAM.entries(), ((StreamContent) contentOf(streamStating(1, 3))).entries());
+        assertEquals(STREAM.entries(), ((StreamContent) contentOf(streamStating(3, 3))).entries());
+        assertThrows(MalformedBytes.class, () -> contentOf(streamStating(1, 0)));
+        assertThrows(MalformedBytes.class, () -> contentOf(streamStating(0, 1)));
+    }
+
+    /// A stream of one entry.
+    private static RdbEntry streamStating(int entriesOfNode, int length) {
+        ListpackWriter node = new ListpackWriter()
+                .number(entriesOfNode)
+                .number(0)
+                .number(1)
+                .texts(List.of(A))
+                .number(0);
+        node.number(StreamReader.SAME_FIELDS)
+                .number(0)
+                .number(0)
+                .texts(List.of(A))
+                .number(4);
+        BytesWriter stream =
+                entry(RdbType.STREAM).u8(1).u8(StreamId.BYTES).i64(1).i64(1);
+        DumpWriter.writeText(node.finish(), stream);
+        return read(file("REDIS0009", stream.u8(length).raw(new byte[] {1, 1, 0})))
+                .getFirst();
+    }
+
+    @Test
+    void readsBothFormsOfBackLengths() {
+        DumpLimits limits = new DumpLimits(8 << 20, 100);
+        for (int length : List.of(122, 123, 16_377, 16_378, 16_379, 2_097_145, 2_097_146, 2_097_147)) {
+            Value word = Value.ofOwned(new byte[length]);
+            StreamId id = STREAM.lastId();
+            Content stream = new StreamContent(
+                    List.of(new StreamContent.Entry(id, List.of(word, word))), id, StreamId.ZERO, 1, STREAM.groups());
+            byte[] padded = DumpWriter.write(stream);
+            byte[] shortened = BackLengths.withoutPadding(padded);
+            boolean differs = length == 16_378 || length == 2_097_146;
+            assertEquals(differs, BackLengths.hasPadding(padded));
+            assertEquals(differs ? 2 : 0, padded.length - shortened.length);
+            assertEquals(differs, HexFormat.of().formatHex(shortened).matches(".*00007f(ff)+0001.*"));
+            assertEquals(stream, DumpReader.readAnyType(padded, limits));
+            assertEquals(stream, DumpReader.readAnyType(shortened, limits));
+        }
+    }
+
+    @Test
+    void readsCompactHashes() {
+        Value name = Value.of("bb");
+        Content hash = new Content.Elements(KeyType.HASH, new TreeMap<>(Map.of(A, Value.of("5"), name, A)));
+        Value values =
+                new ListpackWriter().number(7).number(5).texts(List.of(A)).finish();
+        BytesWriter keys = entry(RdbType.HASH_COMPACT_REFERENCE).raw(bytes("\7\0015\1a"));
+        DumpWriter.writeText(values, keys.append(entry(RdbType.HASH_COMPACT_LISTPACK_REFERENCE)));
+        BytesWriter template = new BytesWriter(64).u8(RdbOpcode.HASH_TEMPLATE).raw(bytes("\7\2\1a\2bb"));
+        assertEquals(
+                List.of(hash, hash),
+                read(file("REDIS0015", template.append(keys))).stream()
+                        .map(RdbFileReaderTest::contentOf)
+                        .toList());
+        assertRefused("template is missing", file("REDIS0015", keys));
+
+        assertEquals(hash, DumpReader.read(compactDump(List.of(A, name), values), LIMITS));
+        for (List<Value> wrong : List.of(List.of(A), List.of(A, A), List.of(A, name, Value.EMPTY))) {
+            assertThrows(MalformedBytes.class, () -> DumpReader.read(compactDump(wrong, values), LIMITS));
+        }
+    }
+
+    private static byte[] compactDump(List<Value> names, Value values) {
+        BytesWriter out = new BytesWriter(64).u8(RdbType.HASH_COMPACT_LISTPACK).u8(HashTemplates.NAMES_PACKED);
+        DumpWriter.writeText(new ListpackWriter().texts(names).finish(), out);
+        DumpWriter.writeText(values, out);
+        byte[] dump = out.u8(15).u8(0).i64(0).toByteArray();
+        Checksums.sign(dump);
+        return dump;
+    }
+
+    @Test
+    void namesTheKeyThatHasDataOfAModule() {
+        BytesWriter body =
+                new BytesWriter(64).u8(RdbOpcode.KEY_METADATA).u8(1).i32(9).u8(0);
+        List<RdbEntry> entries =
+                read(file("REDIS0013", body.append(entry(RdbType.TEXT)).raw(bytes("\1a"))));
+        assertEquals(new RdbEntry.Foreign("k", "data that a module has attached to a key"), entries.getFirst());
+        assertEquals(new Content.Text(A), contentOf(entries.getLast()));
+    }
+
+    @Test
+    void acceptsOnlyTheEndMarkOfRedisAfterTheChecksum() {
+        String good = new String(fileOf(KEYS), StandardCharsets.ISO_8859_1);
+        assertEquals(KEYS.size(), read(bytes(good + "0f".repeat(20))).size());
+        for (String rest : List.of("f".repeat(39), "f".repeat(41), "*".repeat(40))) {
+            assertRefused("continues after the end", bytes(good + rest));
+        }
     }
 
     @Test

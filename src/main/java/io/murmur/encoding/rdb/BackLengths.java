@@ -1,0 +1,69 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Converts between the two forms of the length that follows a [Listpack] entry.
+///
+/// Before Redis 8.8 and Valkey 9.1, the lengths 16,383, 2,097,151 and 268,435,455 were padded with a zero byte. The
+/// format version did not change. A server computes where the next entry begins, so it crashes on the other form.
+/// No form suits both: a long string has only one encoding in a listpack, and a stream consists of listpacks.
+///
+/// Murmur reads both forms. [DumpWriter] writes the padded one, and uses listpacks only for streams.
+public final class BackLengths {
+
+    private static final DumpLimits UNLIMITED = new DumpLimits(Long.MAX_VALUE, Integer.MAX_VALUE);
+
+    private BackLengths() {}
+
+    /// Whether a payload of [DumpWriter] has a padded length.
+    public static boolean hasPadding(byte[] payload) {
+        RdbInput in = new RdbInput(payload, payload.length, UNLIMITED);
+        for (long nodes = RdbType.isStream(in.type()) ? in.count() : 0; nodes > 0; nodes--) {
+            in.bytes();
+            if (!paddingsIn(in.bytes()).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The same stream in the form of Redis 8.8 and Valkey 9.1.
+    public static byte[] withoutPadding(byte[] payload) {
+        RdbInput in = new RdbInput(payload, payload.length, UNLIMITED);
+        BytesWriter out = new BytesWriter(payload.length).u8(in.type());
+        long nodes = in.count();
+        DumpWriter.writeLength(nodes, out);
+        for (; nodes > 0; nodes--) {
+            DumpWriter.writeText(in.text(), out);
+            DumpWriter.writeText(shortened(in.bytes()), out);
+        }
+        out.raw(payload, in.position(), payload.length - Long.BYTES - in.position());
+        return out.i64(Long.reverseBytes(Crc64.of(out.buffer(), out.size()))).toByteArray();
+    }
+
+    private static List<Integer> paddingsIn(byte[] listpack) {
+        List<Integer> positions = new ArrayList<>();
+        for (Listpack entries = new Listpack(listpack); entries.next() != null; ) {
+            if (entries.paddingAt() >= 0) {
+                positions.add(entries.paddingAt());
+            }
+        }
+        return positions;
+    }
+
+    private static Value shortened(byte[] listpack) {
+        List<Integer> paddings = paddingsIn(listpack);
+        int size = listpack.length - paddings.size();
+        BytesWriter out = new BytesWriter(size).i32(Integer.reverseBytes(size));
+        int from = Integer.BYTES;
+        for (int padding : paddings) {
+            // The next byte becomes the first of the length, which is the one without the highest bit.
+            out.raw(listpack, from, padding - from).u8(listpack[padding + 1] & 0x7F);
+            from = padding + 2;
+        }
+        return Value.ofOwned(out.raw(listpack, from, listpack.length - from).toByteArray());
+    }
+}

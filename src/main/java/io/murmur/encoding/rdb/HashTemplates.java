@@ -1,0 +1,92 @@
+package io.murmur.encoding.rdb;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Value;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The field names that the compact hashes of a Redis 8.10 file share. Each template comes once, before the keys.
+/// This class turns a hash that refers to a template into one that has its names, as in the output of `DUMP`.
+final class HashTemplates {
+
+    /// The names of a payload are a listpack, or a count and so many strings.
+    static final int NAMES_PACKED = 0;
+
+    static final int NAMES_PLAIN = 1;
+
+    private static final int TEMPLATE_HEAP_BYTES = 128;
+
+    /// @param names encoded as in the file
+    private record Template(long fields, Value names) {}
+
+    private final RdbFileInput in;
+    private final int bytesMax;
+    private final Map<Long, Template> byId = new TreeMap<>();
+    private int bytes;
+
+    /// @param bytesMax for one payload, and for all templates together
+    HashTemplates(RdbFileInput in, int bytesMax) {
+        this.in = in;
+        this.bytesMax = bytesMax;
+    }
+
+    static boolean isReference(int type, int version) {
+        return version < RdbType.VALKEY_VERSION
+                && (type == RdbType.HASH_COMPACT_LISTPACK_REFERENCE || type == RdbType.HASH_COMPACT_REFERENCE);
+    }
+
+    /// Reads an id, a count and the names.
+    void readTemplate() {
+        long id = in.number();
+        long fields = in.number();
+        BytesWriter names = new BytesWriter(Long.SIZE);
+        if (!copyTexts(fields, names, bytesMax - bytes)) {
+            throw new MalformedBytes(
+                    "it has too many hash templates for the heap of this command; raise MURMUR_HEAP_MAX");
+        } else if (fields == 0 || byId.put(id, new Template(fields, Value.ofOwned(names.toByteArray()))) != null) {
+            throw in.damaged("an empty or repeated hash template");
+        }
+        bytes += TEMPLATE_HEAP_BYTES + names.size();
+    }
+
+    /// Reads a hash, and writes its type and value to `payload`. Returns false if it is too large.
+    boolean copyHash(int type, BytesWriter payload) {
+        if (type == RdbType.HASH_COMPACT_REFERENCE) {
+            return copyTexts(writeNames(in.number(), payload.u8(RdbType.HASH_COMPACT)), payload, bytesMax);
+        }
+        byte[] values = in.text(bytesMax);
+        if (values != null) {
+            writeNames(idIn(values), payload.u8(RdbType.HASH_COMPACT_LISTPACK));
+            DumpWriter.writeText(Value.ofOwned(values), payload);
+        }
+        return values != null;
+    }
+
+    private long idIn(byte[] values) {
+        try {
+            return Numbers.whole(new Listpack(values).required());
+        } catch (MalformedBytes _) {
+            throw in.damaged("a compact hash that names no template");
+        }
+    }
+
+    /// Returns the number of fields.
+    private long writeNames(long id, BytesWriter payload) {
+        Template template = byId.get(id);
+        if (template == null) {
+            throw in.damaged("a compact hash whose template is missing");
+        }
+        DumpWriter.writeLength(template.fields(), payload.u8(NAMES_PLAIN));
+        payload.raw(template.names().bytes());
+        return template.fields();
+    }
+
+    private boolean copyTexts(long count, BytesWriter out, int limit) {
+        in.startRecord(out, limit);
+        for (long left = count; left != 0; left--) {
+            in.skipText();
+        }
+        return in.endRecord();
+    }
+}
