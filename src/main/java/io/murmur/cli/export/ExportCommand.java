@@ -2,19 +2,19 @@ package io.murmur.cli.export;
 
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.load.KeyNames;
 import io.murmur.cli.load.ProgressLine;
-import io.murmur.storage.DurableFile;
+import io.murmur.machine.Key;
 import io.murmur.storage.failure.FileTrouble;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,6 +41,12 @@ public final class ExportCommand implements Callable<Integer> {
     @Option(names = "--replace", description = "Overwrite the file if it exists.")
     private boolean replaces;
 
+    @Option(
+            names = "--stream-format",
+            paramLabel = "old|new",
+            description = "Needed only for a few streams: new for Redis 8.8, Valkey 9.1 and later, otherwise old.")
+    private @Nullable String streamFormat;
+
     @Mixin
     private final ReadOptions source;
 
@@ -65,36 +71,52 @@ public final class ExportCommand implements Callable<Integer> {
             throw new CommandFailed(ExitCode.USAGE, target + " is not a regular file; name a file such as dump.rdb");
         } else if (Files.exists(target) && !replaces) {
             throw new CommandFailed(ExitCode.USAGE, target + " exists; give --replace to overwrite it");
+        } else if (streamFormat != null && !List.of("old", "new").contains(streamFormat)) {
+            throw new CommandFailed(ExitCode.USAGE, "--stream-format must be old or new");
         }
-        Path unfinished = Files.createTempFile(directory, "murmur-export-", ".tmp");
-        unfinished.toFile().deleteOnExit();
-        try {
-            String summary = write(unfinished);
-            Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-            DurableFile.syncFolder(directory);
+        try (UnfinishedFile unfinished = UnfinishedFile.createIn(directory)) {
+            String summary = write(unfinished.channel());
+            unfinished.moveTo(target);
             spec.commandLine().getOut().print(target + summary);
             spec.commandLine().getOut().flush();
             return ExitCode.OK;
         } catch (IOException failure) {
             throw new IOException(target + " cannot be written: " + FileTrouble.sentence(failure), failure);
-        } finally {
-            Files.deleteIfExists(unfinished);
         }
     }
 
+    /// The servers that can read the file.
+    ///
+    /// @throws CommandFailed if some would crash, and the user has not chosen
+    private String serversFor(RdbFileSink sink) throws CommandFailed {
+        String usual = "Redis " + REDIS_BY_VERSION.get(sink.version()) + " or later";
+        Key stream = sink.versionedStream();
+        if (stream == null) {
+            return usual;
+        } else if (streamFormat == null) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "nothing was exported, because old and new servers encode an entry of the stream "
+                            + KeyNames.printable(stream.toString()) + " differently, and crash on the other form. Add"
+                            + " --stream-format new for Redis 8.8, Valkey 9.1 and later, or --stream-format old");
+        }
+        return streamFormat.equals("new")
+                ? "Redis 8.8, Valkey 9.1 or later, and can crash older servers"
+                : usual + ", and can crash Redis 8.8, Valkey 9.1 and later";
+    }
+
     /// Returns what the user is told, behind the name of the file.
-    private String write(Path unfinished) throws IOException, CommandFailed, InterruptedException {
+    private String write(FileChannel channel) throws IOException, CommandFailed, InterruptedException {
         ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), isTerminal);
-        try (ClusterReader cluster = source.open(progress);
-                FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-            RdbFileSink sink = new RdbFileSink(channel);
+        try (ClusterReader cluster = source.open(progress)) {
+            RdbFileSink sink = new RdbFileSink(channel, "new".equals(streamFormat));
             cluster.read(sink);
             RdbFileSink.Counts counts = sink.finish();
             List<String> lines = new ArrayList<>();
-            lines.add(" has " + counts.keys() + " keys. It needs Redis " + REDIS_BY_VERSION.get(sink.version())
-                    + " or later.");
+            lines.add(" has " + KeyNames.count(counts.keys()) + ". It needs " + serversFor(sink) + ".");
             if (counts.conflicts() > 0) {
-                lines.add(counts.conflicts() + " keys had concurrent values. The file has the one that GET returns.");
+                lines.add(KeyNames.count(counts.conflicts())
+                        + " had concurrent values. The file has the one that GET returns.");
             }
             lines.addAll(cluster.warnings());
             return String.join("\n", lines) + "\n";

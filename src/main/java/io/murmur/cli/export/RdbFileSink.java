@@ -1,8 +1,11 @@
 package io.murmur.cli.export;
 
 import io.murmur.bytes.BytesWriter;
+import io.murmur.encoding.rdb.BackLengths;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.RdbFileWriter;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -19,22 +22,30 @@ final class RdbFileSink implements KeySink {
     /// @param conflicts the keys that had several concurrent values
     record Counts(long keys, long conflicts) {}
 
-    private record Mark(long position, RdbFileWriter.Mark writer, Counts counts) {}
+    private record Mark(
+            long position,
+            RdbFileWriter.Mark writer,
+            Counts counts,
+            @Nullable Key versionedStream) {}
 
     private final FileChannel file;
+    private final boolean hasNewStreams;
     private final BytesWriter buffer = new BytesWriter(BUFFER_BYTES);
     private final RdbFileWriter writer = new RdbFileWriter(buffer::raw);
     private Counts counts = new Counts(0, 0);
+    private @Nullable Key versionedStream;
     private @Nullable Mark mark;
 
-    RdbFileSink(FileChannel file) {
+    /// @param hasNewStreams whether streams get the [form][BackLengths] of Redis 8.8 and Valkey 9.1
+    RdbFileSink(FileChannel file, boolean hasNewStreams) {
+        this.hasNewStreams = hasNewStreams;
         this.file = file;
     }
 
     @Override
     public void mark() throws IOException {
         flush();
-        mark = new Mark(file.position(), writer.mark(), counts);
+        mark = new Mark(file.position(), writer.mark(), counts, versionedStream);
     }
 
     @Override
@@ -44,6 +55,7 @@ final class RdbFileSink implements KeySink {
         file.truncate(last.position());
         writer.rewind(last.writer());
         counts = last.counts();
+        versionedStream = last.versionedStream();
     }
 
     @Override
@@ -51,7 +63,13 @@ final class RdbFileSink implements KeySink {
 
     @Override
     public void add(DumpedKey key) throws IOException {
-        writer.add(key);
+        byte[] payload = key.payload().bytes();
+        boolean hasPadding = BackLengths.hasPadding(payload);
+        versionedStream = hasPadding ? key.key() : versionedStream;
+        writer.add(
+                hasPadding && hasNewStreams
+                        ? new DumpedKey(key.key(), key.expiresAt(), Value.ofOwned(BackLengths.withoutPadding(payload)))
+                        : key);
         counts = new Counts(
                 counts.keys() + 1, counts.conflicts() + (key.siblings().isEmpty() ? 0 : 1));
         if (buffer.size() >= BUFFER_BYTES) {
@@ -81,6 +99,12 @@ final class RdbFileSink implements KeySink {
         write(ByteBuffer.wrap(header));
         file.force(true);
         return counts;
+    }
+
+    /// One of the streams that old and new servers encode differently; null if the file suits both.
+    @Nullable
+    Key versionedStream() {
+        return versionedStream;
     }
 
     int version() {

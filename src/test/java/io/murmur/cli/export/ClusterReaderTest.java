@@ -131,7 +131,7 @@ final class ClusterReaderTest {
         Path path = Files.createDirectory(folder.resolve(name)).resolve("dump.rdb");
         try (ClusterReader reader = readerOf(cluster);
                 FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            RdbFileSink rdb = new RdbFileSink(file);
+            RdbFileSink rdb = new RdbFileSink(file, false);
             Disturbing sink = new Disturbing(rdb, disturbance);
             reader.read(sink);
             assertEquals(new RdbFileSink.Counts(3 * KEYS, 0), rdb.finish());
