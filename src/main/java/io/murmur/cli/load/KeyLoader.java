@@ -1,6 +1,7 @@
 package io.murmur.cli.load;
 
 import io.murmur.cli.command.CommandFailed;
+import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,10 @@ public final class KeyLoader implements AutoCloseable {
         /// Returns whether the batch is full.
         boolean add(DumpedKey key) {
             keys.add(key);
-            bytes += key.key().length() + key.payload().length();
+            byte[] payload = key.payload().bytes();
+            // Strings are sent without compression.
+            bytes += key.key().length()
+                    + (DumpWriter.isText(payload) ? Payloads.unpackedBytes(payload) : payload.length);
             key.siblings().forEach(sibling -> bytes += sibling.length());
             return keys.size() >= keysMax || bytes >= share;
         }

@@ -27,6 +27,8 @@ public final class Payloads {
     /// What a decoded element takes besides its bytes, with room for a second copy.
     private static final int ELEMENT_HEAP_BYTES = 256;
 
+    private static final int SMALL_BYTES = 256;
+
     private static final DumpLimits LIMITS = new DumpLimits(
             bytesMax(), Math.clamp(Runtime.getRuntime().maxMemory() / ELEMENT_HEAP_BYTES, 1, Integer.MAX_VALUE));
 
@@ -68,6 +70,14 @@ public final class Payloads {
     /// Whether the strings of a payload are larger than a limit once they are decompressed.
     static boolean isLargerThan(byte[] payload, int bytes) {
         return DumpReader.exceeds(payload, new DumpLimits(bytes, LIMITS.elementsMax()));
+    }
+
+    /// About the size of a payload without compression, which can be 90 times its length. It is meant for batches, so
+    /// small payloads are not decoded.
+    public static long unpackedBytes(byte[] payload) {
+        return payload.length < SMALL_BYTES
+                ? payload.length
+                : Math.max(payload.length, DumpReader.unpackedBytes(payload, LIMITS));
     }
 
     /// See [DumpReader#losses].

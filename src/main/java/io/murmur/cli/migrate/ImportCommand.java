@@ -10,6 +10,7 @@ import io.murmur.cli.load.TargetSession;
 import io.murmur.cli.migrate.source.Snapshot;
 import io.murmur.cli.migrate.source.SourceServers;
 import io.murmur.cli.migrate.source.SourceUrl;
+import io.murmur.storage.failure.FileTrouble;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -68,12 +69,33 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed, InterruptedException, IOException {
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        ImportOutput output = new ImportOutput(options.isJson ? line.getErr() : line.getOut(), isTerminal);
+        String error = "the import has failed; see standard error";
+        try {
+            run(output);
+            error = null;
+            return ExitCode.OK;
+        } catch (CommandFailed failed) {
+            error = failed.getMessage();
+            throw failed;
+        } catch (IOException failed) {
+            error = FileTrouble.sentence(failed);
+            throw failed;
+        } finally {
+            output.progress().clear();
+            if (options.isJson) {
+                line.getOut().print(Json.of(output.document(error)));
+                line.getOut().flush();
+            }
+        }
+    }
+
+    private void run(ImportOutput output) throws CommandFailed, InterruptedException, IOException {
         SourceUrl url = SourceUrl.isUrl(source)
                 ? SourceUrl.parse(source, environment.get(SourceUrl.PASSWORD_VARIABLE), options.sourceAuthorities)
                 : null;
         requireOptions(url != null);
-        CommandLine line = Objects.requireNonNull(spec).commandLine();
-        ImportOutput output = new ImportOutput(options.isJson ? line.getErr() : line.getOut(), isTerminal);
         TargetCluster cluster;
         try (NodeClient node = servers.open()) {
             cluster = TargetCluster.of(node, output::say);
@@ -84,13 +106,6 @@ public final class ImportCommand implements Callable<Integer> {
                 importFile(keys, output);
             } else {
                 importServer(url, keys, output);
-            }
-            return ExitCode.OK;
-        } finally {
-            output.progress().clear();
-            if (options.isJson) {
-                line.getOut().print(Json.of(output.document()));
-                line.getOut().flush();
             }
         }
     }
@@ -138,7 +153,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private void importServer(SourceUrl url, KeyImport keys, ImportOutput output)
             throws CommandFailed, InterruptedException, IOException {
-        try (SourceServers redis = SourceServers.find(url);
+        try (SourceServers redis = SourceServers.find(url, output::say);
                 ServerImport running = new ServerImport(redis, keys, options, output)) {
             running.run(new CutOverSignal(options, input));
         }

@@ -15,11 +15,14 @@ import org.jspecify.annotations.Nullable;
 final class ImportOutput {
 
     /// What `--json` prints. A step that was not reached is left out.
+    ///
+    /// @param error why the import has failed
     record Document(
             Survey.@Nullable Report report,
             @Nullable LoadResult load,
             @Nullable Followed cutOver,
-            Comparison.@Nullable Result comparison) {}
+            Comparison.@Nullable Result comparison,
+            @Nullable String error) {}
 
     /// @param millis from the start of the cut-over until the cluster had every write
     /// @param skipped changes that did not fit
@@ -39,8 +42,8 @@ final class ImportOutput {
         return progress;
     }
 
-    Document document() {
-        return new Document(report, load, followed, comparison);
+    Document document(@Nullable String error) {
+        return new Document(report, load, followed, comparison, error);
     }
 
     void say(String line) {
@@ -86,9 +89,10 @@ final class ImportOutput {
         followed = new Followed(changes, millisSince(sinceNanos), skipped);
         say(String.format(
                 Locale.ROOT,
-                "Cut over in %,d ms, after %,d changes. Point the clients at Murmur now.",
+                "Cut over in %,d ms, after %,d %s. Point the clients at Murmur now.",
                 followed.millis(),
-                changes));
+                changes,
+                changes == 1 ? "change" : "changes"));
         list("These changes did not fit, and were left out:", skipped);
     }
 

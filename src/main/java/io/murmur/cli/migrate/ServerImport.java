@@ -8,6 +8,7 @@ import io.murmur.cli.migrate.follow.CutOver;
 import io.murmur.cli.migrate.follow.Destination;
 import io.murmur.cli.migrate.follow.Follower;
 import io.murmur.cli.migrate.follow.WriteStop;
+import io.murmur.cli.migrate.source.FailoverCheck;
 import io.murmur.cli.migrate.source.KeySource;
 import io.murmur.cli.migrate.source.ReplicationLink;
 import io.murmur.cli.migrate.source.Snapshot;
@@ -111,11 +112,14 @@ final class ServerImport implements AutoCloseable {
             clientWrites.listen(keys.cluster());
             clientWrites.record();
             requireEqual(compare());
+            redis.requireSameSlots();
+            redis.requireUpToDate();
         }
     }
 
     private void replicate(CutOverSignal signal, @Nullable WriteStop stop, long sinceNanos)
             throws CommandFailed, InterruptedException, IOException {
+        FailoverCheck failovers = new FailoverCheck(redis);
         List<Snapshot> snapshots = awaitSnapshots();
         keys.survey(redis.toString(), joined(snapshots));
         if (!keys.mayLoad()) {
@@ -132,27 +136,28 @@ final class ServerImport implements AutoCloseable {
         cutOver.followUntil(() -> true);
         output.say("The cluster has caught up with Redis, and follows its changes." + signal.prompt());
         cutOver.followUntil(signal::isGiven);
-        redis.requireSameSlots();
+        failovers.requireNone();
         clientWrites.listen(keys.cluster());
         cutOver.followUntil(() -> true);
         long pauseNanos = System.nanoTime();
-        cutOver.finish(stop);
-        if (stop == null) {
-            redis.requireUpToDate();
-        }
+        cutOver.finish(stop, failovers);
         clientWrites.record();
         output.cutOver(cutOver.changes(), pauseNanos, destination.skipped());
         Comparison.Result result = compare();
+        failovers.requireNone();
         long late = cutOver.lateWrites();
         if (late > 0) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "Redis has accepted " + late + " writes after the cut-over, which the cluster does not have");
+                    "Redis has accepted " + late + (late == 1 ? " write" : " writes")
+                            + " after the cut-over, which the cluster does not have");
         }
         requireEqual(result);
         if (stop == null) {
             output.say(
                     "Redis still accepts writes, and the cluster does not get them. Check that no client uses Redis.");
+        } else {
+            stop.requireInForce();
         }
     }
 

@@ -20,8 +20,13 @@ final class EnvironmentOverrides {
     private static final String PREFIX = "MURMUR_";
 
     /// Variables of the start script and of commands that ask nodes.
-    private static final List<String> OF_THE_SCRIPT =
-            List.of("MURMUR_HEAP", "MURMUR_HEAP_MAX", "MURMUR_JVM_OPTS", "MURMUR_JAVA_HOME", "MURMUR_PASSWORD");
+    private static final List<String> OF_THE_SCRIPT = List.of(
+            "MURMUR_HEAP",
+            "MURMUR_HEAP_MAX",
+            "MURMUR_JVM_OPTS",
+            "MURMUR_JAVA_HOME",
+            "MURMUR_PASSWORD",
+            "MURMUR_SOURCE_PASSWORD");
 
     private EnvironmentOverrides() {}
 

@@ -2,25 +2,42 @@ package io.murmur.cli.migrate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.load.TargetNode;
 import io.murmur.cli.load.TargetSession;
+import io.murmur.cli.migrate.source.SourceKeys;
+import io.murmur.cli.migrate.source.SourceServers;
+import io.murmur.cli.migrate.source.SourceUrl;
 import io.murmur.cli.process.Pause;
 import io.murmur.cli.redis.RedisConnection;
 import io.murmur.cli.redis.RedisLogin;
 import io.murmur.cli.redis.Words;
+import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RealRedis;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +48,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /// Imports from a real Redis, and from its files, into a real node.
@@ -138,6 +157,24 @@ final class ImportCommandTest {
         return folder.resolve("dump.rdb");
     }
 
+    private String export(int exitCode, Path file, String... options) {
+        StringWriter out = new StringWriter();
+        int actual = new CommandLine(new ExportCommand(Map.of(), false))
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(out))
+                .setExecutionExceptionHandler(new ErrorMessages())
+                .execute(Stream.concat(Stream.of(file.toString(), "--address", node.address()), Stream.of(options))
+                        .toArray(String[]::new));
+        assertEquals(exitCode, actual, out::toString);
+        return out.toString();
+    }
+
+    private static void awaitReply(RedisConnection from, String command, String part) throws Exception {
+        while (!Words.text(from.ask(command.split(" ", -1))).contains(part)) {
+            Pause.millis(20);
+        }
+    }
+
     private ImportRun murmurImport() {
         return new ImportRun(node);
     }
@@ -165,9 +202,7 @@ final class ImportCommandTest {
         send(redis, "XGROUP CREATECONSUMER stream g idle\nCOPY stream paxos:stream");
         murmurImport().run(saved(), "--use-namespaces").assertEnds(0, "Loaded 10 keys");
         Path other = Files.createDirectory(folder.resolve("exported"));
-        CommandLine export =
-                new CommandLine(new ExportCommand(Map.of(), false)).setOut(new PrintWriter(new StringWriter()));
-        assertEquals(0, export.execute(other.resolve("dump.rdb").toString(), "--address", node.address()));
+        export(0, other.resolve("dump.rdb"));
 
         try (RealRedis second = new RealRedis(other);
                 RedisConnection copy = connect(second.port())) {
@@ -298,7 +333,7 @@ final class ImportCommandTest {
         murmurImport()
                 .at("Point the clients", () -> send(redis, "INCR number"))
                 .run(url, "--cut-over", "--replace")
-                .assertEnds(1, "has accepted 1 writes after the cut-over");
+                .assertEnds(1, "has accepted 1 write after the cut-over");
     }
 
     @Test
@@ -312,6 +347,173 @@ final class ImportCommandTest {
                 .run("redis://reader:p%40ss" + address)
                 .assertEnds(0, "refuses PSYNC: NOPERM", "9 keys with equal values");
         assertSameReplies(READS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "has caught up, FAILOVER, has become a replica",
+        "Point the clients, FAILOVER, has become a replica",
+        "has caught up, REPLICAOF NO ONE, has become a primary"
+    })
+    void failsIfRedisFailsOver(String moment, String command, String evidence) throws Exception {
+        try (RealRedis second = new RealRedis(Files.createDirectory(folder.resolve("replica")));
+                RedisConnection replica = connect(second.port())) {
+            send(replica, "REPLICAOF 127.0.0.1 " + server.port());
+            awaitReply(redis, "INFO replication", "state=online");
+            awaitReply(replica, "INFO replication", "master_link_status:up");
+            boolean isOrderly = command.equals("FAILOVER");
+            murmurImport()
+                    .at(moment, () -> {
+                        send(isOrderly ? redis : replica, command);
+                        awaitReply(
+                                redis, "INFO replication", isOrderly ? "master_link_status:up" : "connected_slaves:1");
+                    })
+                    .run(url, "--cut-over", "--stop-writes")
+                    .assertEnds(1, "Redis has failed over", evidence);
+        }
+    }
+
+    @Test
+    void failsIfRedisAcceptsWritesAgainBeforeTheEnd() {
+        murmurImport()
+                .at("Point the clients", () -> send(redis, "CONFIG SET min-replicas-to-write 0"))
+                .run(url, "--cut-over", "--stop-writes")
+                .assertEnds(1, "no longer stops the writes");
+    }
+
+    @Test
+    void findsDatabasesThatInfoDoesNotName() throws IOException {
+        UnaryOperator<String> secretive =
+                command -> command.replaceFirst("^INFO.*", "INFO none").replace("PSYNC", "NONE");
+        try (RewritingProxy proxy = new RewritingProxy(server.port(), secretive)) {
+            murmurImport().run(proxy.url() + "/0").assertEnds(0, "refuses PSYNC", "9 keys with equal values");
+        }
+        assertSameReplies(READS);
+        try (RewritingProxy proxy = new RewritingProxy(
+                server.port(), command -> secretive.apply(command).replaceFirst("^SELECT.*", "SELECT 0"))) {
+            murmurImport().run(proxy.url(), "--dry-run", "--replace").assertEnds(0, "has 8 keys to import");
+        }
+    }
+
+    @Test
+    void failsIfAScanMissesAKeyThatDoesNotFit() {
+        murmurImport()
+                .at("Loaded", () -> send(redis, "SET active:late 1"))
+                .run(url, "--scan")
+                .assertEnds(1, "1 x missing in the cluster\n      active:late");
+    }
+
+    @Test
+    void followsARedisThatIsFullOrBusy() throws IOException {
+        send(redis, "CONFIG SET busy-reply-threshold 1");
+        try (RedisConnection looping = connect(server.port())) {
+            murmurImport()
+                    .at("has caught up", () -> {
+                        send(redis, "COPY list copied\nCONFIG SET maxmemory 1");
+                        looping.send(List.of("EVAL", "while true do end", "0"));
+                        awaitReply(redis, "PING", "BUSY");
+                    })
+                    .at("Waiting for Redis", () -> send(redis, "SCRIPT KILL"))
+                    .at("Point the clients", () -> send(redis, "PFCOUNT visitors"))
+                    .run(url, "--cut-over")
+                    .assertEnds(0, "10 keys with equal values");
+        }
+        assertSameReplies(READS + "\nLRANGE copied 0 -1");
+    }
+
+    /// Redis increments the key before and after its value is read, between the two offsets of the copy.
+    @Test
+    void appliesChangesDuringACopyExactlyOnce() throws IOException {
+        String disturbed = "EVAL \"redis.call('INCR', 'n') local dump = redis.call('DUMP', 'n')"
+                + " redis.call('INCR', 'n') return dump\" 0";
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        try (RewritingProxy proxy = new RewritingProxy(
+                server.port(), command -> command.equals("DUMP n") && isFirst.getAndSet(false) ? disturbed : command)) {
+            murmurImport()
+                    .at("Loaded", () -> send(redis, "COPY number n"))
+                    .run(proxy.url(), "--cut-over")
+                    .assertEnds(0);
+        }
+        assertEquals("14", Words.text(murmur.ask("GET", "n")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"+memory, 4", "-memory, 8"})
+    void readsLargeValuesInSmallBatches(String rule, int keysMax) throws Exception {
+        send(redis, "CONFIG SET rdbcompression no\nDEBUG POPULATE 30 large 1048576\nACL SETUSER default " + rule);
+        List<Key> keys =
+                IntStream.range(0, 30).mapToObj(i -> Key.of("large:" + i)).toList();
+        List<Key> read = new ArrayList<>();
+        try (SourceServers source = SourceServers.find(SourceUrl.parse(url, null, null), _ -> {})) {
+            new SourceKeys(source.all().getFirst()).read(keys, true, copies -> {
+                assertTrue(copies.size() <= keysMax, copies.size() + " keys");
+                copies.forEach(
+                        copy -> read.add(Objects.requireNonNull(copy.value()).key()));
+            });
+        }
+        assertEquals(keys, read);
+    }
+
+    /// Redis would wait for an hour, which is longer than the connection's timeout.
+    @Test
+    void neitherCountsForWaitNorDelaysAShutdown() {
+        murmurImport()
+                .at("to import", () -> {
+                    send(redis, "CONFIG SET shutdown-timeout 3600\nINCR number");
+                    assertEquals(Reply.number(0), redis.ask("WAIT", "1", "600"));
+                    assertThrows(EOFException.class, () -> redis.ask("SHUTDOWN"));
+                })
+                .run(url, "--dry-run")
+                .assertEnds(0);
+    }
+
+    @Test
+    void exportsAStreamWithTwoEncodingsOnlyWhenToldWhich() throws IOException {
+        String add = "XADD edge 1-1 f " + "x".repeat(16_378);
+        send(redis, add);
+        send(murmur, add);
+        Path file = folder.resolve("edge.rdb");
+        assertTrue(export(1, file).contains("the stream edge"));
+        export(2, file, "--stream-format", "8.8");
+        assertFalse(Files.exists(file));
+        assertTrue(export(0, file, "--stream-format", "old").contains("has 1 key. "));
+        long padded = Files.size(file);
+        export(0, file, "--stream-format", "new", "--replace");
+        assertEquals(padded - 1, Files.size(file));
+        send(murmur, "DEL edge");
+        murmurImport().run(file).assertEnds(0);
+        assertSameReplies("XRANGE edge - +");
+    }
+
+    @Test
+    void deletesTheFileOfAKilledExportButNotOfARunningOne() throws IOException {
+        Path directory = Files.createDirectory(folder.resolve("exports"));
+        Files.writeString(directory.resolve("murmur-export-1.tmp"), "killed");
+        Path running = Files.writeString(directory.resolve("murmur-export-2.tmp"), "running");
+        try (FileChannel channel = FileChannel.open(running, StandardOpenOption.WRITE)) {
+            channel.lock();
+            export(0, directory.resolve("dump.rdb"));
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            assertEquals(
+                    List.of(directory.resolve("dump.rdb"), running),
+                    files.sorted().toList());
+        }
+    }
+
+    /// The file has a record of a module, a template with the field `f`, and a compact hash.
+    @Test
+    void importsAFileWithModuleRecordsAndCompactHashes() throws IOException {
+        Path file = Files.writeString(folder.resolve("stack.rdb"), "REDIS0015");
+        String body = "f7" + "810400000000000000" + "020200" + "f200010166" + "20016b000176" + "ff0000000000000000";
+        Files.write(file, HexFormat.of().parseHex(body), StandardOpenOption.APPEND);
+        murmurImport().run(file).assertEnds(0, "are left out\n      BAAAAAAAA", "Loaded 1 key ");
+        assertEquals("v", Words.text(murmur.ask("HGET", "k", "f")));
+    }
+
+    @Test
+    void putsAnEarlyErrorIntoTheJson() {
+        murmurImport().run(url.replace("//", "//nobody:wrong@"), "--json").assertEnds(1, "\"error\" : \"Redis at");
     }
 
     @Test

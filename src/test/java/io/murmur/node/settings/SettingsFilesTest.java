@@ -35,10 +35,16 @@ final class SettingsFilesTest {
         NodeSettings settings = NodeSettings.load(
                 kubernetes(),
                 Map.of(
-                        "MURMUR_NODE_NAME", "murmur-2",
-                        "POD_NAMESPACE", "prod",
-                        "MURMUR_HEAP", "1g",
-                        "HOSTNAME", "murmur-2"));
+                        "MURMUR_NODE_NAME",
+                        "murmur-2",
+                        "POD_NAMESPACE",
+                        "prod",
+                        "MURMUR_HEAP",
+                        "1g",
+                        "MURMUR_SOURCE_PASSWORD",
+                        "secret",
+                        "HOSTNAME",
+                        "murmur-2"));
         assertEquals(
                 "murmur-2=murmur-2.murmur-headless.prod.svc:7355",
                 settings.place().address().toString());

@@ -43,6 +43,8 @@ final class ChangeStream {
         String name = request.text(0).toUpperCase(Locale.ROOT);
         switch (name) {
             case "PING", "REPLCONF", "MULTI", "EXEC", "PUBLISH", "SPUBLISH", "SCRIPT" -> {}
+            // A read, which Redis replicates when it refreshes the count that it caches in the value.
+            case "PFCOUNT" -> {}
             case "SELECT" -> database = (int) request.number(1);
             case "FLUSHDB", "FLUSHALL" -> {
                 return new Change(name, database, request, List.of(), true);

@@ -88,7 +88,11 @@ public final class Comparison {
         if (entry instanceof RdbEntry.Stored(var key) && destination.fit().againstName(key.key()) == null) {
             seen.add(key.key());
             batch.add(key);
-            batchBytes += key.payload().length();
+            batchBytes += Payloads.unpackedBytes(key.payload().bytes());
+        } else if (entry instanceof RdbEntry.Stored(var key) && !isExpiring(key)) {
+            noteUnfit(key.key().toString());
+        } else if (entry instanceof RdbEntry.Foreign(var name, _)) {
+            noteUnfit(name);
         }
         if (batch.size() >= BATCH_KEYS || batchBytes >= BATCH_BYTES) {
             compareBatch();
@@ -124,8 +128,15 @@ public final class Comparison {
             equalInLength += dump instanceof Reply.Bulk ? 0 : 1;
         } else if (isExpiring(key)) {
             changedSince++;
-        } else if (destination.fit().against(key, Fit.REDIS) == null) {
+        } else if (!destination.skipsUnfit() || destination.fit().against(key, Fit.REDIS) == null) {
             suspect(key.key(), difference);
+        }
+    }
+
+    /// Such a key was written after the check.
+    private void noteUnfit(String name) {
+        if (!destination.skipsUnfit()) {
+            differences.add("missing in the cluster", name);
         }
     }
 

@@ -3,6 +3,7 @@ package io.murmur.cli.migrate.follow;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.load.ProgressLine;
+import io.murmur.cli.migrate.source.FailoverCheck;
 import io.murmur.cli.process.Pause;
 import java.util.List;
 import java.util.Locale;
@@ -87,14 +88,17 @@ public final class CutOver {
     /// Applies the last writes.
     ///
     /// @param stop null to wait until the clients have stopped writing by themselves
-    public void finish(@Nullable WriteStop stop) throws CommandFailed, InterruptedException {
+    public void finish(@Nullable WriteStop stop, FailoverCheck failovers) throws CommandFailed, InterruptedException {
         if (stop == null) {
             awaitQuiet();
+            failovers.requireNone();
             return;
         }
         try {
             stop.begin();
             drain();
+            failovers.requireNone();
+            stop.requireInForce();
         } catch (CommandFailed failed) {
             String state = stop.undo() ? "accepts writes again" : "may refuse writes until " + stop.undoCommand();
             throw new CommandFailed(

@@ -71,6 +71,10 @@ public final class Destination implements AutoCloseable {
         return mayBeMissing;
     }
 
+    boolean skipsUnfit() {
+        return skipsUnfit;
+    }
+
     boolean wasEmpty() {
         return wasEmpty;
     }

@@ -22,8 +22,9 @@ import java.util.SequencedSet;
 /// Applies the changes of one Redis server to the cluster. Not thread-safe. A change takes one of two ways:
 ///
 /// - It is *repeated*: many commands form one transaction, which `KV.ONCE` executes exactly once.
-/// - Its keys become *stale*, and are *copied* from Redis later. Each copy comes with its replication offset, so the
-///   changes that it includes are skipped, and all later ones are applied.
+/// - Its keys become *stale*, and are *copied* from Redis later. Each copy comes with its replication offsets, so the
+///   changes that it includes are skipped, and all later ones are applied. A change that Redis made while the key
+///   was being read makes the key stale again.
 ///
 /// A change is copied if it cannot be repeated, fails, uses a stale key, or finds a key missing that may have expired
 /// here before the change arrived. So keys keep their true expiry times, and yet none is lost to a late renewal.
@@ -46,7 +47,7 @@ public final class Follower {
     private final Destination destination;
     private final boolean isOnlySource;
     private final SequencedSet<Key> stale = new LinkedHashSet<>();
-    private final Map<Key, Long> copiedAt = new HashMap<>();
+    private final Map<Key, SourceKeys.Offsets> copiedAt = new HashMap<>();
     private final Map<TargetNamespace, List<Step>> batch = new LinkedHashMap<>();
     private long changes;
     private long writes;
@@ -77,7 +78,7 @@ public final class Follower {
         boolean hasWorked = link.position() > from || !stale.isEmpty();
         // While the stream is far behind, a copy would only have to be remembered for longer.
         if (link.received() - link.position() < BATCH_BYTES) {
-            copiedAt.values().removeIf(offset -> offset <= link.position());
+            copiedAt.values().removeIf(offsets -> offsets.after() <= link.position());
             copyStale();
         }
         if (stale.size() + copiedAt.size() > Runtime.getRuntime().maxMemory() / STALE_KEY_HEAP_BYTES) {
@@ -96,11 +97,8 @@ public final class Follower {
             flush(change);
             return;
         }
-        List<Key> behind = change.keys().stream()
-                .filter(key -> copiedAt.getOrDefault(key, -1L) < link.position())
-                .toList();
-        if (behind.size() < change.keys().size() || !canRepeat(change)) {
-            stale.addAll(behind);
+        if (change.keys().stream().anyMatch(this::mayBeInCopy) || !canRepeat(change)) {
+            stale.addAll(change.keys().stream().filter(key -> !isInCopy(key)).toList());
             return;
         }
         KeyFilter mayBeMissing = destination.mayBeMissing();
@@ -113,6 +111,17 @@ public final class Follower {
         }
         batch.computeIfAbsent(namespaceOf(change.keys().getFirst()), _ -> new ArrayList<>())
                 .add(new Step(change, guarded));
+    }
+
+    /// Whether the last copy of the key includes the change that was just read.
+    private boolean isInCopy(Key key) {
+        SourceKeys.Offsets copy = copiedAt.get(key);
+        return copy != null && link.position() <= copy.before();
+    }
+
+    private boolean mayBeInCopy(Key key) {
+        SourceKeys.Offsets copy = copiedAt.get(key);
+        return copy != null && link.position() <= copy.after();
     }
 
     private TargetNamespace namespaceOf(Key key) {
@@ -180,10 +189,11 @@ public final class Follower {
         List<Key> keys = stale.stream().limit(COPIES_AT_ONCE).toList();
         keys.forEach(stale::remove);
         long received = link.received();
-        List<SourceKeys.Copy> copies = source.read(keys, true);
-        link.requireContinuous(copies.getFirst().offset(), received);
-        destination.store(copies);
-        copies.forEach(copy -> copiedAt.put(copy.key(), copy.offset()));
+        source.read(keys, true, copies -> {
+            link.requireContinuous(copies.getFirst().offsets().before(), received);
+            destination.store(copies);
+            copies.forEach(copy -> copiedAt.put(copy.key(), copy.offsets()));
+        });
     }
 
     /// The offset behind the last change that Redis has made.

@@ -42,7 +42,7 @@ public final class WriteStop {
     /// Fails if an earlier import has stopped the writes of a server. The cluster can have newer data by now.
     public static void refuseEarlierStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
         for (SourceServer server : servers) {
-            if (Words.number(Words.field(server.ask("CONFIG", "GET", SETTING), SETTING), 0) == UNREACHABLE) {
+            if (isStopped(server)) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
                         "an earlier import has stopped the writes of " + server
@@ -61,6 +61,23 @@ public final class WriteStop {
         for (SourceServer server : before.keySet()) {
             server.require("CONFIG", "SET", SETTING, UNREACHABLE);
         }
+    }
+
+    /// Checks that the servers still refuse writes. A replica ignores the setting, and a restart forgets it.
+    public void requireInForce() throws CommandFailed, InterruptedException {
+        for (SourceServer server : before.keySet()) {
+            if (!SourceServer.isPrimary(server.require("ROLE")) || !isStopped(server)) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        server
+                                + " no longer stops the writes of clients, because its role or its settings have"
+                                + " changed");
+            }
+        }
+    }
+
+    private static boolean isStopped(SourceServer server) throws CommandFailed, InterruptedException {
+        return Words.number(Words.field(server.ask("CONFIG", "GET", SETTING), SETTING), 0) == UNREACHABLE;
     }
 
     /// Lets the servers accept writes again, and returns whether all do.

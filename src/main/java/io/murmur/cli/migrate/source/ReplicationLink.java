@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// changes to disk as fast as they arrive, so that the server never has to buffer them. After a lost connection it
 /// continues at the same byte.
 ///
-/// It announces no port, so Sentinel cannot promote it. It acknowledges offset 0, so `WAIT` does not count it.
+/// It announces no port, so Sentinel cannot promote it. It acknowledges offset 0, so `WAIT` does not count it and
+/// `FAILOVER` does not choose it. A server that shuts down would wait for its acknowledgement, so it disconnects then.
 public final class ReplicationLink implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 64 << 10;
@@ -44,6 +45,7 @@ public final class ReplicationLink implements AutoCloseable {
     private volatile long snapshotBytes;
     private volatile boolean hasSnapshot;
     private volatile boolean isStreaming;
+    private volatile boolean isServerStopping;
     private volatile boolean isClosed;
 
     /// @param directory for the files
@@ -58,7 +60,7 @@ public final class ReplicationLink implements AutoCloseable {
     /// Asks for a snapshot, and begins to receive it.
     ///
     /// @return null, or the error with which the server has refused
-    public @Nullable String start() {
+    public @Nullable String start() throws InterruptedException {
         try {
             String answer = synchronize(-1);
             String[] words = answer.split(" ", -1);
@@ -75,7 +77,16 @@ public final class ReplicationLink implements AutoCloseable {
         return null;
     }
 
-    private String synchronize(long offset) throws IOException {
+    private String synchronize(long offset) throws IOException, InterruptedException {
+        String answer = sendPsync(offset);
+        for (int attempt = 1; !isClosed && server.waitsAfter(answer.substring(1), attempt); attempt++) {
+            disconnect();
+            answer = sendPsync(offset);
+        }
+        return answer;
+    }
+
+    private String sendPsync(long offset) throws IOException {
         RedisConnection open = server.connect();
         connection = open;
         open.ask("REPLCONF", "capa", "eof", "capa", "psync2");
@@ -100,8 +111,12 @@ public final class ReplicationLink implements AutoCloseable {
             isStreaming = true;
             hasSnapshot = true;
             Thread.startVirtualThread(this::acknowledge);
+            Thread.startVirtualThread(this::watchForShutdown);
             while (!isClosed) {
                 receiveChanges();
+                while (isServerStopping && !isClosed) {
+                    Pause.millis(PAUSE_MILLIS);
+                }
                 reconnect();
             }
         } catch (UncheckedIOException full) {
@@ -207,6 +222,21 @@ public final class ReplicationLink implements AutoCloseable {
             }
         } catch (InterruptedException _) {
             // The server will drop the connection, and the receiving thread notices that.
+        }
+    }
+
+    private void watchForShutdown() {
+        try (ShutdownProbe probe = new ShutdownProbe(server)) {
+            while (!isClosed && failure == null) {
+                isServerStopping = probe.isShuttingDown();
+                RedisConnection open = connection;
+                if (isServerStopping && open != null) {
+                    open.close();
+                }
+                Pause.millis(PAUSE_MILLIS);
+            }
+        } catch (InterruptedException _) {
+            isServerStopping = false;
         }
     }
 

@@ -12,28 +12,41 @@ import io.murmur.resp.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the current keys of one server with `SCAN` and `DUMP`. A scan can return a key twice.
 public final class SourceKeys implements KeySource {
 
     private static final int SCAN_COUNT = 250;
-    private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d+):");
+    private static final int BATCH_BYTES = 4 << 20;
+    private static final int BATCH_KEYS_FIRST = 16;
+    private static final int BATCH_KEYS_MAX = 1_000;
 
-    /// A key at one moment.
+    /// The replication offsets around the reading of a key. The copy includes all changes up to `before`, and none
+    /// beyond `after`.
+    public record Offsets(long before, long after) {}
+
+    /// A key as it was read.
     ///
     /// @param value null if the key did not exist
-    /// @param offset the replication offset at that moment; 0 if it was not asked for
-    public record Copy(Key key, @Nullable DumpedKey value, long offset) {}
+    /// @param offsets zeros if they were not asked for
+    public record Copy(Key key, @Nullable DumpedKey value, Offsets offsets) {}
+
+    /// Takes copies in batches, none of which is empty.
+    @FunctionalInterface
+    public interface Batches {
+        void accept(List<Copy> copies) throws CommandFailed, InterruptedException;
+    }
 
     private final SourceServer server;
     private final boolean hasExactExpiry;
+    private int batchKeys = BATCH_KEYS_FIRST;
 
     public SourceKeys(SourceServer server) throws CommandFailed, InterruptedException {
         this.server = server;
         this.hasExactExpiry = !(server.ask("PEXPIRETIME", "murmur") instanceof Reply.Failure refusal
-                && refusal.sentence().startsWith("unknown command"));
+                && refusal.code().equals("ERR"));
     }
 
     /// Whether expiry times are exact. Redis 6 tells only the remaining time.
@@ -46,15 +59,12 @@ public final class SourceKeys implements KeySource {
         for (Reply library : Words.elements(server.ask("FUNCTION", "LIST"))) {
             sink.accept(Foreign.library(Words.text(Words.field(library, "library_name"))));
         }
-        List<Integer> databases = DATABASE.matcher(Words.text(server.require("INFO", "keyspace")))
-                .results()
-                .map(match -> Integer.valueOf(match.group(1)))
-                .toList();
-        for (int database : databases) {
+        for (int database : Databases.of(server)) {
             String cursor = "0";
             do {
                 List<Reply> replies = server.exchange(
                         List.of(Words.request("SELECT", database), Words.request("SCAN", cursor, "COUNT", SCAN_COUNT)));
+                server.required("SELECT", replies.getFirst());
                 List<Reply> page = Words.elements(server.required("SCAN", replies.getLast()));
                 cursor = Words.text(page.getFirst());
                 pass(database, Words.elements(page.getLast()), sink);
@@ -73,11 +83,13 @@ public final class SourceKeys implements KeySource {
                 sink.accept(foreign);
             }
         }
-        for (Copy copy : read(keys, false)) {
-            if (copy.value() != null) {
-                sink.accept(new RdbEntry.Stored(copy.value()));
+        read(keys, false, copies -> {
+            for (Copy copy : copies) {
+                if (copy.value() != null) {
+                    sink.accept(new RdbEntry.Stored(copy.value()));
+                }
             }
-        }
+        });
     }
 
     /// Why no key of Murmur can have this name; null if one can.
@@ -91,11 +103,57 @@ public final class SourceKeys implements KeySource {
                 : new Foreign(text + " (database " + database + ")", "a database above 15");
     }
 
-    /// Reads keys in one pipeline.
+    /// Reads keys in batches of a few megabytes, or of one larger value.
     ///
-    /// @param withOffsets whether to read each in a transaction with the replication offset, which tells exactly
-    ///     which changes the value includes
-    public List<Copy> read(List<Key> keys, boolean withOffsets) throws CommandFailed, InterruptedException {
+    /// `MEMORY USAGE` sizes the batches, so that Redis need not buffer more either. It is only an estimate, and
+    /// can be refused. If a batch proves too large, its rest is dropped and read again in smaller batches.
+    public void read(List<Key> keys, boolean withOffsets, Batches batches) throws CommandFailed, InterruptedException {
+        List<Long> sizes = ask(keys, key -> List.of(Words.request("MEMORY", "USAGE", key.name()))).stream()
+                .map(replies -> Words.number(replies.getFirst(), 0))
+                .toList();
+        for (int from = 0; from < keys.size(); ) {
+            int count = 0;
+            for (long bytes = 0; bytes < BATCH_BYTES && count < batchKeys && from + count < keys.size(); count++) {
+                bytes += sizes.get(from + count);
+            }
+            List<Copy> copies = readFirst(keys.subList(from, from + count), withOffsets);
+            batchKeys = copies.size() < count ? copies.size() : Math.min(BATCH_KEYS_MAX, 2 * batchKeys);
+            from += copies.size();
+            batches.accept(copies);
+        }
+    }
+
+    /// Reads at least the first key. It uses no transaction, because Redis refuses those above `maxmemory`.
+    private List<Copy> readFirst(List<Key> keys, boolean withOffsets) throws CommandFailed, InterruptedException {
+        List<Copy> copies = new ArrayList<>();
+        for (List<Reply> replies : ask(keys, key -> commandsFor(key, withOffsets))) {
+            Key key = keys.get(copies.size());
+            int at = withOffsets ? 1 : 0;
+            Offsets offsets = withOffsets
+                    ? new Offsets(offsetIn(replies.getFirst()), offsetIn(replies.getLast()))
+                    : new Offsets(0, 0);
+            copies.add(new Copy(key, valueOf(key, replies.get(at), replies.get(at + 1)), offsets));
+        }
+        return copies;
+    }
+
+    private List<Request> commandsFor(Key key, boolean withOffsets) {
+        Request dump = Words.request("DUMP", key.name());
+        Request expiry = Words.request(expiryCommand(), key.name());
+        return withOffsets ? List.of(Request.of("ROLE"), dump, expiry, Request.of("ROLE")) : List.of(dump, expiry);
+    }
+
+    private String expiryCommand() {
+        return hasExactExpiry ? "PEXPIRETIME" : "PTTL";
+    }
+
+    private long offsetIn(Reply role) throws CommandFailed {
+        return SourceServer.offsetIn(server.required("ROLE", role));
+    }
+
+    /// Sends commands for each key in one pipeline. Returns the replies by key, for as many keys as fit into a batch.
+    private List<List<Reply>> ask(List<Key> keys, Function<Key, List<Request>> commands)
+            throws CommandFailed, InterruptedException {
         List<Request> requests = new ArrayList<>();
         List<Integer> ends = new ArrayList<>();
         int database = -1;
@@ -104,34 +162,29 @@ public final class SourceKeys implements KeySource {
                 database = key.database();
                 requests.add(Words.request("SELECT", database));
             }
-            Request dump = Words.request("DUMP", key.name());
-            Request expiry = Words.request(hasExactExpiry ? "PEXPIRETIME" : "PTTL", key.name());
-            requests.addAll(
-                    withOffsets
-                            ? List.of(Request.of("MULTI"), dump, expiry, Request.of("ROLE"), Request.of("EXEC"))
-                            : List.of(dump, expiry));
+            requests.addAll(commands.apply(key));
             ends.add(requests.size());
         }
-        List<Reply> replies = server.exchange(requests);
-        for (int i = 0; i < replies.size(); i++) {
-            server.required(requests.get(i).text(0), replies.get(i));
+        List<Reply> replies = server.exchange(requests, 2L * BATCH_BYTES);
+        List<List<Reply>> byKey = new ArrayList<>();
+        int from = 0;
+        for (int i = 0; i < keys.size() && ends.get(i) <= replies.size(); i++) {
+            if (requests.get(from).is(0, "SELECT")) {
+                server.required("SELECT", replies.get(from++));
+            }
+            byKey.add(replies.subList(from, ends.get(i)));
+            from = ends.get(i);
         }
-        List<Copy> copies = new ArrayList<>(keys.size());
-        for (int i = 0; i < keys.size(); i++) {
-            int end = ends.get(i);
-            copies.add(copyOf(
-                    keys.get(i), withOffsets ? Words.elements(replies.get(end - 1)) : replies.subList(end - 2, end)));
-        }
-        return copies;
+        return byKey;
     }
 
-    private Copy copyOf(Key key, List<Reply> replies) throws CommandFailed {
-        long offset = replies.size() > 2 ? SourceServer.offsetIn(server.required("ROLE", replies.get(2))) : 0;
-        long expiry = Words.number(replies.get(1), -1);
-        if (!(server.required("DUMP", replies.getFirst()) instanceof Reply.Bulk payload) || expiry < -1) {
-            return new Copy(key, null, offset);
+    private @Nullable DumpedKey valueOf(Key key, Reply dump, Reply time) throws CommandFailed {
+        server.required("DUMP", dump);
+        long expiry = Words.number(server.required(expiryCommand(), time), -1);
+        if (!(dump instanceof Reply.Bulk payload) || expiry < -1) {
+            return null;
         }
         long expiresAt = expiry < 0 ? DumpedKey.NEVER : hasExactExpiry ? expiry : System.currentTimeMillis() + expiry;
-        return new Copy(key, new DumpedKey(key, expiresAt, Value.ofOwned(payload.bytes())), offset);
+        return new DumpedKey(key, expiresAt, Value.ofOwned(payload.bytes()));
     }
 }

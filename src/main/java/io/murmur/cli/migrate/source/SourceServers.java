@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// The servers that have the keys: one, or the primaries of a Redis Cluster.
 public final class SourceServers implements AutoCloseable {
@@ -20,14 +21,16 @@ public final class SourceServers implements AutoCloseable {
     private final Map<Address, SourceServer> servers = new LinkedHashMap<>();
     private List<Address> owners = List.of();
 
-    private SourceServers(SourceUrl url) {
+    private SourceServers(SourceUrl url, Consumer<String> say) {
         this.url = url;
-        this.named = new SourceServer(url.address(), url.login());
+        this.named = new SourceServer(url.address(), url.login(), say);
     }
 
     /// Connects to the server of the URL, and asks it for the others.
-    public static SourceServers find(SourceUrl url) throws CommandFailed, InterruptedException {
-        SourceServers found = new SourceServers(url);
+    ///
+    /// @param say prints a line
+    public static SourceServers find(SourceUrl url, Consumer<String> say) throws CommandFailed, InterruptedException {
+        SourceServers found = new SourceServers(url, say);
         try {
             found.discover();
             return found;
@@ -46,19 +49,26 @@ public final class SourceServers implements AutoCloseable {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     url.address() + " is a node of Murmur; bin/murmur backup and restore copy keys between clusters");
-        } else if (facts.contains("_mode:cluster")) {
+        } else if (isCluster(facts)) {
             owners = askOwners();
-            owners.forEach(owner -> servers.computeIfAbsent(owner, _ -> new SourceServer(owner, url.login())));
+            owners.forEach(owner -> servers.computeIfAbsent(owner, named::at));
         } else {
             servers.put(url.address(), named);
         }
         requireUpToDate();
     }
 
+    /// A proxy or a managed service may leave the mode out of `INFO`.
+    private boolean isCluster(String facts) throws CommandFailed, InterruptedException {
+        return facts.contains("_mode:")
+                ? facts.contains("_mode:cluster")
+                : !Words.elements(named.ask("CLUSTER", "SLOTS")).isEmpty();
+    }
+
     /// Checks that no server is a replica that has lost its primary.
     public void requireUpToDate() throws CommandFailed, InterruptedException {
         for (SourceServer server : servers.values()) {
-            if (Words.text(server.require("INFO", "replication")).contains("master_link_status:down")) {
+            if (server.replicationField("master_link_status").equals("down")) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
                         server

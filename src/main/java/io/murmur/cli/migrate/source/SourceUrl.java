@@ -24,7 +24,7 @@ public record SourceUrl(Address address, RedisLogin login) {
 
     private static final Pattern URL = Pattern.compile(
             "(?:redis|valkey)(?<tls>s)?://"
-                + "(?:(?<user>[^:@]*)(?::(?<password>.*))?@)?(?<host>[\\w.-]+|\\[[0-9a-fA-F:.]+])(?::(?<port>\\d{1,5}))?/?");
+                + "(?:(?<user>[^:@]*)(?::(?<password>.*))?@)?(?<host>[\\w.-]+|\\[[0-9a-fA-F:.]+])(?::(?<port>\\d{1,5}))?(?:/0?)?");
     private static final int USUAL_PORT = 6379;
     private static final int PORT_MAX = 65_535;
 
@@ -42,7 +42,7 @@ public record SourceUrl(Address address, RedisLogin login) {
         Matcher url = URL.matcher(text);
         int port = url.matches() ? (url.group("port") == null ? USUAL_PORT : Integer.parseInt(url.group("port"))) : 0;
         if (port < 1 || port > PORT_MAX) {
-            throw unusable("it must be redis://[[USER]:PASSWORD@]HOST[:PORT] or rediss://..., without a database,"
+            throw unusable("it must be redis://[[USER]:PASSWORD@]HOST[:PORT] or rediss://..., with no database but /0,"
                     + " because all databases are imported");
         }
         String user = url.group("user") == null || url.group("user").isEmpty() ? null : decoded(url.group("user"));

@@ -1,0 +1,81 @@
+package io.murmur.cli.migrate.source;
+
+import io.murmur.cli.command.Address;
+import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.redis.Words;
+import io.murmur.resp.Reply;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Notices that another server has taken over from a source. The new primary accepts writes that the import can neither
+/// stop nor wait for.
+public final class FailoverCheck {
+
+    private static final int REPLICAS_AT = 2;
+
+    private final SourceServers servers;
+    /// The servers that were primaries at the start, with their replicas.
+    private final Map<SourceServer, List<Address>> primaries = new LinkedHashMap<>();
+
+    /// Notes the present roles.
+    public FailoverCheck(SourceServers servers) throws CommandFailed, InterruptedException {
+        this.servers = servers;
+        for (SourceServer server : servers.all()) {
+            Reply role = server.require("ROLE");
+            if (SourceServer.isPrimary(role)) {
+                primaries.put(server, replicasIn(role));
+            }
+        }
+    }
+
+    /// Leaves out replicas without a port, such as the importer.
+    private static List<Address> replicasIn(Reply role) {
+        return Words.elements(Words.elements(role).get(REPLICAS_AT)).stream()
+                .map(Words::elements)
+                .filter(replica -> Words.number(replica.get(1), 0) > 0)
+                .map(replica -> new Address(Words.text(replica.getFirst()), (int) Words.number(replica.get(1), 0)))
+                .toList();
+    }
+
+    /// Checks that all writes of clients still pass through the sources.
+    public void requireNone() throws CommandFailed, InterruptedException {
+        for (Map.Entry<SourceServer, List<Address>> primary : primaries.entrySet()) {
+            SourceServer server = primary.getKey();
+            Reply role = server.require("ROLE");
+            if (!SourceServer.isPrimary(role)) {
+                throw failedOver(server + " has become a replica");
+            }
+            // A primary learns only later that its replica was promoted.
+            List<Address> present = replicasIn(role);
+            for (Address replica : primary.getValue()) {
+                if (!present.contains(replica) && isPromoted(replica, server)) {
+                    throw failedOver("its replica at " + replica + " has become a primary");
+                }
+            }
+            // An unreachable replica costs a timeout, which must not recur while writes are stopped.
+            primary.setValue(present);
+        }
+        servers.requireSameSlots();
+        servers.requireUpToDate();
+    }
+
+    private static boolean isPromoted(Address address, SourceServer primary)
+            throws CommandFailed, InterruptedException {
+        String history = primary.replicationField("master_replid");
+        try (SourceServer replica = primary.at(address)) {
+            return !history.isEmpty()
+                    && replica.replicationField("master_replid2").equals(history);
+        } catch (CommandFailed _) {
+            // The replica is down, or cannot be reached from here.
+            return false;
+        }
+    }
+
+    private static CommandFailed failedOver(String evidence) {
+        return new CommandFailed(
+                ExitCode.FAILURE,
+                "Redis has failed over, so the cluster may lack writes that the new primary accepts: " + evidence);
+    }
+}
