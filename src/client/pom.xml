@@ -28,36 +28,43 @@
     <maven-jar.version>3.4.2</maven-jar.version>
     <maven-install.version>3.1.4</maven-install.version>
 
+    <maven-shade.version>3.6.2</maven-shade.version>
     <maven-source.version>3.3.1</maven-source.version>
     <maven-javadoc.version>3.12.0</maven-javadoc.version>
     <maven-dependency.version>3.8.1</maven-dependency.version>
   </properties>
 
   <dependencies>
+    <!-- The jar contains its own copy of Netty. "optional" keeps these off the class path of programs. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-buffer</artifactId>
       <version>${netty.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-base</artifactId>
       <version>${netty.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-common</artifactId>
       <version>${netty.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
       <version>${netty.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
       <version>${netty.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
@@ -156,6 +163,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>${maven-jar.version}</version>
         <configuration>
+          <!-- Otherwise a second build would add Netty to a jar that already has it. -->
+          <forceCreation>true</forceCreation>
           <archive>
             <manifest>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
@@ -164,6 +173,45 @@
               <Automatic-Module-Name>io.murmur.client</Automatic-Module-Name>
             </manifestEntries>
           </archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- Frameworks pin their own version of Netty, and 4.1 and 4.2 cannot share a class path. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>${maven-shade.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <!-- The server's build installs this file as it is, so both builds install the same dependencies. -->
+          <createDependencyReducedPom>false</createDependencyReducedPom>
+          <artifactSet>
+            <includes>
+              <include>io.netty:*</include>
+            </includes>
+          </artifactSet>
+          <relocations>
+            <relocation>
+              <!-- Netty requires that the new name ends with the original one. -->
+              <pattern>io.netty</pattern>
+              <shadedPattern>io.murmur.client.internal.shaded.io.netty</shadedPattern>
+            </relocation>
+          </relocations>
+          <filters>
+            <filter>
+              <!-- Netty's other metadata names the original classes. Vulnerability scanners read META-INF/maven. -->
+              <artifact>io.netty:*</artifact>
+              <includes>
+                <include>io/netty/**</include>
+                <include>META-INF/maven/**</include>
+              </includes>
+            </filter>
+          </filters>
         </configuration>
       </plugin>
       <plugin>

@@ -51,6 +51,14 @@ final class ClientPomTest {
         }
     }
 
+    /// Netty 4.2 on the class path would break a program that uses Netty 4.1.
+    @Test
+    void passesNoNettyOnToPrograms() throws Exception {
+        for (Node netty : all("dependencies/dependency[groupId = 'io.netty']")) {
+            assertEquals("true", xpath.evaluate("optional", netty), xpath.evaluate("artifactId", netty));
+        }
+    }
+
     private List<Node> all(String path) throws Exception {
         NodeList nodes = (NodeList) xpath.evaluate(path, client, XPathConstants.NODESET);
         List<Node> found =
