@@ -3,6 +3,7 @@ package io.murmur.resp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /// The facts about one command, served or not: one row of `commands.txt`.
 ///
@@ -113,6 +114,22 @@ public record CommandFacts(
     /// Whether `size` arguments, the name included, are a valid number for this command.
     public boolean accepts(int size) {
         return arity > 0 ? size == arity : size >= -arity;
+    }
+
+    /// What `request` does with the key at `index` of those that [KeyPositions#in] returns.
+    public KeyPositions.Use useOfKey(int index, Request request) {
+        if (name.equals("SET") && IntStream.range(3, request.size()).anyMatch(at -> request.is(at, "GET"))) {
+            return KeyPositions.Use.BOTH;
+        }
+        return name.equals("BITFIELD") && onlyGetsFields(request) ? KeyPositions.Use.READ : keys.useOf(index);
+    }
+
+    private static boolean onlyGetsFields(Request bitfield) {
+        int at = 2;
+        while (at < bitfield.size() && (bitfield.is(at, "GET") || bitfield.is(at, "OVERFLOW"))) {
+            at += bitfield.is(at, "GET") ? 3 : 2;
+        }
+        return at == bitfield.size();
     }
 
     /// The error reply for a command that is not served; for one in state `raft`, with keys of other namespaces.

@@ -65,8 +65,8 @@ public record KeyPositions(int first, int last, int step, Further further, int f
         }
     }
 
-    /// What the command does with the key at `index` of those that [#in] returns.
-    public Use useOf(int index) {
+    /// What the command does with the key at `index` of those that [#in] returns, regardless of options.
+    Use useOf(int index) {
         return uses.get(Math.min(index, uses.size() - 1));
     }
 

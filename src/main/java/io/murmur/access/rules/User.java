@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// A user and what it may do. Immutable.
@@ -98,12 +99,22 @@ public record User(
         if (command.group().equals("pubsub")) {
             return channelRefusal(command, request);
         }
+        return keyRefusal(command, request, index -> command.useOfKey(index, request));
+    }
+
+    /// Why the user may not raise the fences of the keys of `request`; null if it may. A fence locks out writers, so
+    /// even a fenced read needs the right to write.
+    public @Nullable Refusal fenceRefusal(CommandFacts command, Request request) {
+        return keyRefusal(command, request, _ -> KeyPositions.Use.WRITE);
+    }
+
+    private @Nullable Refusal keyRefusal(CommandFacts command, Request request, IntFunction<KeyPositions.Use> uses) {
         if (!command.keys().hasAny() || mayUseAllKeys()) {
             return null;
         }
         List<Integer> positions = command.keys().in(request);
         for (int i = 0; i < positions.size(); i++) {
-            KeyPositions.Use use = command.keys().useOf(i);
+            KeyPositions.Use use = uses.apply(i);
             if (!mayUse(request.at(positions.get(i)), use)) {
                 return noKey(request.text(positions.get(i), KEY_BYTES_SHOWN), use);
             }

@@ -79,10 +79,10 @@ final class SortCommand {
         }
     }
 
-    /// Nobody can check beforehand which keys a pattern will name.
+    /// A pattern can name any key, so the user needs the right to read all keys.
     private void requireAllKeys(String option) {
-        String rules = call.client().userRules();
-        if (!rules.isEmpty() && !(" " + rules + " ").contains(" ~* ")) {
+        String rules = " " + call.client().userRules() + " ";
+        if (!rules.isBlank() && !rules.contains(" ~* ") && !rules.contains(" %R~* ")) {
             throw new MalformedBytes(option + " option of SORT denied due to insufficient ACL permissions.");
         }
     }

@@ -3,6 +3,7 @@ package io.murmur.server.redis.admin;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.GlobPattern;
+import io.murmur.resp.KeyPositions;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -18,9 +19,6 @@ import java.util.stream.Stream;
 /// The full list also contains commands that Murmur refuses. A client that does not find a command never sends it, and
 /// its user would not learn why it is refused. Requests for single commands or for names return served commands only.
 final class FactCommands {
-
-    private static final Reply ONLY_READS = flags("RO", "access");
-    private static final Reply MAY_WRITE = flags("RW", "access", "update");
 
     private final CommandTable table;
     private final Reply all;
@@ -105,10 +103,19 @@ final class FactCommands {
     }
 
     void keysAndFlags(Call call) {
-        answerKeys(call, (facts, key) -> Reply.listing(key, facts.flags().contains("write") ? MAY_WRITE : ONLY_READS));
+        answerKeys(call, (use, key) -> Reply.listing(key, flagsOf(use)));
     }
 
-    private void answerKeys(Call call, BiFunction<CommandFacts, Reply, Reply> shown) {
+    private static Reply flagsOf(KeyPositions.Use use) {
+        return switch (use) {
+            case LOOK -> flags("RO");
+            case READ -> flags("RO", "access");
+            case WRITE -> flags("RW", "update");
+            case BOTH -> flags("RW", "access", "update");
+        };
+    }
+
+    private void answerKeys(Call call, BiFunction<KeyPositions.Use, Reply, Reply> shown) {
         Request inner = call.request().from(2);
         CommandFacts subcommand = table.findSubcommand(inner);
         CommandFacts facts = subcommand == null ? table.find(inner.at(0)) : subcommand;
@@ -120,7 +127,9 @@ final class FactCommands {
             call.answer(Reply.error("The command has no key arguments"));
         } else {
             List<Reply> keys = new ArrayList<>();
-            facts.keys().in(inner).forEach(at -> keys.add(shown.apply(facts, Reply.bulk(inner.at(at)))));
+            for (int at : facts.keys().in(inner)) {
+                keys.add(shown.apply(facts.useOfKey(keys.size(), inner), Reply.bulk(inner.at(at))));
+            }
             call.answer(new Reply.Listing(keys));
         }
     }

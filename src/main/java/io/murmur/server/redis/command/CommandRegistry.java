@@ -255,7 +255,11 @@ public final class CommandRegistry {
             accessLog.refused(Audit.Reason.LOGIN, session, user.name(), command.shownName());
             return NOT_LOGGED_IN;
         }
-        Refusal refusal = user.refusal(command, request);
+        return denial(session, user, user.refusal(command, request));
+    }
+
+    /// Logs a refusal and returns its error; null if there is no refusal.
+    public @Nullable Reply denial(Session session, User user, @Nullable Refusal refusal) {
         if (refusal == null) {
             return null;
         }

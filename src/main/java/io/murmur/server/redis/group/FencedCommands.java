@@ -6,7 +6,6 @@ import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
-import io.murmur.resp.KeyPositions;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
@@ -16,9 +15,7 @@ import io.murmur.server.redis.data.Arguments;
 import io.murmur.server.redis.session.Session;
 import io.murmur.shard.GroupPlan;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The server's part of `KV.FENCE`. It routes the wrapped command like any other, and its group gets the whole
@@ -42,9 +39,6 @@ public final class FencedCommands {
     private final Supplier<@Nullable GroupPlan> plans;
     private final Arguments arguments;
 
-    /// `KV.FENCE` as a command that writes each of its arguments as a key.
-    private final CommandFacts raising;
-
     /// @param plans gives null if the server has no groups
     public FencedCommands(
             CommandRegistry registry, CommandTable table, Supplier<@Nullable GroupPlan> plans, Arguments arguments) {
@@ -52,17 +46,6 @@ public final class FencedCommands {
         this.table = table;
         this.plans = plans;
         this.arguments = arguments;
-        CommandFacts fence = Objects.requireNonNull(table.find(LockCommands.FENCE));
-        this.raising = new CommandFacts(
-                fence.name(),
-                fence.arity(),
-                fence.flags(),
-                fence.categories(),
-                new KeyPositions(1, -1, 1, KeyPositions.Further.NONE, 0, List.of(KeyPositions.Use.WRITE)),
-                fence.group(),
-                fence.state(),
-                fence.summary(),
-                fence.meaning());
     }
 
     /// Registers the command.
@@ -90,8 +73,7 @@ public final class FencedCommands {
         CommandRegistry.Entry entry = registry.entryOf(fenced, session);
         CommandFacts facts = entry.facts();
         // An entry without facts answers with an error of its own.
-        Reply fault =
-                facts == null ? null : faultOf(entry, GroupRouter.placesOfKeys(facts, fenced), fenced, session, plan);
+        Reply fault = facts == null ? null : faultOf(entry, facts, fenced, session, plan);
         if (fault == null) {
             entry.handler().handle(new InnerCall(call, fenced, call.sent(), (reply, _) -> reply));
         } else {
@@ -100,7 +82,8 @@ public final class FencedCommands {
     }
 
     private @Nullable Reply faultOf(
-            CommandRegistry.Entry entry, List<Integer> places, Request fenced, Session session, GroupPlan plan) {
+            CommandRegistry.Entry entry, CommandFacts facts, Request fenced, Session session, GroupPlan plan) {
+        List<Integer> places = GroupRouter.placesOfKeys(facts, fenced);
         if (places.isEmpty()) {
             return NOT_FENCED;
         }
@@ -116,17 +99,7 @@ public final class FencedCommands {
         } else if (!(entry.handler() instanceof GroupRouter.Routed)) {
             return NOT_FENCED;
         }
-        // Raising a fence locks out writers, so a user who may only read a key must not do it.
         User user = session.checked();
-        return user == null
-                ? null
-                : registry.refusal(
-                        session,
-                        user,
-                        raising,
-                        Request.ofBytes(IntStream.concat(
-                                        IntStream.of(0), places.stream().mapToInt(at -> at))
-                                .mapToObj(fenced::at)
-                                .toArray(byte[][]::new)));
+        return user == null ? null : registry.denial(session, user, user.fenceRefusal(facts, fenced));
     }
 }

@@ -17,10 +17,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The `ACL` commands that change nothing.
 final class AclQueries {
 
+    private static final int WRAPPERS_MAX = 3;
     private static final int PASSWORD_BITS = 256;
     private static final int PASSWORD_BITS_MAX = 4096;
     private static final int ENTRIES_SHOWN = 10;
@@ -57,19 +59,41 @@ final class AclQueries {
 
     void dryRun(Call call) {
         User user = users.find(call.request().text(2));
-        Request inner = call.request().from(3);
-        CommandFacts subcommand = table.findSubcommand(inner);
-        CommandFacts facts = subcommand == null ? table.find(inner.at(0)) : subcommand;
         if (user == null) {
             call.answer(Reply.error("User '" + call.request().text(2) + "' not found"));
-        } else if (facts == null) {
-            call.answer(Reply.error("Command '" + inner.text(0) + "' not found"));
-        } else if (!facts.accepts(inner.size())) {
-            call.answer(Reply.error("wrong number of arguments for '" + facts.shownName() + "' command"));
         } else {
-            Refusal refusal = user.refusal(facts, inner);
+            Refusal refusal = refusalOf(user, call.request().from(3));
             call.answer(refusal == null ? Replies.OK : Reply.bulk(refusal.sentence()));
         }
+    }
+
+    /// Checks a command, and the commands that it wraps.
+    private @Nullable Refusal refusalOf(User user, Request outermost) {
+        Request request = outermost;
+        boolean isFenced = false;
+        for (int wrappers = 0; wrappers <= WRAPPERS_MAX; wrappers++) {
+            CommandFacts subcommand = table.findSubcommand(request);
+            CommandFacts facts = subcommand == null ? table.find(request.at(0)) : subcommand;
+            if (facts == null) {
+                throw new MalformedBytes("Command '" + request.text(0) + "' not found");
+            }
+            int wrappedAt = switch (facts.name()) {
+                case "KV.DELAYS" -> 1;
+                case "KV.FENCE" -> 2;
+                case "KV.ONCE" -> request.size() > 2 && request.is(2, "SEQ") ? 4 : 2;
+                default -> 0;
+            };
+            if (!facts.accepts(request.size()) || wrappedAt >= request.size()) {
+                throw new MalformedBytes("wrong number of arguments for '" + facts.shownName() + "' command");
+            }
+            Refusal refusal = user.refusal(facts, request);
+            if (refusal != null || wrappedAt == 0) {
+                return refusal == null && isFenced ? user.fenceRefusal(facts, request) : refusal;
+            }
+            isFenced = facts.name().equals("KV.FENCE");
+            request = request.from(wrappedAt);
+        }
+        throw new MalformedBytes("KV.DELAYS, KV.ONCE and KV.FENCE can each wrap a command only once");
     }
 
     void generatePassword(Call call) {

@@ -1,0 +1,121 @@
+package io.murmur.server.redis.users;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandTables;
+import io.murmur.server.redis.fixture.RaftServer;
+import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.server.redis.fixture.RealRedis;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Compares the rights that each served command needs with those of a real Redis. Every argument in turn is named so
+/// that the user may only read it, only write it, do each by another rule, or not use it. So the test also finds a
+/// key that Murmur does not take for one.
+final class KeyRightsTest {
+
+    private static final String USER = "ACL SETUSER u on +@all &* ~k* %R~r* %W~w* %R~s* %W~s?*";
+    private static final List<String> PREFIXES = List.of("r", "w", "s", "n");
+
+    /// Commands whose keys or rights depend on other arguments. Each `k` is varied.
+    private static final List<String> WITH_OPTIONS = List.of("""
+        SET k k, SET k GET, SET k k GET, SET k k nx get, SET k k GET EX 1, SET k k XX, SET k k KEEPTTL,
+        BITFIELD k, BITFIELD k GET u8 0, BITFIELD k get u8 0 overflow sat GET u8 8, BITFIELD k SET u8 0 1,
+        BITFIELD k GET u8 0 INCRBY u8 0 1, BITFIELD k OVERFLOW SAT SET u8 0 1, BITFIELD k GET u8, BITFIELD k k,
+        GETEX k, GETEX k PERSIST, ZADD k 1 k, ZADD k INCR 1 k, COPY k k, COPY k k DB 1 REPLACE,
+        SORT k, SORT k LIMIT 0 1 STORE k, SORT k BY STORE ALPHA, SORT k GET STORE STORE k,
+        GEORADIUS k 0 0 1 m, GEORADIUS k 0 0 1 m STORE k, GEORADIUS k 0 0 1 m COUNT 1 STOREDIST k,
+        GEORADIUS k 0 0 1 m STORE k STOREDIST k, GEORADIUSBYMEMBER k STORE 1 m,
+        GEORADIUSBYMEMBER k k 1 m STORE k, GEORADIUSBYMEMBER k k 1 m STOREDIST k,
+        XREAD STREAMS k k 0 0, XREAD COUNT 1 BLOCK 1 STREAMS k 0, XREADGROUP GROUP k k STREAMS k k > >,
+        XREADGROUP GROUP STREAMS k NOACK STREAMS k >,
+        SINTERCARD 2 k k k, ZINTERCARD 2 k k k, ZDIFF 2 k k k, ZINTER 2 k k k, ZUNION 2 k k k,
+        ZDIFFSTORE k 2 k k k, ZINTERSTORE k 2 k k k, ZUNIONSTORE k 2 k k k,
+        ZMPOP 2 k k k, LMPOP 2 k k k, BZMPOP 1 2 k k k, BLMPOP 1 2 k k k,
+        EVAL k 0 k, EVAL k 2 k k k, EVALSHA k 2 k k k, EVAL_RO k 2 k k k, EVALSHA_RO k 2 k k k\
+        """.split(",\\s", -1));
+
+    @Test
+    void everyCommandNeedsTheRightsThatItNeedsInRedis(@TempDir Path directory) throws IOException {
+        try (RealRedis real = new RealRedis(directory);
+                RaftServer server = new RaftServer(directory.resolve("node"));
+                RawClient redis = new RawClient(real.port());
+                RawClient murmur = server.connect()) {
+            assertEquals("OK", ask(redis, USER));
+            assertEquals("OK", ask(murmur, USER));
+            List<String> differences = new ArrayList<>();
+            for (CommandFacts facts : CommandTables.ALL.all()) {
+                if (!facts.isServed() || CommandTables.ALL.isContainer(facts)) {
+                    continue;
+                }
+                boolean isKnown =
+                        ask(redis, "COMMAND INFO " + facts.shownName()).contains(facts.shownName());
+                if (!isKnown && !facts.keys().hasAny()) {
+                    continue;
+                }
+                for (String line : linesOf(facts)) {
+                    boolean expected = allows(redis, isKnown ? line : equivalentOf(line));
+                    if (allows(murmur, line) != expected) {
+                        differences.add((expected ? "Redis allows " : "Redis refuses ") + line);
+                    }
+                }
+            }
+            assertEquals(List.of(), differences);
+        }
+    }
+
+    /// For Murmur's own commands and those of later versions: a command of Redis 7.2 that needs the same rights.
+    private static String equivalentOf(String line) {
+        String[] words = line.split(" ", -1);
+        String name = switch (words[0]) {
+            case "KV.GET", "HTTL", "HPTTL", "HEXPIRETIME", "HPEXPIRETIME" -> "GET";
+            case "KV.SET", "KV.DEL", "HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT", "HPERSIST", "HSETEX" -> "DEL";
+            case "KV.LOCK", "KV.RENEW", "KV.UNLOCK", "KV.UNFENCE", "HGETEX", "HGETDEL" -> "GETDEL";
+            default -> throw new AssertionError("name an equivalent of " + words[0]);
+        };
+        return name + " " + words[1];
+    }
+
+    private static List<String> linesOf(CommandFacts facts) {
+        List<String> forms = WITH_OPTIONS.stream()
+                .filter(form -> form.startsWith(facts.name() + " "))
+                .toList();
+        if (forms.isEmpty()) {
+            assertFalse(facts.keys().areMovable(), facts.name() + " needs an entry in WITH_OPTIONS");
+            int size = facts.arity() > 0 ? facts.arity() : 2 - facts.arity();
+            forms = List.of(facts.name() + " k".repeat(size - (facts.isSubcommand() ? 2 : 1)));
+        }
+        return forms.stream().flatMap(KeyRightsTest::variantsOf).toList();
+    }
+
+    private static Stream<String> variantsOf(String form) {
+        String[] words = form.split(" ", -1);
+        return IntStream.range(0, words.length)
+                .filter(varied -> words[varied].equals("k"))
+                .boxed()
+                .flatMap(varied -> PREFIXES.stream()
+                        .map(prefix -> IntStream.range(0, words.length)
+                                .mapToObj(at -> at == varied ? prefix + at : words[at])
+                                .collect(Collectors.joining(" "))));
+    }
+
+    private static boolean allows(RawClient server, String line) throws IOException {
+        String reply = ask(server, "ACL DRYRUN u " + line);
+        assertTrue(reply.equals("OK") || reply.contains("permissions to access"), line + ": " + reply);
+        return reply.equals("OK");
+    }
+
+    private static String ask(RawClient server, String line) throws IOException {
+        return server.ask(line.split(" ", -1));
+    }
+}
