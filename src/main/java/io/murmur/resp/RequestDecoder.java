@@ -145,11 +145,24 @@ public final class RequestDecoder {
         byte[][] words = InlineRequest.split(line, lineLength);
         if (words == null) {
             return broken("unbalanced quotes in request");
+        } else if (isHttpWithOtherMethod(words)) {
+            return broken("this port does not serve HTTP");
         }
         state = State.BETWEEN;
         int length = lineLength;
         lineLength = 0;
         return words.length == 0 ? null : new Decoded.Complete(new Request(words, length));
+    }
+
+    /// A web page can choose the method of its request, and `SET /key HTTP/1.1` would be a valid command. The first
+    /// line of a `GET` or `POST` is not one. The server closes those connections as Redis does.
+    private static boolean isHttpWithOtherMethod(byte[][] words) {
+        return words.length == 3
+                && NameTable.matches(words[2], "HTTP/1.1")
+                && words[1].length > 0
+                && words[1][0] == '/'
+                && !NameTable.matches(words[0], "GET")
+                && !NameTable.matches(words[0], "POST");
     }
 
     private @Nullable Decoded count() {

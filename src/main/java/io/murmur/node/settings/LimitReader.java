@@ -14,7 +14,9 @@ import io.murmur.node.configuration.Readings;
 import io.murmur.server.http.HttpServerSettings;
 import io.murmur.storage.rocks.StorageSettings;
 import io.murmur.wire.FrameLimits;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -61,9 +63,16 @@ final class LimitReader {
         Readings http = all.at("http");
         int connectionsMax = http.whole("connections-max", 1, 65_535);
         long idle = http.millis("idle-timeout", SECOND, HOUR);
+        String allowed = "a list of host names without scheme, port or wildcard, such as [\"db.example.org\"]";
+        List<String> hosts = new ArrayList<>(http.texts("browser-hosts", allowed));
+        if (!hosts.stream().allMatch(host -> host.matches("[A-Za-z0-9._-]+"))) {
+            http.refuse("browser-hosts", allowed);
+        }
+        // The dashboards of the other nodes link to this name.
+        hosts.add(place.address().host());
         return place.bindHost().isEmpty()
                 ? null
-                : new HttpServerSettings(place.bindHost(), place.httpPort(), connectionsMax, idle);
+                : new HttpServerSettings(place.bindHost(), place.httpPort(), connectionsMax, idle, hosts);
     }
 
     int lanes() {

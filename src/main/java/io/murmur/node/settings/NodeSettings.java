@@ -127,7 +127,8 @@ public record NodeSettings(
                 access,
                 redis.withConnectionsMax(shares.redisConnections()),
                 commands,
-                new HttpServerSettings(http.bindHost(), http.port(), shares.httpConnections(), http.idleMillis()),
+                new HttpServerSettings(
+                        http.bindHost(), http.port(), shares.httpConnections(), http.idleMillis(), http.browserHosts()),
                 tls,
                 protection,
                 new StorageSettings(

@@ -36,10 +36,12 @@ final class HttpAccess {
 
     private final Users users;
     private final NodeView view;
+    private final BrowserGuard browsers;
 
-    HttpAccess(Users users, NodeView view) {
+    HttpAccess(Users users, NodeView view, BrowserGuard browsers) {
         this.users = users;
         this.view = view;
+        this.browsers = browsers;
     }
 
     /// Answers with `page` if the user of the request may see it.
@@ -49,6 +51,10 @@ final class HttpAccess {
         User anonymous = open != null && open.isOn() && open.needsNoPassword() ? open : null;
         if (request.getUri().path().startsWith(HEALTH)) {
             return page.apply(request).thenApply(this::signed);
+        }
+        HttpResponse foreign = browsers.refusal(request, anonymous != null);
+        if (foreign != null) {
+            return CompletableFuture.completedFuture(foreign);
         }
         if (anonymous != null && anonymous.isUnlimited()) {
             return page.apply(request);

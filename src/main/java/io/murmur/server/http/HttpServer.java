@@ -94,7 +94,7 @@ public final class HttpServer {
             throws IOException {
         HttpRoutes pages = new HttpRoutes(
                 sources.view(), sources.metrics(), new RecoverPage(sources.recovery()), new PlanPage(sources.plans()));
-        HttpAccess access = new HttpAccess(sources.users(), sources.view());
+        HttpAccess access = new HttpAccess(sources.users(), sources.view(), new BrowserGuard(settings.browserHosts()));
         Flow<HttpRequest, HttpResponse, NotUsed> answers = Flow.<HttpRequest>create()
                 .mapAsync(1, request -> {
                     request.discardEntityBytes(system);

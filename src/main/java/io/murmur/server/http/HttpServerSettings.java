@@ -1,17 +1,22 @@
 package io.murmur.server.http;
 
+import java.util.List;
+
 /// Settings of the HTTP server, `murmur.http` in the configuration.
 ///
 /// @param bindHost address to listen on
 /// @param port 0 for any free one
 /// @param connectionsMax maximum number of connections; further ones wait in the kernel
 /// @param idleMillis time after which an idle connection is closed
-public record HttpServerSettings(String bindHost, int port, int connectionsMax, long idleMillis) {
+/// @param browserHosts host names under which browsers may use a node that needs no password
+public record HttpServerSettings(
+        String bindHost, int port, int connectionsMax, long idleMillis, List<String> browserHosts) {
 
     private static final int CONNECTIONS_MAX = 256;
     private static final long IDLE_MILLIS = 30_000;
 
     public HttpServerSettings {
+        browserHosts = List.copyOf(browserHosts);
         if (bindHost.isBlank()) {
             throw new IllegalArgumentException(
                     "murmur.http.bind-host is empty; it must be a host name or an address, 0.0.0.0 for all");
@@ -23,7 +28,7 @@ public record HttpServerSettings(String bindHost, int port, int connectionsMax, 
 
     /// With the default limits.
     public HttpServerSettings(String bindHost, int port) {
-        this(bindHost, port, CONNECTIONS_MAX, IDLE_MILLIS);
+        this(bindHost, port, CONNECTIONS_MAX, IDLE_MILLIS, List.of());
     }
 
     /// On any free port of the loopback address.

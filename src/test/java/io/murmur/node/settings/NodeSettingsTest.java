@@ -54,6 +54,12 @@ final class NodeSettingsTest {
     }
 
     @Test
+    void addsTheOwnHostToTheBrowserHosts() throws Exception {
+        NodeSettings settings = Configurations.read("murmur.http.browser-hosts = [db.example]");
+        assertEquals(List.of("db.example", "10.0.0.2"), settings.http().browserHosts());
+    }
+
+    @Test
     void referenceMatchesDefaultsInCode() throws Exception {
         NodeSettings settings = Configurations.read("murmur.ports { redis = 0, single = 0 }");
         assertEquals(RedisServerSettings.loopback(), settings.redis());
@@ -69,7 +75,11 @@ final class NodeSettingsTest {
                 settings.log());
         assertEquals(1, settings.lanes());
         assertEquals(new ReplicaActorSettings(2, 16_384, 5_000), settings.replicaActors());
-        assertEquals(new HttpServerSettings("127.0.0.1", 7380), settings.http());
+        HttpServerSettings http = HttpServerSettings.loopback();
+        assertEquals(
+                new HttpServerSettings(
+                        "127.0.0.1", 7380, http.connectionsMax(), http.idleMillis(), List.of("10.0.0.2")),
+                settings.http());
         assertEquals(TransferLimits.DEFAULT, settings.transfer());
         assertEquals(1, settings.coordinators());
     }

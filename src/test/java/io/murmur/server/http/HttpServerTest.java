@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,7 +189,7 @@ final class HttpServerTest {
 
     @Test
     void limitsConcurrentConnections() throws Exception {
-        HttpServer narrow = servers.open(view, new HttpServerSettings("127.0.0.1", 0, 1, 30_000));
+        HttpServer narrow = servers.open(view, new HttpServerSettings("127.0.0.1", 0, 1, 30_000, List.of()));
         String question = "GET /health/live HTTP/1.1\r\nHost: a\r\n\r\n";
         try (Socket first = connect(narrow.port());
                 Socket second = connect(narrow.port())) {

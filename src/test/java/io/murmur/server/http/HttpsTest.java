@@ -19,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +41,7 @@ final class HttpsTest {
         anonymous = new TlsFiles(null, null, files.authorities());
         alice = files.issue("alice");
         Certificates own = Certificates.read(files.issue("server", "127.0.0.1"));
-        HttpServerSettings settings = new HttpServerSettings("127.0.0.1", 0, 16, 1_000);
+        HttpServerSettings settings = new HttpServerSettings("127.0.0.1", 0, 16, 1_000, List.of());
         return servers.open(new FakeNodeView(0), settings, new ServerTls(mode, clientCertificates, own))
                 .port();
     }
