@@ -56,7 +56,7 @@ public record CommandFacts(
         boolean explains = switch (state) {
             case SERVED -> summary.endsWith(".");
             case RAFT -> summary.endsWith(".") && !meaning.isEmpty();
-            case PLANNED, NEVER -> !meaning.isEmpty();
+            case PLANNED, NEVER, PROBED -> !meaning.isEmpty();
         };
         if (!name.equals(name.toUpperCase(Locale.ROOT)) || name.isBlank() || arity == 0 || !explains) {
             throw new IllegalArgumentException("the facts of \"" + name + "\" are not complete");
@@ -134,12 +134,20 @@ public record CommandFacts(
 
     /// The error reply for a command that is not served; for one in state `raft`, with keys of other namespaces.
     public Reply refusal() {
-        String when = switch (state) {
+        return switch (state) {
             case SERVED -> throw new IllegalStateException(name + " is served");
-            case RAFT -> " needs keys of a namespace with protocol = raft: ";
-            case PLANNED -> " is not served, not yet: ";
-            case NEVER -> " is not served, never: ";
+            case RAFT -> notSupported(" needs keys of a namespace with protocol = raft: ");
+            case PLANNED -> notSupported(" is not served, not yet: ");
+            case NEVER -> notSupported(" is not served, never: ");
+            case PROBED ->
+                Reply.error("unknown " + (isSubcommand() ? "subcommand" : "command") + " '"
+                        + name.substring(name.indexOf(' ') + 1) + "'. " + name + " is not served: " + meaning + ".");
         };
-        return new Reply.Failure("NOTSUPPORTED", name + when + meaning + ".");
+    }
+
+    /// Many libraries search an error for "unknown command" before they fall back to other commands.
+    private Reply notSupported(String when) {
+        return new Reply.Failure(
+                "NOTSUPPORTED", name + when + meaning + (isServed() ? "." : ". Treat it as an unknown command."));
     }
 }

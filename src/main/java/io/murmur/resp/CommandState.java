@@ -10,7 +10,10 @@ public enum CommandState {
     /// Not served yet.
     PLANNED,
     /// Never served, because it cannot keep its meaning in Murmur. Its row says why, and what to use instead.
-    NEVER;
+    NEVER,
+    /// Not served, and libraries send it to find out whether a server has it. They expect the error of a Redis that
+    /// lacks it.
+    PROBED;
 
     static CommandState parse(String text) {
         for (CommandState state : values()) {

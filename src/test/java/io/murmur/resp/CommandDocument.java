@@ -50,12 +50,22 @@ final class CommandDocument {
 
             ## Commands that are not served
 
-            These commands fail with `NOTSUPPORTED` and the message below, and change nothing.
+            These commands fail with `NOTSUPPORTED` and the message below, and change nothing. The error also contains
+            the words "unknown command", which many libraries look for.
 
             | commands | error message |
             |---|---|
             """);
-        appendReasons(page, table, facts -> !facts.isServed());
+        appendReasons(page, table, facts -> !facts.isServed() && facts.state() != CommandState.PROBED);
+        page.append("""
+
+            Libraries send the following commands to find out what a server can do. They fail with
+            `ERR unknown command` or `ERR unknown subcommand`, as in a Redis that lacks them.
+
+            | commands | error message |
+            |---|---|
+            """);
+        appendReasons(page, table, facts -> facts.state() == CommandState.PROBED);
         return page.toString();
     }
 

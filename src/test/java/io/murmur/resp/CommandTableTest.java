@@ -66,7 +66,7 @@ class CommandTableTest {
                 new Reply.Failure(
                         "NOTSUPPORTED",
                         "MONITOR is not served, not yet: nobody can watch the commands of others. Figures are at"
-                                + " /metrics of the HTTP port."),
+                                + " /metrics of the HTTP port. Treat it as an unknown command."),
                 Objects.requireNonNull(table.find("monitor")).refusal());
         String never = Objects.requireNonNull(table.find("migrate")).refusal().toString();
         assertTrue(never.contains("MIGRATE is not served, never: "), never);

@@ -129,7 +129,7 @@ public final class RedisServer {
                         () -> settings.value().isChosen() || cluster.takesLargeValues()),
                 slowLog,
                 new CommandSampler(services.namespaces(), slowLog, System.nanoTime()),
-                new WrittenEvents(cluster.current().partitions()),
+                new WrittenEvents(cluster.current().partitions(), services.namespaces()),
                 new KeyEvents(services.broker()),
                 services.tracking(),
                 loopsOf("redis-subscribers"),

@@ -3,17 +3,25 @@ package io.murmur.server.redis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.ReadRepair;
+import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.machine.Key;
 import io.murmur.server.redis.fixture.MemoryOperations;
+import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// `WAIT`: for which partitions it asks replicas, and how it counts their answers. Each key has three replicas.
 class WaitTest {
@@ -57,6 +65,36 @@ class WaitTest {
             assertEquals("2", client.ask("WAIT", "2", "10"), "it is known already");
             client.ask("DEL", "a");
             assertEquals("0", client.ask("WAIT", "2", "10"));
+        }
+    }
+
+    /// Redisson sends `WAITAOF 0 0 0` before its first lock.
+    @Test
+    void waitAofCountsTheFirstReplicaAsLocal() throws IOException {
+        try (ServerFixture fixture = threeServers(operations);
+                RawClient client = fixture.connect()) {
+            assertEquals("[1, 2]", client.ask("WAITAOF", "0", "0", "0"));
+            client.ask("SET", "a", "1");
+            hold(0);
+            assertEquals("[0, 0]", client.ask("WAITAOF", "1", "2", "10"));
+            hold(2);
+            assertEquals("[1, 1]", client.ask("WAITAOF", "1", "2", "10"));
+            assertTrue(client.ask("WAITAOF", "2", "0", "0").startsWith("-ERR value is out of range"));
+            assertEquals("-ERR timeout is negative", client.ask("WAITAOF", "0", "0", "-1"));
+        }
+    }
+
+    @Test
+    void waitAofConfirmsNoUnsyncedWrite(@TempDir Path directory) throws IOException {
+        Namespace unsynced = new Namespace(
+                "os", 1, 1, ConflictRule.SIBLINGS, false, ReplicationProtocol.ACTIVE, ReadRepair.BLOCKING, false);
+        try (RaftServer server = new RaftServer(
+                        directory, new Namespaces(Namespace.raft("default", 1, true), List.of(unsynced)));
+                RawClient client = server.connect()) {
+            assertEquals("OK", client.ask("SET", "a", "1"));
+            assertEquals("[1, 0]", client.ask("WAITAOF", "1", "0", "0"));
+            assertEquals("OK", client.ask("SET", "os:a", "1"));
+            assertEquals("[0, 0]", client.ask("WAITAOF", "1", "0", "0"));
         }
     }
 

@@ -2,6 +2,7 @@ package io.murmur.server.redis.admin;
 
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.command.Call;
@@ -42,7 +43,8 @@ public final class AdminCommands {
                 .serve("COMMAND INFO", facts::info)
                 .serve("COMMAND LIST", facts::list);
         var commands = new ServerCommands(server);
-        registry.serve("CONFIG GET", commands::configGet)
+        registry.serve("MODULE LIST", call -> call.answer(Replies.EMPTY))
+                .serve("CONFIG GET", commands::configGet)
                 .serveAfterEarlier("CONFIG SET", commands::configSet)
                 .serve("KV.TOPOLOGY", this::topology)
                 .serve("TIME", commands::time)

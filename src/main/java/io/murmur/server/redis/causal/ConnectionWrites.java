@@ -13,9 +13,17 @@ public final class ConnectionWrites {
     /// Number of replicas that hold all other writes of this connection.
     private int confirmed = Integer.MAX_VALUE;
 
-    void note(int partition) {
+    private boolean areSynced = true;
+
+    void note(int partition, boolean isSynced) {
+        areSynced &= isSynced;
         all.set(partition);
         fresh.set(partition);
+    }
+
+    /// Whether replicas sync each of these writes before they confirm it.
+    public boolean areSynced() {
+        return areSynced;
     }
 
     /// The partitions whose writes are not known to be on `replicas` replicas.

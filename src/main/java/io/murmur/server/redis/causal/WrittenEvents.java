@@ -1,5 +1,6 @@
 package io.murmur.server.redis.causal;
 
+import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -14,11 +15,13 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 public final class WrittenEvents {
 
     private final Partitions partitions;
+    private final NamespaceSource namespaces;
     private final AtomicReferenceArray<VersionVector> written;
 
     /// Without any events.
-    public WrittenEvents(Partitions partitions) {
+    public WrittenEvents(Partitions partitions, NamespaceSource namespaces) {
         this.partitions = partitions;
+        this.namespaces = namespaces;
         this.written = new AtomicReferenceArray<>(partitions.count());
         for (int partition = 0; partition < partitions.count(); partition++) {
             written.set(partition, VersionVector.EMPTY);
@@ -30,7 +33,7 @@ public final class WrittenEvents {
         if (outcome instanceof Outcome.Written done && operation instanceof ClientOperation.OfKey ofKey) {
             int partition = partitions.of(ofKey.key());
             written.accumulateAndGet(partition, done.past().context(), VersionVector::merge);
-            connection.note(partition);
+            connection.note(partition, namespaces.current().of(ofKey.key()).synced());
         }
     }
 

@@ -47,7 +47,7 @@ public final class CommandRegistry {
     /// Commands without keys that a transaction can have. They change nothing that other clients rely on, so they
     /// need not be atomic with the rest.
     private static final Pattern ABOUT_NODE =
-            Pattern.compile("INFO|ROLE|LOLWUT|CONFIG GET|(COMMAND|PUBSUB|SLOWLOG|LATENCY).*"
+            Pattern.compile("INFO|ROLE|LOLWUT|CONFIG GET|MODULE LIST|(COMMAND|PUBSUB|SLOWLOG|LATENCY).*"
                     + "|CLIENT (ID|INFO|LIST|GETNAME|SETNAME|SETINFO|GETREDIR|TRACKINGINFO|NO-EVICT|NO-TOUCH)"
                     + "|ACL (CAT|DRYRUN|GENPASS|GETUSER|LIST|USERS|WHOAMI)|CLUSTER (?!.*KEYSINSLOT).*");
 

@@ -10,11 +10,14 @@ import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// `WAIT numreplicas timeout`: the number of replicas, apart from one, that durably hold all writes of this
 /// connection. It asks about each partition that was written to since the last `WAIT`, and replies with the smallest
 /// number.
+///
+/// `WAITAOF numlocal numreplicas timeout` does the same, and reports the first replica as the local one.
 final class WaitCommand {
 
     private final WrittenEvents written;
@@ -26,15 +29,31 @@ final class WaitCommand {
         this.cluster = cluster;
     }
 
-    /// Registers the command. It waits until earlier commands are answered, since it is about their writes.
+    /// Registers the commands. They wait until earlier commands are answered, since they are about their writes.
     void writeInto(CommandRegistry registry) {
-        registry.serveAfterEarlier("WAIT", this::begin);
+        registry.serveAfterEarlier("WAIT", call -> begin(call, 1, WaitCommand::others))
+                .serveAfterEarlier("WAITAOF", this::beginSynced);
     }
 
-    private void begin(Call call) {
+    private static Reply others(int holding) {
+        return Reply.number(Math.max(0, holding - 1));
+    }
+
+    private void beginSynced(Call call) {
+        var _ = call.request().number(1, 0, 1);
+        begin(call, 2, holding -> {
+            // With durability = os, replicas do not report when a write has reached their disks.
+            int synced = call.session().writes().areSynced() ? holding : 0;
+            return Reply.listing(Reply.number(Math.min(1, synced)), others(synced));
+        });
+    }
+
+    /// @param at the position of the number of replicas, which the timeout follows
+    /// @param reply creates the reply from the number of replicas that hold all writes
+    private void begin(Call call, int at, IntFunction<Reply> reply) {
         // Redis does not count the primary. Here one replica takes its place.
-        int replicas = 1 + call.request().number(1, 0, Integer.MAX_VALUE - 1);
-        long given = call.request().number(2, "timeout is not an integer or out of range");
+        int replicas = 1 + call.request().number(at, 0, Integer.MAX_VALUE - 1);
+        long given = call.request().number(at + 1, "timeout is not an integer or out of range");
         if (given < 0 || given > Integer.MAX_VALUE) {
             throw new MalformedBytes(given < 0 ? "timeout is negative" : "timeout is out of range");
         }
@@ -44,7 +63,7 @@ final class WaitCommand {
         List<Integer> partitions = call.session().writes().unconfirmed(replicas);
         // A leader answers when a majority holds a write, and nobody asks the others.
         int known = call.session().order().hasWritten() ? Quorums.majorityOf(all) : all;
-        Round round = new Round(call, replicas, known, partitions.size());
+        Round round = new Round(call, reply, replicas, known, partitions.size());
         if (partitions.isEmpty()) {
             round.finish();
         } else {
@@ -60,13 +79,15 @@ final class WaitCommand {
     private static final class Round {
 
         private final Call call;
+        private final IntFunction<Reply> reply;
         private final int wanted;
         private int reached;
         private int waiting;
         private @Nullable Outcome failed;
 
-        Round(Call call, int wanted, int all, int waiting) {
+        Round(Call call, IntFunction<Reply> reply, int wanted, int all, int waiting) {
             this.call = call;
+            this.reply = reply;
             this.wanted = wanted;
             this.reached = all;
             this.waiting = waiting;
@@ -87,7 +108,7 @@ final class WaitCommand {
         void finish() {
             if (failed == null) {
                 int holding = call.session().writes().confirm(wanted, reached);
-                call.answer(Reply.number(Math.max(0, holding - 1)));
+                call.answer(reply.apply(holding));
             } else {
                 call.answer(FailureReplies.of(failed));
             }
