@@ -3,7 +3,6 @@ package io.murmur.client;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.murmur.client.internal.routing.Outcome;
 import java.util.EnumMap;
@@ -19,22 +18,26 @@ final class MicrometerMeters implements Meters {
     private final Counter hits;
     private final Counter misses;
 
-    private MicrometerMeters(MeterRegistry registry, Tags tags) {
+    /// Tags are passed as strings, because the Micrometer of Spring Boot 3 lacks the overloads that take `Tags`.
+    private MicrometerMeters(MeterRegistry registry, String name) {
         for (Outcome.Kind kind : Outcome.Kind.values()) {
             calls.put(
                     kind,
                     registry.timer(
                             "murmur.client.calls",
-                            tags.and("outcome", kind.name().toLowerCase(Locale.ROOT))));
+                            "client",
+                            name,
+                            "outcome",
+                            kind.name().toLowerCase(Locale.ROOT)));
         }
-        retries = registry.counter("murmur.client.retries", tags);
-        hits = registry.counter("murmur.client.cache", tags.and("result", "hit"));
-        misses = registry.counter("murmur.client.cache", tags.and("result", "miss"));
+        retries = registry.counter("murmur.client.retries", "client", name);
+        hits = registry.counter("murmur.client.cache", "client", name, "result", "hit");
+        misses = registry.counter("murmur.client.cache", "client", name, "result", "miss");
     }
 
     static Meters create(ClientSettings settings) {
         MeterRegistry registry = settings.registry instanceof MeterRegistry own ? own : Metrics.globalRegistry;
-        return new MicrometerMeters(registry, Tags.of("client", settings.name));
+        return new MicrometerMeters(registry, settings.name);
     }
 
     @Override

@@ -45,6 +45,7 @@ final class MistakesTest {
                 Mistake.of("murmur.redis.threads = [1]", "murmur.redis.threads is [1]", "a whole number"),
                 Mistake.of("murmur.redis.command-timeout = 5 MiB", "\"5 MiB\"", "from 1 ms to 10 minutes"),
                 Mistake.of("murmur.redis.command-timeout = -1 s", "-1 s", "a duration from 1 ms"),
+                Mistake.of("murmur.http.browser-hosts = [\"db:7380\"]", "browser-hosts is", "without scheme, port"),
                 Mistake.of("murmur.redis.sentinel-names = [\"my master\"]", "sentinel-names is", "without spaces"),
                 Mistake.of("murmur.storage.cache = 5 s", "murmur.storage.cache is \"5 s\"", "a size from 8 MiB"),
                 Mistake.of("murmur.storage.lanes = 0", "murmur.storage.lanes is 0", "from 1 to 64"),
