@@ -24,12 +24,15 @@ final class ClientJarIT {
             for (JarEntry entry : Collections.list(jar.entries())) {
                 if (entry.getName().endsWith(".class")) {
                     assertTrue(entry.getName().startsWith("io/murmur/client/"), entry.getName());
-                    try (InputStream in = jar.getInputStream(entry)) {
-                        String code = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
-                        assertFalse(code.replace(OWN_NETTY, "").contains("io/netty/"), entry.getName());
-                    }
+                    assertFalse(textOf(jar, entry).replace(OWN_NETTY, "").contains("io/netty/"), entry.getName());
                 }
             }
+        }
+    }
+
+    private static String textOf(JarFile jar, JarEntry entry) throws IOException {
+        try (InputStream in = jar.getInputStream(entry)) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
         }
     }
 }

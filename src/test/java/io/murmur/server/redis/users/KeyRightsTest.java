@@ -55,22 +55,25 @@ final class KeyRightsTest {
             assertEquals("OK", ask(murmur, USER));
             List<String> differences = new ArrayList<>();
             for (CommandFacts facts : CommandTables.ALL.all()) {
-                if (!facts.isServed() || CommandTables.ALL.isContainer(facts)) {
-                    continue;
-                }
-                boolean isKnown =
-                        ask(redis, "COMMAND INFO " + facts.shownName()).contains(facts.shownName());
-                if (!isKnown && !facts.keys().hasAny()) {
-                    continue;
-                }
-                for (String line : linesOf(facts)) {
-                    boolean expected = allows(redis, isKnown ? line : equivalentOf(line));
-                    if (allows(murmur, line) != expected) {
-                        differences.add((expected ? "Redis allows " : "Redis refuses ") + line);
-                    }
+                if (facts.isServed() && !CommandTables.ALL.isContainer(facts)) {
+                    compare(facts, redis, murmur, differences);
                 }
             }
             assertEquals(List.of(), differences);
+        }
+    }
+
+    private static void compare(CommandFacts facts, RawClient redis, RawClient murmur, List<String> differences)
+            throws IOException {
+        boolean isKnown = ask(redis, "COMMAND INFO " + facts.shownName()).contains(facts.shownName());
+        if (!isKnown && !facts.keys().hasAny()) {
+            return;
+        }
+        for (String line : linesOf(facts)) {
+            boolean expected = allows(redis, isKnown ? line : equivalentOf(line));
+            if (allows(murmur, line) != expected) {
+                differences.add((expected ? "Redis allows " : "Redis refuses ") + line);
+            }
         }
     }
 
