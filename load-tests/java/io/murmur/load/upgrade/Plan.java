@@ -11,6 +11,7 @@ import io.murmur.load.history.Load;
 /// @param copyMillis how long the copy of a running node is asked
 /// @param settings of all nodes beside the usual ones
 /// @param hasPlans see [Release#hasPlans]
+/// @param allowsRollback see [Release#allowsRollback]
 record Plan(
         Load load,
         long steadyMillis,
@@ -18,4 +19,5 @@ record Plan(
         long gapMillis,
         long copyMillis,
         String settings,
-        boolean hasPlans) {}
+        boolean hasPlans,
+        boolean allowsRollback) {}

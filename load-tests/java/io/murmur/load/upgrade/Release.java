@@ -48,6 +48,13 @@ record Release(String commit, Path folder) {
         return Commands.run(List.of(program().toString(), "help", "plan")).exit() == 0;
     }
 
+    /// Whether an upgraded node can return to it while another node still runs it.
+    boolean allowsRollback() throws IOException {
+        return Commands.run(List.of("git", "merge-base", "--is-ancestor", "520e5395", commit))
+                        .exit()
+                == 0;
+    }
+
     Path program() {
         return folder.resolve("bin/murmur");
     }

@@ -13,8 +13,10 @@ import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -101,11 +103,15 @@ final class UpgradeDrill {
         for (int node : all) {
             String name = "node " + node + " replaced";
             stage(name, () -> replace(node, name));
+            if (node == 0) {
+                stage("release started again", () -> startRelease(node, plan.allowsRollback()));
+            }
             if (!plan.hasPlans()) {
                 checkDatabases(node, name);
                 checkPlansAreRefused(node, name);
             }
         }
+        stage("release started too late", () -> startRelease(0, false));
         stage("databases on", this::switchDatabasesOn);
         stage("grown", this::grow);
         stage("namespace added", this::addRaftNamespace);
@@ -185,6 +191,31 @@ final class UpgradeDrill {
             startReplaced(node);
             askCopy(copy.fleet(), node);
         }
+    }
+
+    /// Starts the released version on an upgraded node, and then this build again.
+    private void startRelease(int node, boolean mustServe) throws IOException {
+        fleet.stop(node);
+        fleet.install(node, released);
+        Path identity = fleet.dataDirectory(node).resolve("identity");
+        byte[] before = Files.readAllBytes(identity);
+        fleet.start(node);
+        questions.await("the release serves or ends", () -> !fleet.isRunning(node) || questions.isReady(node));
+        boolean serves = fleet.isRunning(node);
+        String outcome = "the release " + (serves ? "serves" : "refuses") + " the upgraded directory of node " + node;
+        findings.say(outcome);
+        if (serves != mustServe) {
+            findings.fault(outcome);
+        }
+        if (serves) {
+            Pause.millis(plan.steadyMillis());
+            fleet.stop(node);
+        } else if (!Arrays.equals(before, Files.readAllBytes(identity))) {
+            findings.fault(outcome + ", but has changed it");
+        }
+        fleet.install(node, questions.program());
+        fleet.start(node);
+        awaitReady(node);
     }
 
     private void startReplaced(int node) throws IOException {

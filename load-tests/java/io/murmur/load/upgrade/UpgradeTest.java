@@ -35,7 +35,7 @@ public final class UpgradeTest implements Callable<Integer> {
     private static final Path RELEASES = Path.of("target/releases");
 
     @Option(names = "--from", description = "Commit of the released version (default: ${DEFAULT-VALUE}).")
-    private String from = "b0c0f80f";
+    private String from = "520e5395";
 
     @Option(names = "--keys", description = "Keys beside the hot one (default: ${DEFAULT-VALUE}).")
     private int keys = 2_000;
@@ -83,7 +83,7 @@ public final class UpgradeTest implements Callable<Integer> {
         lines.add("from " + release.commit());
         List<Integer> plainPorts = Ports.free(NODES);
         Findings findings;
-        Plan plan = plan(release.hasPlans());
+        Plan plan = plan(release.hasPlans(), release.allowsRollback());
         try (MurmurFleet fleet = new MurmurFleet(
                 Site.onLoopback(NODES),
                 release.program(),
@@ -102,7 +102,7 @@ public final class UpgradeTest implements Callable<Integer> {
         return findings.allKept() ? 0 : 1;
     }
 
-    private Plan plan(boolean hasPlans) {
+    private Plan plan(boolean hasPlans, boolean allowsRollback) {
         return new Plan(
                 new Load("upgrade:", keys, 100, workersPerNode, thinkMicros, 5_000),
                 millis(steadySeconds),
@@ -112,7 +112,8 @@ public final class UpgradeTest implements Callable<Integer> {
                 BothSides.SETTINGS + "murmur.cluster.partitions = " + partitions + "\n"
                         + "murmur.access.users.default.password = \"" + PASSWORD + "\"\n"
                         + (hasPlans ? UpgradeDrill.OLD_RAFT_SETTINGS : ""),
-                hasPlans);
+                hasPlans,
+                allowsRollback);
     }
 
     private static long millis(double seconds) {

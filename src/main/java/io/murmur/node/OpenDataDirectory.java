@@ -1,14 +1,19 @@
 package io.murmur.node;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.recovery.SecondClusterMark;
 import io.murmur.node.settings.DataLocation;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.transport.FeatureTracker;
 import io.murmur.storage.AcceptLossFile;
 import io.murmur.storage.DataDirectory;
+import io.murmur.storage.Identity;
 import io.murmur.storage.LayoutFile;
 import io.murmur.storage.Opening;
+import io.murmur.storage.StateFile;
 import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.rows.RowFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -68,6 +73,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
                 throw new StartRefused(second);
             }
             lanes = lanesOf(dataDirectory, configuredLanes);
+            guardAgainstOtherReleases(dataDirectory);
             AcceptLossFile.delete(dataDirectory.folder());
         } catch (IOException | StartRefused failed) {
             dataDirectory.close();
@@ -83,6 +89,27 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
                     + " reads");
         }
         return new OpenDataDirectory(dataDirectory, opened.clean(), lanes);
+    }
+
+    /// Raises the level of the directory now if new data can arrive before [FeatureTracker] would raise it.
+    private static void guardAgainstOtherReleases(DataDirectory directory) throws StartRefused, IOException {
+        int common = new StateFile<>(directory.file(FeatureTracker.FILE), FeatureTracker.FORM)
+                .read()
+                .common();
+        if (common > Feature.ownLevel()) {
+            throw new StartRefused("the cluster of the data directory " + directory.folder() + " uses feature level "
+                    + common + ", but this release has level " + Feature.ownLevel()
+                    + ". Start the release that the other nodes run.");
+        }
+        // This release writes data that those before 520e5395 cannot read, whatever the level of the cluster is.
+        boolean mayBeOlder = directory.level() == Identity.LEVEL_OF_FORMAT_1 && common < directory.level();
+        if (mayBeOlder) {
+            RowFiles.requireRoomToMigrate(directory.folder());
+        }
+        // A restored directory does not know which level the cluster has reached since.
+        if (mayBeOlder || directory.isRebuilding()) {
+            directory.raiseLevel(Feature.ownLevel());
+        }
     }
 
     private static int lanesOf(DataDirectory dataDirectory, int configured) throws StartRefused, IOException {

@@ -151,7 +151,10 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.departure = departure;
         DataDirectory data = opened.dataDirectory();
         this.features = new FeatureTracker(
-                actors.self().node(), formed, new StateFile<>(data.file("features"), FeatureTracker.FORM));
+                actors.self().node(),
+                formed,
+                new StateFile<>(data.file(FeatureTracker.FILE), FeatureTracker.FORM),
+                data);
         boolean hasServed = Files.exists(data.file(StartsFile.NAME).path());
         this.agreed =
                 AgreedSettings.of(settings.cluster().terms(), settings.place().name(), formed);

@@ -96,7 +96,22 @@ public final class Backup {
         if (Files.exists(to) && (!Files.isDirectory(to) || !(isEmpty(to) || isBegun(to)))) {
             return to + " is not empty. Name a folder that does not exist yet, or an empty one.";
         }
-        return null;
+        return newerReleaseOf(from);
+    }
+
+    /// A message if a newer release wrote the directory, which this one would take for damaged; otherwise null.
+    private static @Nullable String newerReleaseOf(Path folder) throws IOException {
+        try {
+            byte[] stored = new DurableFile(folder.resolve(DataDirectory.IDENTITY)).read();
+            if (stored != null) {
+                Identity.decode(stored);
+            }
+            return null;
+        } catch (UnknownFormatException newer) {
+            return newer.getMessage() + ".";
+        } catch (DurableFile.CorruptFile | MalformedBytes reportedLater) {
+            return null;
+        }
     }
 
     private static boolean isEmpty(Path folder) throws IOException {
@@ -290,6 +305,10 @@ public final class Backup {
             } else if (format != Manifest.FORMAT) {
                 String unknown = new UnknownFormatException("backup", format, Manifest.FORMAT).getMessage();
                 return new Outcome.Refused(unknown + ".");
+            }
+            String newer = newerReleaseOf(folder);
+            if (newer != null) {
+                return new Outcome.Refused(newer);
             }
             Outcome outcome = judge(folder, Manifest.decode(stored).files());
             return outcome instanceof Outcome.Refused(String reason) ? damaged(folder, reason) : outcome;

@@ -28,7 +28,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// One node's opened data directory. Thread-safe; close it once, last.
-public final class DataDirectory implements AutoCloseable {
+public final class DataDirectory implements AutoCloseable, DirectoryLevel {
 
     static final long FORMAT = 1;
     static final String IDENTITY = "identity";
@@ -112,6 +112,22 @@ public final class DataDirectory implements AutoCloseable {
         return identity;
     }
 
+    @Override
+    public synchronized int level() {
+        return identity.level();
+    }
+
+    @Override
+    public synchronized void raiseLevel(int level) throws IOException {
+        if (!lock.isOpen()) {
+            throw new IOException("the data directory is closed");
+        } else if (level > identity.level()) {
+            Identity raised = identity.withLevel(level);
+            identityFile.write(raised.encode());
+            identity = raised;
+        }
+    }
+
     /// Whether data may be missing here since the operator accepted a loss, at this start or an earlier
     /// one: such a node applies what it is sent, but neither answers nor acknowledges
     /// (`src/docs/design-repair.md`, "A node that lost data").
@@ -138,7 +154,8 @@ public final class DataDirectory implements AutoCloseable {
     ///
     /// @return its incarnation
     public synchronized long takePlaceOf(NodeId lost, Reason reason) throws IOException {
-        Identity next = new Identity(lost, random.nextLong(), Identity.UNCLEAN, identity.chainFloor());
+        Identity next =
+                new Identity(lost, random.nextLong(), Identity.UNCLEAN, identity.chainFloor(), identity.level());
         reason.keep(next.incarnation());
         file(DataDirectoryOpener.INCOMPLETE).write(next.encode());
         Files.deleteIfExists(folder.resolve(BOOTSTRAP));

@@ -2,6 +2,7 @@ package io.murmur.storage;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.features.Feature;
 import io.murmur.storage.failure.Remedy;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Committer;
@@ -166,7 +167,8 @@ final class DataDirectoryOpener {
     /// directory for one that lost data.
     private Opening openBlank(FileChannel lock) throws IOException {
         Directories.delete(unborn);
-        Identity identity = new Identity(DataDirectory.createNodeId(random), random.nextLong(), Identity.UNCLEAN, 0);
+        Identity identity = new Identity(
+                DataDirectory.createNodeId(random), random.nextLong(), Identity.UNCLEAN, 0, Feature.ownLevel());
         try (Database database = Database.open(unborn, settings)) {
             WriteOperations first = new WriteOperations(64);
             first.put(Family.META, Keys.format(), DataDirectory.formatRow());
@@ -231,7 +233,7 @@ final class DataDirectoryOpener {
 
     /// The new identity of the node. The data directory is marked as incomplete before the identity is written.
     private Identity acceptLoss(Identity identity, long chain) throws IOException {
-        Identity reborn = new Identity(identity.node(), random.nextLong(), Identity.UNCLEAN, chain);
+        Identity reborn = new Identity(identity.node(), random.nextLong(), Identity.UNCLEAN, chain, identity.level());
         new DurableFile(rebuilding).write(reborn.encode());
         return reborn;
     }

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
+import io.murmur.storage.DataDirectories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -143,6 +145,11 @@ final class GoldenDataDirectoryIT {
             }
             String dialogue = Files.readString(GOLDEN.resolve(name + ".txt"), StandardCharsets.ISO_8859_1);
             assertEquals(dialogue, dialogueWith(cli, plainPorts, questionsOf(dialogue)));
+            for (int index = 0; index < count; index++) {
+                String log = nodes.log("n" + index);
+                assertTrue(log.contains("have reached feature level " + Feature.ownLevel()), log);
+                assertEquals(2, DataDirectories.identityFormat(dataDirectories.get(index)));
+            }
             Tools.output(
                     Tools.MURMUR,
                     "verify",

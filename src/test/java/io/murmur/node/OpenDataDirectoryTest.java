@@ -7,11 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.transport.FeatureTracker;
+import io.murmur.storage.DataDirectories;
 import io.murmur.storage.Directories;
+import io.murmur.storage.DurableFile;
+import io.murmur.storage.Identity;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a data directory decides, and what its operator can decide for one start.
 final class OpenDataDirectoryTest {
@@ -34,6 +41,38 @@ final class OpenDataDirectoryTest {
         try (var dataDirectory = open(1).dataDirectory()) {
             return dataDirectory.isRebuilding();
         }
+    }
+
+    /// Makes a closed directory look like that of a released version whose cluster has this level.
+    private static void makeReleased(Path directory, int common) throws IOException {
+        DataDirectories.setLevel(directory, Identity.LEVEL_OF_FORMAT_1);
+        new DurableFile(directory.resolve(FeatureTracker.FILE))
+                .write(FeatureTracker.FORM.encode().apply(new FeatureTracker.Kept(common, false)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false, 2", "3, false, 2", "9, false, 1", "9, true, 2"})
+    void shutsOutEarlierReleasesUnlessTheLastOneCanReadAll(int common, boolean isLost, int format) throws Exception {
+        open(1).dataDirectory().close();
+        assertEquals(2, DataDirectories.identityFormat(folder), "of a new directory");
+        makeReleased(folder, common);
+        if (isLost) {
+            Directories.delete(folder.resolve("db"));
+            Files.createFile(folder.resolve("accept-loss"));
+        }
+        try (var _ = open(1).dataDirectory()) {
+            assertEquals(format, DataDirectories.identityFormat(folder));
+        }
+        assertEquals(format, DataDirectories.identityFormat(folder));
+    }
+
+    @Test
+    void refusesAStoredFeatureLevelAboveItsOwn() throws Exception {
+        open(1).dataDirectory().close();
+        makeReleased(folder, 999);
+        String refusal =
+                String.valueOf(assertThrows(StartRefused.class, () -> open(1)).getMessage());
+        assertTrue(refusal.contains("uses feature level 999"), refusal);
     }
 
     /// As with a profile that is included later.

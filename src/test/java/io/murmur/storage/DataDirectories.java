@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -32,6 +33,19 @@ public final class DataDirectories {
 
     public Opening.Refused refused(Path folder) throws IOException {
         return assertInstanceOf(Opening.Refused.class, open(folder, false));
+    }
+
+    /// Gives a closed data directory the identity file of a release with this level.
+    public static void setLevel(Path folder, int level) throws IOException {
+        DurableFile file = new DurableFile(folder.resolve(DataDirectory.IDENTITY));
+        file.write(Identity.decode(Objects.requireNonNull(file.read()))
+                .withLevel(level)
+                .encode());
+    }
+
+    /// Releases up to 520e5395 open only format 1.
+    public static int identityFormat(Path folder) throws IOException {
+        return Files.readAllBytes(folder.resolve(DataDirectory.IDENTITY))[9];
     }
 
     public List<StorageFailure> failures() {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.machine.Key;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -118,6 +119,23 @@ class DataDirectoryTest {
         Files.delete(identity);
         assertEquals(
                 Opening.Reason.IDENTITY_LOST, dataDirectories.refused(folder).reason());
+    }
+
+    @Test
+    void startAndCopyAndVerifyNameANewerRelease(@TempDir Path copies) throws Exception {
+        dataDirectories.opened(folder).close();
+        Path copy = copies.resolve("first");
+        assertInstanceOf(Backup.Outcome.Whole.class, Backup.copy(folder, copy));
+        DataDirectories.setLevel(folder, Feature.ownLevel() + 1);
+        DataDirectories.setLevel(copy, Feature.ownLevel() + 1);
+        byte[] before = Files.readAllBytes(folder.resolve("identity"));
+
+        Opening.Refused refused = dataDirectories.refused(folder);
+        assertTrue(refused.sentence().contains("newer release " + ThisRelease.NAME), refused.sentence());
+        assertEquals(refused, dataDirectories.open(folder, true));
+        assertEquals(new Backup.Outcome.Refused(refused.sentence()), Backup.copy(folder, copies.resolve("second")));
+        assertEquals(new Backup.Outcome.Refused(refused.sentence()), Backup.verify(copy));
+        assertArrayEquals(before, Files.readAllBytes(folder.resolve("identity")));
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.features.LevelTold;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.PartitionMap;
@@ -63,6 +64,7 @@ final class GoldenGreetings {
         named.put("link-offered", new LinkOffered(7356));
         named.put("link-at", new LinkAt("10.0.0.7", 7356));
         named.put("plain-port", new PlainPortTold(7378, true, false));
+        named.put("level-supported", new LevelSupported(10));
         named.put("level-told", new LevelTold(2, 1, false));
         named.put("epoch", new EpochFrame(Value.of("for the stewards")));
         named.put("recovery-none", Recovery.none(CLUSTER));

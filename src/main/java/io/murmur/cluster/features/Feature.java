@@ -49,12 +49,17 @@ public enum Feature {
     FIELD_EXPIRY(9);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 9;
+    static final int OWN_LEVEL = 10;
 
     private final int level;
 
     Feature(int level) {
         this.level = level;
+    }
+
+    /// The highest level of this version.
+    public static int ownLevel() {
+        return OWN_LEVEL;
     }
 
     /// The level that a cluster has reached if it uses the feature.

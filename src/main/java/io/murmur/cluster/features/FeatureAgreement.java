@@ -14,27 +14,32 @@ public final class FeatureAgreement {
 
     private static final int APPLICANTS_MAX = 1_000;
 
-    private record Told(long boot, int level) {}
+    /// @param level of the member's data directory
+    /// @param supported by its version
+    private record Told(long boot, int level, int supported) {}
 
     private final TreeMap<NodeId, Told> others = new TreeMap<>();
     private final TreeMap<NodeId, Integer> applicants = new TreeMap<>();
+    private int directoryLevel;
     private int common;
     private boolean databases;
 
     /// @param others all other members
     /// @param common the common level stored by an earlier process of this node; 0 if there is none
     /// @param databases whether that one knew that numbered databases are switched on
-    public FeatureAgreement(Collection<NodeId> others, int common, boolean databases) {
+    /// @param directoryLevel the highest level whose data this node's data directory may hold
+    public FeatureAgreement(Collection<NodeId> others, int common, boolean databases, int directoryLevel) {
+        this.directoryLevel = directoryLevel;
         this.common = common;
         this.databases = databases;
-        others.forEach(node -> this.others.put(node, new Told(0, 0)));
+        others.forEach(node -> this.others.put(node, new Told(0, 0, 0)));
         raise();
     }
 
     /// The other members are these now.
     public void follow(Collection<NodeId> nodes) {
         others.keySet().retainAll(nodes);
-        nodes.forEach(node -> others.putIfAbsent(node, new Told(0, 0)));
+        nodes.forEach(node -> others.putIfAbsent(node, new Told(0, 0, 0)));
         raise();
     }
 
@@ -42,18 +47,38 @@ public final class FeatureAgreement {
     public void greeted(NodeId node, long boot) {
         Told told = others.get(node);
         if (told != null && told.boot() != boot) {
-            others.put(node, new Told(boot, 0));
+            others.put(node, new Told(boot, 0, 0));
         }
     }
 
     /// A process has reported its level.
     public void told(NodeId node, long boot, LevelTold level) {
-        if (others.containsKey(node)) {
-            others.put(node, new Told(boot, level.own()));
+        greeted(node, boot);
+        Told before = others.get(node);
+        if (before != null) {
+            others.put(node, new Told(boot, level.own(), Math.max(level.own(), before.supported())));
             common = Math.max(common, level.common());
             databases |= level.databases();
             raise();
         }
+    }
+
+    /// A process has reported that it supports a higher level than that of its data directory.
+    public void supports(NodeId node, long boot, LevelSupported supported) {
+        greeted(node, boot);
+        others.computeIfPresent(node, (_, told) -> new Told(boot, told.level(), supported.level()));
+    }
+
+    /// The level that this node's data directory should have now, because all members support it.
+    public int supportedByAll() {
+        int lowest = others.values().stream().mapToInt(Told::supported).min().orElse(Feature.OWN_LEVEL);
+        return Math.min(Feature.OWN_LEVEL, Math.max(common, lowest));
+    }
+
+    /// The data directory has durably got this level.
+    public void directoryRaised(int level) {
+        directoryLevel = level;
+        raise();
     }
 
     /// A node that is no member has reported its level.
@@ -74,7 +99,7 @@ public final class FeatureAgreement {
     /// and rows.
     public boolean isOutdated(NodeId member) {
         Told told = others.get(member);
-        return told != null && told.level() > 0 && told.level() < common;
+        return told != null && told.supported() > 0 && told.supported() < common;
     }
 
     /// Switches numbered databases on, here and soon at all members. They stay on.
@@ -91,7 +116,7 @@ public final class FeatureAgreement {
     }
 
     private void raise() {
-        int lowest = Feature.OWN_LEVEL;
+        int lowest = directoryLevel;
         for (Told told : others.values()) {
             lowest = Math.min(lowest, told.level());
         }
@@ -100,7 +125,7 @@ public final class FeatureAgreement {
 
     /// The levels that this node reports.
     public LevelTold own() {
-        return new LevelTold(Feature.OWN_LEVEL, common, databases);
+        return new LevelTold(directoryLevel, common, databases);
     }
 
     public int common() {

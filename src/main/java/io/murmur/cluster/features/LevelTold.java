@@ -7,7 +7,7 @@ import io.murmur.machine.Message;
 /// The feature levels of a node, sent with each heartbeat and each request to join.
 /// The first release does not send them, and ignores those of others.
 ///
-/// @param own the highest level that the sender supports
+/// @param own the highest level that the sender's data directory may hold
 /// @param common the common level of all members, as far as the sender knows
 /// @param databases whether an operator has switched numbered databases on, as far as the sender knows
 public record LevelTold(int own, int common, boolean databases) implements Message {

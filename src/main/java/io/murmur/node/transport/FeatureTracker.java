@@ -7,11 +7,16 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.features.FeatureAgreement;
+import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.features.LevelTold;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;
+import io.murmur.storage.DirectoryLevel;
 import io.murmur.storage.StateFile;
+import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.failure.LastingTrouble;
 import io.murmur.wire.FrameHeader;
+import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +24,9 @@ import org.slf4j.LoggerFactory;
 /// Tracks which features all members of the cluster support, by the levels that they report with their heartbeats. The
 /// result is stored and survives restarts. Thread-safe.
 public final class FeatureTracker implements CommonFeatures {
+
+    /// The name of its file in the data directory.
+    public static final String FILE = "features";
 
     private static final Logger LOG = LoggerFactory.getLogger(FeatureTracker.class);
     private static final int FORMAT = 1;
@@ -37,11 +45,14 @@ public final class FeatureTracker implements CommonFeatures {
 
     private final ClusterId cluster;
     private final StateFile<Kept> file;
+    private final DirectoryLevel directory;
+    private final LastingTrouble trouble = new LastingTrouble();
     private final FeatureAgreement agreement;
     private final boolean formedWithDatabases;
     private volatile Kept kept;
 
-    public FeatureTracker(NodeId self, FormedCluster formed, StateFile<Kept> file) {
+    public FeatureTracker(NodeId self, FormedCluster formed, StateFile<Kept> file, DirectoryLevel directory) {
+        this.directory = directory;
         this.cluster = formed.cluster();
         this.file = file;
         this.formedWithDatabases = formed.terms().hasDatabases();
@@ -52,7 +63,8 @@ public final class FeatureTracker implements CommonFeatures {
                         .filter(node -> !node.equals(self))
                         .toList(),
                 Math.max(kept.common(), formed.epoch() > 1 ? Feature.EPOCHS.level() : 0),
-                kept.databases());
+                kept.databases(),
+                directory.level());
         keepRise();
     }
 
@@ -96,6 +108,13 @@ public final class FeatureTracker implements CommonFeatures {
                 && agreement.isOutdated(header.sender().node());
     }
 
+    /// See [FeatureAgreement#supports]. The same frame ends with a [LevelTold].
+    synchronized void supports(FrameHeader header, LevelSupported level) {
+        if (header.cluster().equals(cluster)) {
+            agreement.supports(header.sender().node(), header.sender().boot(), level);
+        }
+    }
+
     /// Called when the sender of a heartbeat, or of a request to join, has reported its level.
     synchronized void told(FrameHeader header, LevelTold level) {
         if (level.common() == 0) {
@@ -127,7 +146,28 @@ public final class FeatureTracker implements CommonFeatures {
         return isOn;
     }
 
+    /// After a failure the cluster stays at its level, and the next heartbeat causes a retry.
+    private void raiseDirectory() {
+        int level = agreement.supportedByAll();
+        if (level <= agreement.own().own()) {
+            return;
+        }
+        try {
+            directory.raiseLevel(level);
+            agreement.directoryRaised(level);
+        } catch (IOException failed) {
+            switch (trouble.note(true, System.nanoTime())) {
+                case NONE, ENDED -> {}
+                case BEGAN, LASTS ->
+                    LOG.warn(
+                            "New features stay off until the file identity can be written: {}",
+                            FileTrouble.sentence(failed));
+            }
+        }
+    }
+
     private void keepRise() {
+        raiseDirectory();
         Kept before = kept;
         Kept reached = new Kept(agreement.common(), agreement.hasDatabases());
         if (reached.equals(before)) {

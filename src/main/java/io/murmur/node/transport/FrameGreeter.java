@@ -7,6 +7,8 @@ import io.murmur.actor.transport.FrameActor;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.features.LevelTold;
 import io.murmur.link.FrameLinks;
 import io.murmur.machine.Message;
@@ -115,6 +117,9 @@ public final class FrameGreeter implements AddressSender {
                 messages.add(new FramedMessage(new LinkAt(address, linkPort), Timing.NONE));
             }
             messages.add(new FramedMessage(new LinkOffered(linkPort), Timing.NONE));
+        }
+        if (level != null && level.own() < Feature.ownLevel()) {
+            messages.add(new FramedMessage(new LevelSupported(Feature.ownLevel()), Timing.NONE));
         }
         if (level != null) {
             messages.add(new FramedMessage(level, Timing.NONE));

@@ -11,6 +11,7 @@ import io.murmur.cluster.bootstrap.heartbeat.PlainPortTold;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.features.LevelTold;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.leaderless.version.HybridTime;
@@ -121,6 +122,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
                             heartbeat.self().name());
                 }
             }
+            case LevelSupported level when tracker != null -> tracker.supports(header, level);
             case LevelTold level when tracker != null -> tracker.told(header, level);
             case ObservedAddress sighting when watch != null -> watch.hear(header.sender(), sighting);
             case PlainPortTold told

@@ -60,6 +60,19 @@ public final class RowFiles {
         }
     }
 
+    /// Fails if the rows of a data directory need a migration for which the disk has no room. Changes nothing.
+    public static void requireRoomToMigrate(Path dataDirectory) throws IOException {
+        Path folder = dataDirectory.resolve(PARTITIONS).resolve(ROWS);
+        if (Files.exists(folder)) {
+            try (Options options = new Options().setMaxOpenFiles(OPEN_FILES_MAX);
+                    RocksDB rocks = RocksDB.openReadOnly(options, folder.toString())) {
+                RowMigration.requireRoom(rocks, Files.getFileStore(folder).getUsableSpace());
+            } catch (RocksDBException unreadable) {
+                // The shard reports or replaces damaged rows when it opens them.
+            }
+        }
+    }
+
     /// Whether a data directory has had a log, and it was removed or its replacement was interrupted.
     public static boolean areGone(Path dataDirectory) {
         return Files.exists(dataDirectory.resolve(MARK))

@@ -17,8 +17,7 @@ import org.slf4j.LoggerFactory;
 /// Brings rows from format 1 to the layout of [RowKeys]. Format 1 has the rows of all databases in one range, and no
 /// entries for the keys that have pages.
 ///
-/// The migration reads all rows twice. The first pass changes nothing, so the earlier release can still open rows that
-/// are corrupt or have no room. The first write makes that release refuse them. A crash loses nothing: each row moves
+/// The migration reads all rows twice. The first pass only checks the free space. A crash loses nothing: each row moves
 /// in one atomic write, and the migration runs again until its last write is on the disk.
 final class RowMigration {
 
@@ -38,17 +37,22 @@ final class RowMigration {
         if (rocks.get(RowKeys.KNOWN_RECORD) != null) {
             LOG.info("Converting the rows of raft namespaces to a new format, which reads all of them twice");
         }
-        long needed = bytesToMove(rocks);
-        if (needed > freeBytes) {
-            throw new IOException(
-                    "converting them needs " + needed + " bytes of free disk space, and there are " + freeBytes);
-        }
+        requireRoom(rocks, freeBytes);
         try (WriteOptions synced = new WriteOptions().setSync(true)) {
             moveIncarnation(rocks, synced);
             int databases = moveRows(rocks);
             rocks.put(
                     synced, RowKeys.DATABASES, new BytesWriter(0).i64(databases).toByteArray());
             return databases;
+        }
+    }
+
+    /// Fails if the rows have yet to be migrated, and the disk has no room for that. Changes nothing.
+    static void requireRoom(RocksDB rocks, long freeBytes) throws RocksDBException, IOException {
+        long needed = rocks.get(RowKeys.DATABASES) == null ? bytesToMove(rocks) : 0;
+        if (needed > freeBytes) {
+            throw new IOException("converting the rows of raft namespaces needs " + needed
+                    + " bytes of free disk space, and there are " + freeBytes);
         }
     }
 

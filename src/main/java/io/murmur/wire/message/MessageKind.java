@@ -15,6 +15,7 @@ import io.murmur.cluster.bootstrap.message.BootstrapMessage.Answer;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage.Question;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.features.LevelTold;
 import io.murmur.cluster.gossip.message.GossipMessage;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
@@ -156,7 +157,8 @@ public enum MessageKind {
     SIGHTING(71, ANYONE, ObservedAddress.class, ObservedAddress::writeTo, ObservedAddress::readFrom),
     LINK_AT(72, ANYONE, LinkAt.class, LinkAt::writeTo, LinkAt::readFrom),
     EPOCH(73, ANYONE, EpochFrame.class, EpochFrame::writeTo, EpochFrame::readFrom),
-    PLAIN_PORT(74, ANYONE, PlainPortTold.class, PlainPortTold::writeTo, PlainPortTold::readFrom);
+    PLAIN_PORT(74, ANYONE, PlainPortTold.class, PlainPortTold::writeTo, PlainPortTold::readFrom),
+    LEVEL_SUPPORTED(75, ANYONE, LevelSupported.class, LevelSupported::writeTo, LevelSupported::readFrom);
 
     private static final int TAG_MAX = 255;
     private static final Map<Class<?>, MessageKind> BY_TYPE = byType();
@@ -218,6 +220,7 @@ public enum MessageKind {
                     USERS_TOLD,
                     LINK_OFFERED,
                     LEVEL_TOLD,
+                    LEVEL_SUPPORTED,
                     RECOVERY,
                     SIGHTING,
                     LINK_AT,

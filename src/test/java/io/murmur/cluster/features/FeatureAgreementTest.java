@@ -14,7 +14,38 @@ class FeatureAgreementTest {
     private static final NodeId CAT = new NodeId(3);
     private static final LevelTold NEW = new LevelTold(1, 0, false);
 
-    private final FeatureAgreement agreement = new FeatureAgreement(List.of(BEE, CAT), 0, false);
+    private final FeatureAgreement agreement = new FeatureAgreement(List.of(BEE, CAT), 0, false, Feature.OWN_LEVEL);
+
+    @Test
+    void usesANewLevelOnlyWhenAllDataDirectoriesHaveIt() {
+        FeatureAgreement upgraded = new FeatureAgreement(List.of(BEE, CAT), 9, false, 9);
+        LevelTold old = new LevelTold(9, 9, false);
+        upgraded.supports(BEE, 1, new LevelSupported(10));
+        upgraded.told(BEE, 1, old);
+        upgraded.told(CAT, 1, old);
+        assertEquals(9, upgraded.supportedByAll(), "CAT runs the old release");
+
+        upgraded.told(BEE, 2, old);
+        upgraded.supports(CAT, 2, new LevelSupported(10));
+        upgraded.told(CAT, 2, old);
+        assertEquals(9, upgraded.supportedByAll(), "BEE was rolled back");
+
+        upgraded.told(BEE, 3, new LevelTold(10, 9, false));
+        assertEquals(10, upgraded.supportedByAll());
+        assertEquals(old, upgraded.own());
+        upgraded.directoryRaised(10);
+        assertEquals(new LevelTold(10, 9, false), upgraded.own(), "CAT has not raised its directory");
+        upgraded.told(CAT, 2, new LevelTold(10, 9, false));
+        assertEquals(10, upgraded.common());
+    }
+
+    @Test
+    void aSingleNodeWaitsForItsOwnDataDirectory() {
+        FeatureAgreement single = new FeatureAgreement(List.of(), 9, false, 9);
+        assertEquals(9, single.common());
+        single.directoryRaised(single.supportedByAll());
+        assertEquals(Feature.OWN_LEVEL, single.common());
+    }
 
     @Test
     void enablesAFeatureWhenAllMembersSupportIt() {
@@ -27,7 +58,7 @@ class FeatureAgreementTest {
 
     @Test
     void aSingleNodeEnablesAllFeaturesAtOnce() {
-        assertTrue(new FeatureAgreement(List.of(), 0, false).has(Feature.LARGE_VALUES));
+        assertTrue(new FeatureAgreement(List.of(), 0, false, Feature.OWN_LEVEL).has(Feature.LARGE_VALUES));
     }
 
     @Test
@@ -48,7 +79,7 @@ class FeatureAgreementTest {
 
     @Test
     void keepsAnEnabledFeatureAfterARestart() {
-        FeatureAgreement restarted = new FeatureAgreement(List.of(BEE, CAT), 1, false);
+        FeatureAgreement restarted = new FeatureAgreement(List.of(BEE, CAT), 1, false, Feature.OWN_LEVEL);
         restarted.greeted(BEE, 7);
         assertTrue(restarted.has(Feature.LARGE_VALUES));
     }
@@ -74,7 +105,7 @@ class FeatureAgreementTest {
     void learnsFromAPeerThatDatabasesAreSwitchedOn() {
         agreement.told(BEE, 7, new LevelTold(2, 2, true));
         assertTrue(agreement.hasDatabases());
-        assertTrue(new FeatureAgreement(List.of(BEE, CAT), 2, true).hasDatabases());
+        assertTrue(new FeatureAgreement(List.of(BEE, CAT), 2, true, Feature.OWN_LEVEL).hasDatabases());
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.murmur.cluster.ring.ClusterId;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.link.FrameLinks;
 import io.murmur.machine.NodeId;
+import io.murmur.storage.DataDirectories;
 import io.murmur.storage.DurableFile;
 import io.murmur.storage.StateFile;
 import io.murmur.wire.Frame;
@@ -116,7 +117,9 @@ final class FrameGreeterTest {
                 List.of(
                         new FormedCluster.Member("here", new NodeId(1)),
                         new FormedCluster.Member("there", new NodeId(2))));
-        return new FeatureTracker(new NodeId(1), formed, new StateFile<>(file, FeatureTracker.FORM));
+        try (var directory = new DataDirectories().opened(folder)) {
+            return new FeatureTracker(new NodeId(1), formed, new StateFile<>(file, FeatureTracker.FORM), directory);
+        }
     }
 
     private static Heartbeat heartbeat() {
