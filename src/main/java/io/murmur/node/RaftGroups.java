@@ -50,6 +50,7 @@ import io.murmur.shard.raft.RaftProtocol;
 import io.murmur.shard.raft.RaftStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.DurableFile;
+import io.murmur.storage.failure.FileTrouble;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
@@ -241,6 +242,11 @@ final class RaftGroups implements AutoCloseable {
         try {
             opened = new Shard(directory, settingsOf(settings, data), supplies);
         } catch (IOException damaged) {
+            if (FileTrouble.isLackOfRoom(damaged)) {
+                throw new IOException(
+                        damaged.getMessage() + ". Free space on the disk of " + folder + ", and start the node again",
+                        damaged);
+            }
             throw new IOException(
                     damaged.getMessage() + ". If a majority of the other nodes is whole, move " + folder
                             + " away: this node fetches from them what it held",
@@ -372,6 +378,13 @@ final class RaftGroups implements AutoCloseable {
     <T> T ofShard(Function<Shard, T> question, T closed) {
         Shard opened = shard;
         return opened == null ? closed : question.apply(opened);
+    }
+
+    /// See [Shard#startObstacle].
+    @Nullable
+    String startObstacle() {
+        Shard opened = shard;
+        return opened == null ? null : opened.startObstacle();
     }
 
     /// Null until the groups are open.

@@ -100,6 +100,10 @@ final class RaftModel implements ReplicationModel {
 
     @Override
     public @Nullable String catchingUp() {
+        String obstacle = groups.startObstacle();
+        if (obstacle != null) {
+            return obstacle;
+        }
         List<CatchUp.Behind> all = groups.ofShard(shard -> shard.afterStart().behind(), List.of());
         Map<String, Integer> counts = new TreeMap<>();
         all.stream()

@@ -42,6 +42,9 @@ final class DiskWatch {
     /// Set while the rows are known to be damaged.
     private @Nullable DamageRepair repair;
 
+    /// Until the replicas could write for the first time since the start.
+    private volatile @Nullable String startObstacle = "prepares its log";
+
     DiskWatch(ShardLoop loop, Peers peers, ShardFiles files, Supplier<DamageRepair> repairs) {
         this.loop = loop;
         this.peers = peers;
@@ -84,9 +87,22 @@ final class DiskWatch {
 
     void tick() {
         states.announce(files.isInUse() ? stateWith(files.log()) : DiskStates.State.DAMAGED, peers.now());
+        if (startObstacle != null && scrub != null) {
+            if (states.of(peers.self()) == DiskStates.State.FULL) {
+                startObstacle = "waits for free disk space";
+            } else if (!files.isInUse() || files.log().hasRoom()) {
+                startObstacle = null;
+            }
+        }
         if (repair != null) {
             repair.tick();
         }
+    }
+
+    /// On any thread.
+    @Nullable
+    String startObstacle() {
+        return startObstacle;
     }
 
     private DiskStates.State stateWith(Log log) {

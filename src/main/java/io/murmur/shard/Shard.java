@@ -32,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the consensus groups of a node on one thread. This class connects the parts, which the package describes, and
 /// is their interface to the node. Its methods run on the thread of the shard, unless stated otherwise.
@@ -266,6 +267,11 @@ public final class Shard implements AutoCloseable {
     /// On any thread.
     public ShardStatistics statistics() {
         return files.statistics();
+    }
+
+    /// What keeps the replicas from writing after [#watchDisk]; null once they could. On any thread.
+    public @Nullable String startObstacle() {
+        return disk.startObstacle();
     }
 
     /// Whether it handles no message until the disk has caught up.

@@ -1,6 +1,8 @@
 package io.murmur.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,32 @@ final class FullDiskPathTest {
         }
         nodes.start(1, 2, 3);
         nodes.awaitInTouch(1, 2, 3);
+    }
+
+    @Test
+    void nodeThatStartsWithoutRoomIsNotReady(@TempDir Path folder) throws Exception {
+        String quick = "murmur.formation.founder-wait = 0 s\n";
+        String full = quick + "murmur.storage.reserve = "
+                + 8 * Files.getFileStore(folder).getUsableSpace();
+        try (OperatedNodes nodes = new OperatedNodes(folder)) {
+            nodes.configure(1, 1, full);
+            nodes.start(1);
+            Clients.await("the node stops", () -> !nodes.stops.isEmpty());
+            String reason = nodes.stops.removeFirst();
+            assertTrue(reason.contains("Free space on the disk"), reason);
+            nodes.stop(1);
+
+            nodes.configure(1, 1, quick);
+            nodes.start(1);
+            nodes.awaitInTouch(1);
+            nodes.writeAll(1, "value");
+            nodes.stop(1);
+
+            nodes.configure(1, 1, full);
+            nodes.start(1);
+            nodes.awaitSaid(1, "waits for free disk space");
+            assertFalse(nodes.node(1).view().readiness().isReady());
+        }
     }
 
     @Test

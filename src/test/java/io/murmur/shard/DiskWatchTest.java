@@ -65,6 +65,18 @@ final class DiskWatchTest {
     }
 
     @Test
+    void startedShardReportsAFullDiskUntilItHasHadRoom() {
+        shards.setRoom(0, Room.NONE);
+        shards.watchDisk(0);
+        shards.await(0, shard -> "waits for free disk space".equals(shard.startObstacle()));
+        shards.setRoom(0, Room.RESERVE);
+        shards.await(0, shard -> shard.startObstacle() == null);
+        shards.setRoom(0, Room.NONE);
+        awaitState(0, DiskStates.State.FULL);
+        shards.await(0, shard -> shard.startObstacle() == null);
+    }
+
+    @Test
     void leaderWithFullDiskLetsOthersLeadAndReturns() {
         shards.watchDisk(0);
         shards.setRoom(0, Room.NONE);

@@ -28,6 +28,8 @@ public final class FileTrouble {
     /// Whether `failure` came from a full disk, or from a user's quota. It ends when somebody makes room.
     public static boolean isLackOfRoom(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
-        return message.contains("No space left") || message.contains("quota exceeded");
+        return message.contains("No space left")
+                || message.contains("quota exceeded")
+                || message.contains("the disk has too little room");
     }
 }
