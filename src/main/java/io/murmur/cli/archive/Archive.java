@@ -33,6 +33,7 @@ public final class Archive implements AutoCloseable {
 
     private final Store store;
     private final SealedFiles files;
+    private boolean isNew;
 
     private Archive(Store store, @Nullable ArchiveKey key) {
         this.store = store;
@@ -55,6 +56,7 @@ public final class Archive implements AutoCloseable {
                         store.locate("") + " has other files than online backups; choose an empty target");
             }
             Descriptor.create(store, key);
+            archive.isNew = true;
         }
         return archive;
     }
@@ -62,6 +64,16 @@ public final class Archive implements AutoCloseable {
     /// Whether a directory is an archive, or what is left of one.
     public static boolean isIn(Path directory) {
         return Files.exists(directory.resolve(Descriptor.NAME)) || Files.exists(directory.resolve(SealedFiles.CHUNKS));
+    }
+
+    /// Whether the target was empty or missing until it was opened.
+    public boolean isNew() {
+        return isNew;
+    }
+
+    /// See [Store#keepsDeletedFiles].
+    public boolean keepsDeletedFiles() {
+        return store.keepsDeletedFiles();
     }
 
     /// The target, for messages.
@@ -74,6 +86,7 @@ public final class Archive implements AutoCloseable {
         Lease lease = new Lease(store, Lease.BACKUP);
         try {
             awaitPrunes(lease);
+            lease.deleteExpired();
             return new BackupWriter(this, files, lease, clusterId);
         } catch (IOException failure) {
             lease.close();

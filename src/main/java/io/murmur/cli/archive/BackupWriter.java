@@ -148,7 +148,7 @@ public final class BackupWriter implements AutoCloseable {
         Manifest manifest =
                 manifest(name, state, uploads.bytes() + files.seal(file, ManifestFormat.encode(draft)).length);
         files.store().delete(UNFINISHED);
-        files.write(file, ManifestFormat.encode(manifest));
+        lease.whileHeld(() -> files.write(file, ManifestFormat.encode(manifest)));
         isCommitted = true;
         return manifest;
     }

@@ -118,10 +118,12 @@ public final class Pruning {
                 throw new IOException("the prune was held up for minutes, and a backup may have begun; run it again");
             }
             List<String> batch = names.subList(from, Math.min(names.size(), from + PARALLEL_DELETES));
-            for (Transfer<String> deletion :
-                    batch.stream().map(this::startDeleting).toList()) {
-                deletion.await();
-            }
+            lease.whileHeld(() -> {
+                for (Transfer<String> deletion :
+                        batch.stream().map(this::startDeleting).toList()) {
+                    deletion.await();
+                }
+            });
         }
     }
 

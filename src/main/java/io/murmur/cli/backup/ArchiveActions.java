@@ -85,7 +85,11 @@ record ArchiveActions(Archive archive, PrintWriter out) {
     void prune(int keep) throws IOException {
         Pruning.Result result = archive.prune(keep);
         result.deleted().forEach(name -> out.println("Deleted " + name));
-        out.println("Backups kept: " + result.kept() + ". Freed " + size(result.freedBytes()) + ".");
+        String space = archive.keepsDeletedFiles()
+                ? "Marked " + size(result.freedBytes())
+                        + " as deleted. The bucket keeps old versions, so only a lifecycle rule frees that space."
+                : "Freed " + size(result.freedBytes()) + ".";
+        out.println("Backups kept: " + result.kept() + ". " + space);
         if (result.isBackupRunning()) {
             out.println("A backup is running, so no chunks were deleted. The next prune frees their space.");
         }

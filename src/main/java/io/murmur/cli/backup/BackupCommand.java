@@ -52,6 +52,11 @@ public final class BackupCommand implements Callable<Integer> {
             description = "A directory or s3://BUCKET/PREFIX. With --data: a directory that is empty or absent.")
     private @Nullable String target;
 
+    @Option(
+            names = "--require-existing",
+            description = "With --to: fail instead of starting a new target, for example if its volume is not mounted.")
+    private boolean requiresExisting;
+
     @Mixin
     private final ArchiveActionOptions actions = new ArchiveActionOptions();
 
@@ -101,12 +106,19 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private int backUpCluster(String to) throws IOException, CommandFailed, InterruptedException {
-        ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), isTerminal);
+        PrintWriter out = spec.commandLine().getOut();
+        ProgressLine progress = new ProgressLine(out, isTerminal);
         try (ClusterReader cluster = source.open(progress);
-                Archive archive = archives.openOrCreate(to)) {
+                Archive archive = requiresExisting ? archives.open(to) : archives.openOrCreate(to)) {
+            if (archive.isNew()) {
+                spec.commandLine()
+                        .getErr()
+                        .println("Started a new backup target in " + archive.location()
+                                + ". If you expected earlier backups there, check the path and the mount."
+                                + " Give scheduled backups --require-existing.");
+            }
             Manifest backup = OnlineBackup.make(cluster, archive);
             progress.clear();
-            PrintWriter out = spec.commandLine().getOut();
             out.printf(
                     Locale.ROOT,
                     "Backup %s in %s is complete: %d keys, %.1f MiB. Uploaded %.1f MiB.%n",

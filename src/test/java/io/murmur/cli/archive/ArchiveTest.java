@@ -242,6 +242,28 @@ final class ArchiveTest {
     }
 
     @Test
+    void ignoresAFreshLeaseOnlyIfItsProcessIsKnownToHaveEnded() throws IOException {
+        Backups.write(open(), Backups.keys(10, 10), 1);
+        long ended = new ProcessBuilder("true").start().onExit().join().pid();
+        Path prune = Files.createFile(directory.resolve(Lease.PRUNE + "killed" + LeaseHolder.of(ended)));
+        Backups.write(open(), Backups.keys(10, 10), 1);
+        assertFalse(Files.exists(prune));
+        Files.createFile(directory.resolve(Lease.BACKUP + "killed" + LeaseHolder.of(ended)));
+        assertFalse(open().prune(1).isBackupRunning());
+        Files.createFile(directory.resolve(Lease.BACKUP + "running_elsewhere_" + ended));
+        assertTrue(open().prune(1).isBackupRunning());
+    }
+
+    /// A signal releases the lease while the backup still runs.
+    @Test
+    void completesNoBackupAfterItsLeaseWasReleased() throws IOException {
+        BackupWriter writer = open().begin("cluster");
+        writer.close();
+        assertFails("was interrupted", () -> writer.commit(Backups.STATE));
+        assertEquals(List.of(), open().names());
+    }
+
+    @Test
     void pruneKeepsOldBackupsIfTheNewestLacksAFile() throws IOException {
         Backups.write(open(), Backups.keys(10, 10), 1);
         Files.delete(chunk(Backups.write(open(), Backups.keys(11, 10), 1), 1, 0));

@@ -9,6 +9,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +37,10 @@ record S3Signature(S3Credentials credentials, String region) {
         headers.put("host", uri.getRawAuthority());
         headers.put("x-amz-content-sha256", bodyHash);
         headers.put("x-amz-date", time);
+        if (method.equals("PUT")) {
+            // A bucket with Object Lock refuses uploads without it.
+            headers.put("content-md5", Base64.getEncoder().encodeToString(digest("MD5", body)));
+        }
         if (credentials.sessionToken() != null) {
             headers.put("x-amz-security-token", credentials.sessionToken());
         }
@@ -75,10 +80,14 @@ record S3Signature(S3Credentials credentials, String region) {
     }
 
     private static String sha256(byte[] bytes) {
+        return HexFormat.of().formatHex(digest("SHA-256", bytes));
+    }
+
+    private static byte[] digest(String algorithm, byte[] bytes) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+            return MessageDigest.getInstance(algorithm).digest(bytes);
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
+            throw new IllegalStateException("every JDK has " + algorithm, impossible);
         }
     }
 

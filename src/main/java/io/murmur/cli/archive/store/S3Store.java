@@ -53,6 +53,7 @@ public final class S3Store implements Store {
     private final S3Signature signature;
     private final Retries retries;
     private final HttpClient http;
+    private volatile boolean isVersioned;
 
     /// @param tls null to trust the authorities of the JDK
     public S3Store(
@@ -82,6 +83,14 @@ public final class S3Store implements Store {
         if (!isMissing(reply)) {
             bodyOf(reply, "delete", name);
         }
+        if (reply.headers().allValues("x-amz-delete-marker").contains("true")) {
+            isVersioned = true;
+        }
+    }
+
+    @Override
+    public boolean keepsDeletedFiles() {
+        return isVersioned;
     }
 
     @Override

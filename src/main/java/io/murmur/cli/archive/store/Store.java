@@ -22,6 +22,11 @@ public interface Store extends AutoCloseable {
     /// Deletes a file if it exists.
     void delete(String name) throws IOException;
 
+    /// Whether a deletion has shown that the store keeps old versions, so that it has freed no space.
+    default boolean keepsDeletedFiles() {
+        return false;
+    }
+
     /// Visits all files in and below a directory, in any order.
     ///
     /// @param directory ends with `/`

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -36,6 +37,8 @@ final class S3StoreTest {
 
     private final Queue<Prepared> replies = new ConcurrentLinkedQueue<>();
     private final Queue<String> requests = new ConcurrentLinkedQueue<>();
+    private final Queue<Headers> headers = new ConcurrentLinkedQueue<>();
+    private volatile boolean isVersioned;
     private final HttpServer server =
             HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     private final S3Store store = store(Duration.ofSeconds(60), 3);
@@ -55,6 +58,8 @@ final class S3StoreTest {
     private void reply(HttpExchange exchange) throws IOException {
         exchange.getRequestBody().readAllBytes();
         requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+        headers.add(exchange.getRequestHeaders());
+        exchange.getResponseHeaders().add("x-amz-delete-marker", Boolean.toString(isVersioned));
         Prepared reply = replies.remove();
         byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
         if (reply.status() == 1) {
@@ -110,6 +115,24 @@ final class S3StoreTest {
         replies.add(new Prepared(200, ""));
         store.write("f", new byte[] {1});
         assertEquals(Collections.nCopies(3, "PUT /bucket/a%20b/f"), List.copyOf(requests));
+    }
+
+    @Test
+    void signsTheChecksumThatObjectLockRequires() throws IOException {
+        replies.add(new Prepared(200, ""));
+        store.write("f", "abc".getBytes(StandardCharsets.UTF_8));
+        assertEquals("kAFQmDzST7DWlj99KOF/cg==", headers.element().getFirst("Content-MD5"));
+        assertTrue(headers.element().getFirst("Authorization").contains("SignedHeaders=content-md5;host;"));
+    }
+
+    @Test
+    void noticesThatABucketKeepsDeletedFiles() throws IOException {
+        for (boolean versioned : List.of(false, true)) {
+            isVersioned = versioned;
+            replies.add(new Prepared(200, ""));
+            store.delete("f");
+            assertEquals(versioned, store.keepsDeletedFiles());
+        }
     }
 
     @Test
