@@ -8,6 +8,8 @@ spec:
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
+      # 20 hours. A pod that hangs or stays pending would otherwise prevent all later backups.
+      activeDeadlineSeconds: 72000
       # Another attempt does not upload again what the first one has.
       backoffLimit: 3
       template:

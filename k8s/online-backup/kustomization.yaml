@@ -1,9 +1,10 @@
-# A nightly backup of the running cluster to a volume. k8s/README.md says how to set it up.
+# A nightly backup of the running cluster to a volume, and its restore. k8s/README.md says how to set it up.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - volume.yaml
   - job.yaml
+  - restore.yaml
 images:
   - name: murmur
     newTag: 0.1.0

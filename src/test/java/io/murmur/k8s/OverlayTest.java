@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
-import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.util.Yaml;
@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -125,12 +128,44 @@ final class OverlayTest {
     @Test
     void restoreReadsTheVolumeOfTheOnlineBackup() throws IOException {
         String text = Files.readString(Path.of("k8s/online-backup/restore.yaml"));
-        V1PodSpec pod = Yaml.loadAs(text, V1Job.class).getSpec().getTemplate().getSpec();
+        V1PodSpec pod = Yaml.loadAs(text, V1CronJob.class)
+                .getSpec()
+                .getJobTemplate()
+                .getSpec()
+                .getTemplate()
+                .getSpec();
         assertEquals(Set.of("murmur-online-backup"), claims(pod));
         var container = pod.getContainers().getFirst();
-        assertEquals(manifests("raft").pod().getContainers().getFirst().getImage(), container.getImage());
+        assertEquals(true, Yaml.loadAs(text, V1CronJob.class).getSpec().getSuspend());
         assertEquals(
                 List.of("restore", "--from=/backup/murmur"), container.getArgs().subList(0, 2));
+    }
+
+    @Test
+    void nightlyBackupEndsBeforeTheNextIsDue() {
+        var job = Manifests.strictly(rendered(Path.of("k8s/online-backup")))
+                .backupJob()
+                .getSpec()
+                .getJobTemplate();
+        assertTrue(job.getSpec().getActiveDeadlineSeconds() < Duration.ofDays(1).toSeconds());
+    }
+
+    @Test
+    void allJobsUseTheImageOfTheUsersKustomization(@TempDir Path own) throws IOException {
+        Files.createSymbolicLink(own.resolve("k8s"), Path.of("k8s").toAbsolutePath());
+        Files.writeString(own.resolve("kustomization.yaml"), """
+            resources: [k8s/overlays/raft, k8s/online-backup, k8s/backup]
+            images: [{name: murmur, newName: registry.example.com/murmur, newTag: mine}]
+            """);
+        List<String> images = Pattern.compile("image=([^,}]+)")
+                .matcher(rendered(own).toString())
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        assertEquals(
+                Collections.nCopies(5, "registry.example.com/murmur:mine"),
+                images,
+                "node, copy, backup, prune, restore");
     }
 
     private static Set<String> claims(V1PodSpec pod) {
