@@ -17,6 +17,7 @@ import io.murmur.engine.sortedset.SortedSetCommands;
 import io.murmur.engine.stream.StreamCommands;
 import io.murmur.engine.text.HyperLogLogCommands;
 import io.murmur.engine.text.TextCommands;
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
@@ -40,6 +41,7 @@ public final class Engine {
     private final NameTable<Command> commands = new NameTable<>(COMMANDS);
     private final int valueBytesMax;
     private final SequencedReplies sequenced;
+    private final Safeguards safeguards;
 
     /// @param valueBytesMax see [Invocation]
     public Engine(int valueBytesMax) {
@@ -52,6 +54,7 @@ public final class Engine {
 
     public Engine(int valueBytesMax, Extension extension, Safeguards safeguards) {
         this.valueBytesMax = valueBytesMax;
+        this.safeguards = safeguards;
         this.sequenced = new SequencedReplies(safeguards);
         TextCommands.addTo(commands);
         BitCommands.addTo(commands);
@@ -132,6 +135,9 @@ public final class Engine {
                 break;
             }
             results.add(runKnown(command, keys, client));
+            if (safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
+                keys.checkTransaction();
+            }
             client = client.after(command, results.getLast());
             bytes += Replies.weightOf(results.getLast());
             keys.requireRoom(bytes);

@@ -328,6 +328,27 @@ public enum Safeguard {
     /// serializability.
     VALIDATE_READS,
 
+    /// That check includes the keys that a script or `SORT` reads without naming them. Keeps: serializability.
+    VALIDATE_UNDECLARED_READS,
+
+    /// All groups execute a transaction at the same time. Keeps: keys expire in order within a transaction.
+    ONE_TRANSACTION_TIME,
+
+    /// A group advances its time to that of a transaction. Keeps: the same for the next transaction.
+    ADOPT_TRANSACTION_TIME,
+
+    /// A script that uses a key of another group aborts its whole transaction. Keeps: atomicity.
+    ABORT_FOR_FOREIGN_KEY,
+
+    /// The version of an absent key is a committed log index, which no later leader uses again. Keeps: `WATCH`.
+    WATCH_COMMITTED_INDEX,
+
+    /// During a flush, a command deletes an old key instead of reading it. Keeps: no old data survives a flush.
+    FLUSH_HIDES_OLD_KEYS,
+
+    /// No transaction across groups is open while a flush marks the old keys. Keeps: the same across groups.
+    FLUSH_HOLDS_TRANSACTIONS,
+
     /// A participant that says that it has not prepared a transaction never prepares it later. Keeps: atomicity.
     REFUSE_LATE_PREPARE,
 

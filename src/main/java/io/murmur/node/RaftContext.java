@@ -4,7 +4,6 @@ import io.murmur.bytes.SlotHash;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.CommitProtocol;
-import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
@@ -62,10 +61,14 @@ public record RaftContext(
             }
 
             @Override
+            public boolean commitsAcrossGroups() {
+                return plan.get().namespaceOf(group).commit() != CommitProtocol.OFF;
+            }
+
+            @Override
             public boolean commitsWith(Key key) {
-                Namespace own = plan.get().namespaceOf(group);
-                return own.commit() != CommitProtocol.OFF
-                        && own.equals(plan.get().namespaceOf(key));
+                return commitsAcrossGroups()
+                        && plan.get().namespaceOf(group).equals(plan.get().namespaceOf(key));
             }
 
             @Override
@@ -138,6 +141,11 @@ public record RaftContext(
             @Override
             public boolean mayExpireFields() {
                 return features.has(Feature.FIELD_EXPIRY);
+            }
+
+            @Override
+            public boolean hasTransactionTime() {
+                return features.has(Feature.TRANSACTION_TIME);
             }
 
             @Override

@@ -8,6 +8,7 @@ import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.consensus.group.CallerSettings;
+import io.murmur.consensus.group.FlushStep;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.TransactionId;
 import io.murmur.consensus.paxos.PaxosNode;
@@ -261,6 +262,7 @@ final class RaftGroups implements AutoCloseable {
                 data::room,
                 command -> command.is(0, KeyCommands.FLUSH_KEY)
                         || command.is(0, ListingCommands.FLUSH_PAGE)
+                        || command.is(0, FlushStep.COMMAND)
                         || isWrite(table.find(command.at(0)))));
         CompletableFuture.runAsync(opened::catchUpAfterStart, loop).join();
         busyLinks = around.busyLinks();

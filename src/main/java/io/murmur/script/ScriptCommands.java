@@ -3,6 +3,7 @@ package io.murmur.script;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keys.ListingCommands;
+import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.WorkLimits;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// `EVAL`, `EVALSHA`, their read-only variants and `SCRIPT`. Not thread-safe: the engines of one thread share an
 /// instance, and with it the compiled scripts.
 public final class ScriptCommands implements Engine.Extension {
-    private static final Reply NO_SCRIPT = new Reply.Failure("NOSCRIPT", "No matching script. Please use EVAL.");
+    private static final Reply.Failure NO_SCRIPT =
+            new Reply.Failure("NOSCRIPT", "No matching script. Please use EVAL.");
     private static final Reply NOT_BUSY = new Reply.Failure("NOTBUSY", "No scripts in execution right now.");
     private static final int CACHED_SCRIPTS_MAX = 1_000;
     private static final long CACHED_SOURCE_BYTES_MAX = 2 << 20;
@@ -67,6 +69,10 @@ public final class ScriptCommands implements Engine.Extension {
         }
         int keyCount = keyCount(call.request());
         byte[] source = new StoredScripts(call.keys()).use(digest);
+        if (source == null && call.keys().surroundings().commitsAcrossGroups()) {
+            // EVAL may have stored the script in another group.
+            call.keys().refuseTransaction(new Aborted(NO_SCRIPT.code(), NO_SCRIPT.sentence()));
+        }
         return source == null
                 ? NO_SCRIPT
                 : sandbox.run(prepare(digest, source, call), keyCount, isReadOnly, call, engine);

@@ -36,8 +36,8 @@ final class StoredScripts {
         if (item == null) {
             return null;
         }
-        if (item.expiresAt() < keys.wallMillis() + LIFETIME_MILLIS / 2) {
-            keys.setEnd(key, keys.wallMillis() + LIFETIME_MILLIS);
+        if (item.expiresAt() < keys.untrackedMillis() + LIFETIME_MILLIS / 2) {
+            keys.setEnd(key, keys.untrackedMillis() + LIFETIME_MILLIS);
         }
         return item.content().value().bytes();
     }
@@ -70,7 +70,7 @@ final class StoredScripts {
             keys.delete(key(sent.removeFirst()));
         }
         write(listOf(digest), sent);
-        keys.put(key(digest), Item.text(source).until(keys.wallMillis() + LIFETIME_MILLIS));
+        keys.put(key(digest), Item.text(source).until(keys.untrackedMillis() + LIFETIME_MILLIS));
     }
 
     /// The sources that [#keep] has stored.

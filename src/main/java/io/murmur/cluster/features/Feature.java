@@ -46,7 +46,10 @@ public enum Feature {
     TRACKING(8),
 
     /// The fields of a hash can have expiry times, which need a new kind of row.
-    FIELD_EXPIRY(9);
+    FIELD_EXPIRY(9),
+
+    /// All groups execute a transaction at the same time, and a flush takes effect between transactions.
+    TRANSACTION_TIME(10);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 10;

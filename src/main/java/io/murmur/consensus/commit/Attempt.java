@@ -5,6 +5,7 @@ import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.LockedRows;
 import io.murmur.consensus.group.StagedChanges;
+import io.murmur.consensus.group.TimedVote;
 import io.murmur.consensus.group.TransactionHeader;
 import io.murmur.consensus.group.TransactionStep;
 import io.murmur.engine.CommandDefect;
@@ -33,8 +34,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | commands | rounds before the decision |
 /// |---|---|
-/// | each group can execute its own ([Split]) | prepare |
+/// | each group can execute its own ([Split]) | prepare, and again in the groups whose results depend on the time |
 /// | others | lock, then any fetches while they run here, then prepare |
+///
+/// The time of the transaction is the latest time at which a group has taken its locks.
 ///
 /// A participant waits for a lock only if the attempt can hold none in a higher group, so there are no deadlocks. The
 /// first attempt asks all groups at once, and only the last one may wait. Later attempts ask one after the other.
@@ -49,7 +52,11 @@ final class Attempt {
     private final TransactionHeader header;
     private final @Nullable Split split;
     private final boolean isInOrder;
+    private final boolean isTimed;
     private final RemoteRows rows;
+
+    /// Whether every group has taken its locks.
+    private boolean isLocked;
     /// The last reply of each group that was asked.
     private final SortedMap<GroupId, Rounds.Vote> votes = new TreeMap<>();
 
@@ -61,6 +68,8 @@ final class Attempt {
         this.header = supplies.headers().apply(operation.protocol(), groups);
         this.split = split;
         this.isInOrder = isInOrder;
+        this.isTimed = request.hasTransactionTime(header.home())
+                && supplies.safeguards().has(Safeguard.ONE_TRANSACTION_TIME);
         this.rows = new RemoteRows(operation, header.home(), supplies.host()::runningNanos, supplies.runMillisMax());
     }
 
@@ -74,15 +83,42 @@ final class Attempt {
     }
 
     private void prepare(Split parts) {
-        Function<GroupId, GroupOperation> steps = group -> new TransactionStep.Prepare(
-                header,
-                mayWaitIn(group),
-                new GroupOperation.Transaction(parts.commandsOf(group), operation.watchedIn(group)));
+        long deadline = isTimed ? request.deadlineMillis() : TransactionStep.UNTIMED;
         acquire(
                 0,
                 Stage.PREPARE,
-                steps,
-                () -> decide(parts.merge(group -> ((Reply.Listing) replyOf(group)).elements())));
+                group -> new TransactionStep.Prepare(header, mayWaitIn(group), parts.partOf(group), deadline),
+                isTimed ? () -> chooseTime(parts) : () -> decide(parts.merge(this::replyOf)));
+    }
+
+    /// Has the groups prepare that have only taken their locks, and then decides.
+    private void chooseTime(Split parts) {
+        isLocked = true;
+        SortedMap<GroupId, TimedVote> first = new TreeMap<>();
+        header.groups().forEach(group -> first.put(group, TimedVote.of(replyOf(group))));
+        Function<GroupId, TimedVote> voteOf = group -> Objects.requireNonNull(first.get(group));
+        long millis = first.values().stream()
+                .mapToLong(vote -> vote.locked().wallMillis())
+                .max()
+                .orElseThrow();
+        List<GroupId> waiting = header.groups().stream()
+                .filter(group -> !voteOf.apply(group).isPrepared())
+                .toList();
+        Runnable decide = () -> decide(parts.merge(
+                group -> voteOf.apply(group).isPrepared() ? voteOf.apply(group).results() : replyOf(group)));
+        if (waiting.isEmpty()) {
+            decide.run();
+        } else if (first.values().stream().anyMatch(vote -> vote.isPrepared() && vote.validUntilMillis() <= millis)) {
+            release();
+            request.retryAfterDeadline(header.groups(), parts);
+        } else {
+            ask(
+                    waiting,
+                    Stage.PREPARE,
+                    group -> new TransactionStep.PrepareAt(
+                            header.id(), voteOf.apply(group).locked().at(millis), parts.partOf(group)),
+                    decide);
+        }
     }
 
     private boolean mayWaitIn(GroupId group) {
@@ -111,7 +147,10 @@ final class Attempt {
             if (round.all(Attempt::agrees)) {
                 then.run();
             } else {
-                abort(stage == Stage.PREPARE && groups.contains(header.groups().getLast()), round);
+                abort(
+                        stage == Stage.PREPARE
+                                && (isLocked || groups.contains(header.groups().getLast())),
+                        round);
             }
         });
     }
@@ -167,6 +206,11 @@ final class Attempt {
     /// Runs the commands with the rows that these groups have just sent.
     private void runWith(List<GroupId> senders) {
         senders.forEach(group -> rows.add(group, LockedRows.of((Reply.Bulk) replyOf(group))));
+        if (isTimed && operation.watched().stream().anyMatch(watched -> rows.isDue(watched.key()))) {
+            release();
+            request.answer(CommitMeter.Event.DISCARDED, Replies.NO_LISTING);
+            return;
+        }
         try {
             runOrFetch();
         } catch (Aborted aborted) {
@@ -203,7 +247,8 @@ final class Attempt {
         ask(
                 header.groups(),
                 Stage.PREPARE,
-                group -> new TransactionStep.Stage(header.id(), changes.apply(group)),
+                group -> new TransactionStep.Stage(
+                        header.id(), changes.apply(group), isTimed ? rows.wallMillis() : TransactionStep.UNTIMED),
                 () -> {
                     keys.lookups().report();
                     decide(reply);
@@ -224,6 +269,8 @@ final class Attempt {
             request.answer(CommitMeter.Event.DISCARDED, Replies.NO_LISTING);
         } else if (round.all(vote -> agrees(vote) || vote.is(TransactionStep.CONFLICT))) {
             request.retry(header.groups(), split);
+        } else if (round.any(vote -> vote.is(TransactionStep.FLUSHING))) {
+            request.retryAfterFlush(header.groups(), split);
         } else {
             request.fail(round);
         }
@@ -233,6 +280,7 @@ final class Attempt {
         // A group that has refused to prepare has nothing, unless the keys were locked before.
         List<GroupId> holders = votes.entrySet().stream()
                 .filter(one -> split == null
+                        || isLocked
                         || agrees(one.getValue())
                         || one.getValue().isUnknown())
                 .map(Map.Entry::getKey)

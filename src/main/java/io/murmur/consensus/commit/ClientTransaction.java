@@ -2,9 +2,10 @@ package io.murmur.consensus.commit;
 
 import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.Moment;
+import io.murmur.consensus.group.TransactionStep;
 import io.murmur.engine.keys.AwaitCommand;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Client;
@@ -15,7 +16,6 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.trace.Stage;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +38,9 @@ final class ClientTransaction {
     private static final long NANOS_PER_MILLI = 1_000_000;
     /// Even at the end of the time that a request has, a round gets this much.
     private static final int ROUND_MILLIS_MIN = 500;
+    /// The groups usually take their locks within this time. A key that expires earlier costs another round.
+    private static final int DEADLINE_MILLIS = 1_000;
+
     /// As much as a single group replies with.
     private static final long REPLY_BYTES_MAX = 29 << 20;
 
@@ -58,6 +61,9 @@ final class ClientTransaction {
     private long replyBytes;
 
     private boolean isAnswered;
+
+    /// Whether a key has expired between the prepare steps of an earlier attempt.
+    private boolean hasMissedDeadline;
 
     ClientTransaction(GroupRequest call, CrossGroup operation, int timeoutMillis, Supplies supplies) {
         this.supplies = supplies;
@@ -85,11 +91,16 @@ final class ClientTransaction {
         untilNanos = supplies.host().now().nanosAfterMillis(timeoutMillis);
         List<GroupId> groups = operation.groups();
         Split split = Split.of(operation, groups.getFirst());
-        if (split != null && operation.isRead()) {
-            readVersions(groups, split);
+        if (split != null && operation.isRead() && hasTransactionTime(groups.getFirst())) {
+            observe(groups, split);
         } else {
             attempt(groups, split, false);
         }
+    }
+
+    /// False during a rolling upgrade, while some leaders may know only the untimed steps.
+    boolean hasTransactionTime(GroupId group) {
+        return supplies.host().surroundingsOf(group).hasTransactionTime();
     }
 
     private void attempt(List<GroupId> groups, @Nullable Split split, boolean isInOrder) {
@@ -117,36 +128,36 @@ final class ClientTransaction {
     }
 
     /// If no key changes between two rounds, all had their values at the moment between them.
-    private void readVersions(List<GroupId> groups, Split split) {
-        SortedMap<GroupId, List<Key>> keys = new TreeMap<>();
-        operation
-                .keysByGroup()
-                .forEach((group, all) -> keys.put(
-                        group,
-                        all.stream()
-                                .filter(key -> key.database() == client.database())
-                                .toList()));
-        send(groups, Stage.READ, group -> GroupOperation.Watch.of(Objects.requireNonNull(keys.get(group))), round -> {
-            if (!round.all(vote -> vote.reply() instanceof Reply.Listing)) {
-                fail(round);
-                return;
-            }
-            read(groups, split, group -> {
-                List<GroupMessage.Watched> watched = new ArrayList<>(operation.watchedIn(group));
-                List<Reply> versions = resultsIn(round, group);
-                for (int i = 0; i < versions.size() && supplies.safeguards().has(Safeguard.VALIDATE_READS); i++) {
-                    Key key = Objects.requireNonNull(keys.get(group)).get(i);
-                    watched.add(new GroupMessage.Watched(key, ((Reply.Whole) versions.get(i)).value()));
-                }
-                return new GroupOperation.Transaction(split.commandsOf(group), watched);
-            });
-        });
+    private void observe(List<GroupId> groups, Split split) {
+        SortedMap<GroupId, List<Key>> keys = operation.keysByGroup();
+        send(
+                groups,
+                Stage.READ,
+                group -> new TransactionStep.Observe(Objects.requireNonNull(keys.get(group))),
+                round -> {
+                    if (!round.all(vote -> vote.reply() instanceof Reply.Listing)) {
+                        fail(round);
+                        return;
+                    }
+                    long millis = groups.stream()
+                            .mapToLong(group -> Moment.of(round.replyOf(group)).wallMillis())
+                            .max()
+                            .orElseThrow();
+                    long chosen = supplies.safeguards().has(Safeguard.ONE_TRANSACTION_TIME)
+                            ? millis
+                            : TransactionStep.UNTIMED;
+                    read(
+                            groups,
+                            split,
+                            group -> new TransactionStep.Read(
+                                    Moment.of(round.replyOf(group)).at(chosen), split.partOf(group)));
+                });
     }
 
     private void read(List<GroupId> groups, Split split, Function<GroupId, GroupOperation> checked) {
         send(groups, Stage.READ, checked, round -> {
             if (round.all(vote -> vote.reply() instanceof Reply.Listing)) {
-                answer(CommitMeter.Event.READ, split.merge(group -> resultsIn(round, group)));
+                answer(CommitMeter.Event.READ, split.merge(round::replyOf));
             } else if (round.any(vote -> vote.is(Replies.NO_LISTING))) {
                 supplies.counts().count(CommitMeter.Event.RETRIED);
                 attempt(groups, split, false);
@@ -156,10 +167,9 @@ final class ClientTransaction {
         });
     }
 
-    private static List<Reply> resultsIn(Rounds.Round round, GroupId group) {
-        return ((Reply.Listing) Objects.requireNonNull(
-                        Objects.requireNonNull(round.votes().get(group)).reply()))
-                .elements();
+    /// A flush has refused an attempt. The next one begins when all groups accept transactions again.
+    void retryAfterFlush(List<GroupId> groups, @Nullable Split split) {
+        send(groups, Stage.LOCK, _ -> new TransactionStep.Observe(List.of()), _ -> retry(groups, split));
     }
 
     /// An attempt has aborted because of another transaction. The next one waits for its locks.
@@ -170,6 +180,16 @@ final class ClientTransaction {
             supplies.counts().count(CommitMeter.Event.RETRIED);
             attempt(groups, split, true);
         }
+    }
+
+    /// See [TransactionStep.Prepare]. After a missed deadline, every group with an expiring key waits for the time.
+    long deadlineMillis() {
+        return hasMissedDeadline ? Item.NEVER - 1 : supplies.host().now().wallMillis() + DEADLINE_MILLIS;
+    }
+
+    void retryAfterDeadline(List<GroupId> groups, Split split) {
+        hasMissedDeadline = true;
+        retry(groups, split);
     }
 
     /// Waits until a key of a blocking command holds something else than it did in the last attempt.

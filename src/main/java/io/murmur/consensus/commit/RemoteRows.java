@@ -85,6 +85,12 @@ final class RemoteRows implements StoredKeys {
         return wallMillis;
     }
 
+    /// Whether a locked key, or one of its fields, has expired at [#wallMillis].
+    boolean isDue(Key key) {
+        Item item = rows.get(key);
+        return item != null && item.dueAt() <= wallMillis;
+    }
+
     /// Starts the time that one run of the commands may take.
     void beginRun() {
         runNanos = nanos.getAsLong();

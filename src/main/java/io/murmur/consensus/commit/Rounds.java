@@ -53,6 +53,12 @@ final class Rounds {
     /// @param last the one that ended the round
     record Round(SortedMap<GroupId, Vote> votes, @Nullable Vote last) {
 
+        /// The reply of a group that has given one.
+        Reply replyOf(GroupId group) {
+            return Objects.requireNonNull(
+                    Objects.requireNonNull(votes.get(group)).reply());
+        }
+
         boolean all(Predicate<Vote> holds) {
             return votes.values().stream().allMatch(holds);
         }

@@ -2,6 +2,7 @@ package io.murmur.consensus.commit;
 
 import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
 import io.murmur.engine.Sequenced;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -90,21 +91,22 @@ final class Split {
         return part.size() - 1;
     }
 
-    /// The commands of a group, which may be none.
-    List<Request> commandsOf(GroupId group) {
-        return parts.getOrDefault(group, List.of());
+    /// The commands of a group, which may be none, and its watched keys.
+    GroupOperation.Transaction partOf(GroupId group) {
+        return new GroupOperation.Transaction(parts.getOrDefault(group, List.of()), whole.watchedIn(group));
     }
 
     /// The reply for the client.
     ///
-    /// @param results of the commands of each group
-    Reply merge(Function<GroupId, List<Reply>> results) {
+    /// @param results lists the results of the commands of each group
+    Reply merge(Function<GroupId, Reply> results) {
         List<Reply> replies = new ArrayList<>();
         for (Merged command : merges) {
             SortedMap<GroupId, Reply> pieces = new TreeMap<>();
             command.places()
-                    .forEach((group, place) ->
-                            pieces.put(group, results.apply(group).get(place)));
+                    .forEach((group, place) -> pieces.put(
+                            group,
+                            ((Reply.Listing) results.apply(group)).elements().get(place)));
             replies.add(merge(command, pieces));
         }
         return whole.isExec() ? new Reply.Listing(replies) : replies.getFirst();

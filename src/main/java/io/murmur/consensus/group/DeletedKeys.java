@@ -35,6 +35,11 @@ final class DeletedKeys {
         }
     }
 
+    /// The lowest index for which [#isUntouchedSince] can be true.
+    long floor() {
+        return floor;
+    }
+
     /// Whether a key was surely not deleted behind an entry.
     boolean isUntouchedSince(long index, Key key) {
         Long deleted = last.get(key);

@@ -14,6 +14,7 @@ public sealed interface GroupOperation
                 GroupOperation.Watch,
                 GroupOperation.Walk,
                 GroupOperation.Cut,
+                FlushStep,
                 TransactionStep,
                 CrossGroup {
 
@@ -71,6 +72,9 @@ public sealed interface GroupOperation
             case Watch(var command) -> List.of(command);
             case Cut(var command) -> List.of(command);
             case TransactionStep.Prepare prepare -> prepare.part().commands();
+            case TransactionStep.PrepareAt prepare -> prepare.part().commands();
+            case TransactionStep.Read read -> read.part().commands();
+            case FlushStep step -> List.of(step.asCommand());
             case TransactionStep _ -> List.of();
             case CrossGroup across ->
                 across.keyed().stream().map(CrossGroup.Keyed::command).toList();
@@ -102,6 +106,8 @@ public sealed interface GroupOperation
             return new Watch(only);
         } else if (only.is(0, CutStep.COMMAND) && only.size() > 2) {
             return new Cut(only);
+        } else if (only.is(0, FlushStep.COMMAND) && only.size() == 4) {
+            return FlushStep.of(only);
         } else if (only.is(0, "KV.LIST") && only.size() == 4) {
             return new ListKeys(only.number(1), only.number(2), only.number(3));
         } else if (only.is(0, "KV.COUNT") && only.size() == 3) {

@@ -29,13 +29,13 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +69,7 @@ final class LeaderTerm {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// The newest state, for one command.
-    private final class NewestKeys implements StoredKeys {
+    private final class NewestKeys implements StoredKeys, Flushes.Leader {
         private final GroupStep step;
         private boolean readsDisk;
         /// Short commands never look at the time, so it counts from the first look.
@@ -147,6 +147,27 @@ final class LeaderTerm {
         }
 
         @Override
+        public boolean isFlushed(Key key) {
+            return !flushes.isIdle()
+                    && !HiddenKeys.isHidden(key)
+                    && safeguards.has(Safeguard.FLUSH_HIDES_OLD_KEYS)
+                    && flushes.isOld(key, rowIndexOf(key));
+        }
+
+        @Override
+        public long lastIndex() {
+            seenIndex = raft.lastIndex();
+            return seenIndex;
+        }
+
+        @Override
+        public boolean isSuperseded(Key key) {
+            Newest changed = newest.get(key);
+            seenIndex = Math.max(seenIndex, changed == null ? 0 : changed.index());
+            return changed != null;
+        }
+
+        @Override
         public boolean mayHavePages(Key key) {
             Newest changed = newest.get(key);
             Item item = changed == null ? null : changed.item();
@@ -174,11 +195,12 @@ final class LeaderTerm {
     private final Map<Key, Newest> newest = new LinkedHashMap<>();
     private final LookupTable<Long, Change> uncommitted = new LookupTable<>();
     private final ResultMemory newestResults;
-    private final DeletedKeys deleted;
+    private final KeyVersions versions;
     private final PendingReplies replies;
     private final LockTable locks;
     private final Participant participant;
     private final Cuts cuts;
+    private final Flushes flushes;
     private final Writers writers = new Writers();
 
     // The open batch.
@@ -223,10 +245,11 @@ final class LeaderTerm {
         this.supply = new SnapshotSender(raft, rows, safeguards);
         this.wallMillis = state.wallMillis();
         this.newestResults = state.results();
-        this.deleted = new DeletedKeys(raft.lastIndex());
+        this.versions = new KeyVersions(raft, this::rowIndexOf, safeguards);
         this.replies = new PendingReplies(raft, settings);
         this.locks = new LockTable(safeguards, now);
         this.participant = new Participant(locks, safeguards);
+        this.flushes = new Flushes(raft, rows, locks);
         this.cuts = new Cuts(locks, this::freezeNewest, safeguards);
         if (settings.surroundings().mayShareTransactions()) {
             locks.load(rows);
@@ -278,6 +301,7 @@ final class LeaderTerm {
     void watchLocks(GroupStep step) {
         locks.report(Objects.requireNonNull(raft.leader()), step);
         cuts.expire(step.now());
+        flushes.expire(step.now());
         resumeUnlocked(step);
     }
 
@@ -294,9 +318,12 @@ final class LeaderTerm {
 
     /// Runs a command, or returns what it waits for. Rows that it needs are being loaded then.
     private HeldCommands.@Nullable Obstacle attempt(Arrived command, int loads, GroupStep step) {
-        boolean isWatch = command.submit().operation() instanceof GroupOperation.Watch;
-        if (isWatch) {
-            // A later change of the key needs another version than what the open batch has put there.
+        GroupOperation operation = command.submit().operation();
+        boolean notesIndex = operation instanceof GroupOperation.Watch
+                || operation instanceof TransactionStep.Observe
+                || operation instanceof FlushStep;
+        if (notesIndex) {
+            // Changes before and after this command must have different log indexes.
             endBatch(step);
         }
         try {
@@ -308,7 +335,7 @@ final class LeaderTerm {
             return new HeldCommands.Locked(
                     locked.holder(), command.submit().name().caller(), command.nanos() + LOCK_WAIT_NANOS);
         }
-        if (isWatch) {
+        if (notesIndex) {
             endBatch(step);
         }
         return null;
@@ -350,6 +377,7 @@ final class LeaderTerm {
         if (raft.isHandingOver(step)
                 || !isInTurn(submit)
                 || !hasRoomForAnswer(submit)
+                || (submit.operation() instanceof TransactionStep.Observe && flushes.holdsTransactions())
                 || cuts.holdsBack(submit.operation(), step.now())) {
             step.send(name.caller().node(), new Declined(name, false, raft.leader()));
             return;
@@ -361,7 +389,10 @@ final class LeaderTerm {
         }
         seenIndex = 0;
         NewestKeys stored = new NewestKeys(readsDisk, step);
-        Workspace keys = open(stored, settings.changeBytesMax());
+        if (submit.operation() instanceof TransactionStep.Read) {
+            stored.read = new LinkedHashMap<>();
+        }
+        Workspace keys = open(stored, timeFor(submit.operation(), step), settings.changeBytesMax());
         // Later commands of the connection may have run since an earlier attempt, so its reply stands.
         Reply earlier = safeguards.has(Safeguard.RUN_ONCE_PER_TERM) ? seen.unloggedReply(name, term) : null;
         Reply reply;
@@ -411,7 +442,7 @@ final class LeaderTerm {
     /// @throws KeyLocked if it has to wait
     private void checkLocks(Arrived command, NewestKeys stored, Workspace keys) {
         GroupOperation operation = command.submit().operation();
-        if (operation instanceof TransactionStep) {
+        if (operation instanceof TransactionStep && !(operation instanceof TransactionStep.Unlocked)) {
             seenIndex = Math.max(seenIndex, locks.lastIndex());
         } else if (stored.read != null) {
             locks.check(stored.read.keySet(), keys.changes().keySet());
@@ -436,6 +467,7 @@ final class LeaderTerm {
     private boolean hasRoomForAnswer(Submit submit) {
         return submit.name().number() == submit.floor()
                 || hasRoomFor(submit.name().caller())
+                || submit.operation() instanceof FlushStep
                 || (submit.operation() instanceof TransactionStep step && step.hasShortReply());
     }
 
@@ -457,11 +489,11 @@ final class LeaderTerm {
     }
 
     private Workspace open(boolean readsDisk, long bytesMax, GroupStep step) {
-        return open(new NewestKeys(readsDisk, step), bytesMax);
+        return open(new NewestKeys(readsDisk, step), now(step), bytesMax);
     }
 
-    private Workspace open(NewestKeys stored, long bytesMax) {
-        return new Workspace(stored, now(stored.step), settings.surroundings(), random, bytesMax);
+    private Workspace open(NewestKeys stored, long millis, long bytesMax) {
+        return new Workspace(stored, millis, settings.surroundings(), random, bytesMax);
     }
 
     private Reply answer(Arrived arrived, NewestKeys stored, Workspace keys) {
@@ -477,8 +509,10 @@ final class LeaderTerm {
         return switch (submit.operation()) {
             case GroupOperation.Command(var command) -> engine.runKnown(command, keys, client);
             case GroupOperation.Transaction transaction -> execute(transaction, keys, client);
-            case GroupOperation.Watch(var command) -> versions(command, client.database(), keys);
-            case TransactionStep step -> participant.answer(step, keys, leaderFor(stored, client));
+            case GroupOperation.Watch(var command) ->
+                versions.watch(command, client.database(), keys, () -> committedIndex(keys));
+            case FlushStep step -> flushes.answer(step, keys, stored, stored.step.now());
+            case TransactionStep step -> participant.answer(step, keys, leaderFor(stored, keys, client));
             case CrossGroup _ -> throw new InvariantViolation("only a coordinator takes commands for several groups");
             case GroupOperation.Walk walk -> {
                 awaitReservedKeys(keys);
@@ -501,17 +535,42 @@ final class LeaderTerm {
         return frozen;
     }
 
-    private Participant.Leader leaderFor(NewestKeys logged, Client client) {
+    private Participant.Leader leaderFor(NewestKeys logged, Workspace loggedKeys, Client client) {
         return new Participant.Leader() {
             @Override
-            public Participant.Trial open() {
+            public Participant.Trial open(long millis) {
                 NewestKeys stored = new NewestKeys(logged.readsDisk, logged.step);
                 Map<Key, Boolean> read = new LinkedHashMap<>();
                 stored.read = read;
                 stored.isAcrossGroups = true;
                 // The entry of a vote has the changes, the keys and the reply.
                 long bytesMax = Math.min(StagedChanges.BYTES_MAX, settings.changeBytesMax() / 3);
-                return new Participant.Trial(LeaderTerm.this.open(stored, bytesMax), read);
+                return new Participant.Trial(LeaderTerm.this.open(stored, millis, bytesMax), read);
+            }
+
+            @Override
+            public long committedIndex() {
+                return LeaderTerm.this.committedIndex(loggedKeys);
+            }
+
+            @Override
+            public long lastIndex() {
+                return raft.lastIndex();
+            }
+
+            @Override
+            public boolean isUnchangedSince(long index, Key key) {
+                return versions.isUnchangedSince(index, key) && !logged.isFlushed(key);
+            }
+
+            @Override
+            public @Nullable Set<Key> readKeys() {
+                return logged.hasListed || logged.read == null ? null : logged.read.keySet();
+            }
+
+            @Override
+            public boolean isFlushing() {
+                return flushes.holdsTransactions();
             }
 
             @Override
@@ -523,7 +582,7 @@ final class LeaderTerm {
 
     private Reply execute(GroupOperation.Transaction transaction, Workspace keys, Client first) {
         for (Watched watched : transaction.watched()) {
-            if (hasChanged(watched, keys)) {
+            if (versions.hasChanged(watched, keys)) {
                 return Replies.NO_LISTING;
             }
         }
@@ -539,38 +598,32 @@ final class LeaderTerm {
         }
     }
 
-    private Reply versions(Request command, int database, Workspace keys) {
-        for (int i = 1; i < command.size(); i++) {
-            // This deletes a key that has expired, which is no change after the WATCH.
-            keys.has(Key.in(database, command.at(i)));
-        }
-        List<Reply> versions = new ArrayList<>(command.size() - 1);
-        for (int i = 1; i < command.size(); i++) {
-            versions.add(Reply.number(versionOf(Key.in(database, command.at(i)), keys)));
-        }
-        return new Reply.Listing(versions);
+    /// A log index that includes all that the running command has seen or changed. The reply waits until it is
+    /// committed, because the next leader could use an uncommitted index for other changes.
+    private long committedIndex(Workspace keys) {
+        seenIndex = keys.changes().isEmpty() ? Math.max(seenIndex, versions.baseIndex()) : raft.lastIndex() + 1;
+        return seenIndex;
     }
 
-    /// The log entry that changed a key last. For a key that does not exist a negative number, from which
-    /// [#hasChanged] knows the last entry of now.
-    private long versionOf(Key key, Workspace keys) {
-        Item item = keys.find(key);
-        if (item == null) {
-            return -1 - raft.lastIndex() - (keys.changes().isEmpty() ? 0 : 1);
-        } else if (keys.changes().containsKey(key) || item.dueAt() <= keys.wallMillis()) {
-            // Fields have expired. No entry before the next one can remove them.
-            return raft.lastIndex() + 1;
-        }
+    private long rowIndexOf(Key key) {
         Newest changed = newest.get(key);
-        Row row = changed != null ? null : rowOf(key, true);
-        return changed != null ? changed.index() : row != null ? row.index() : 0;
+        if (changed != null) {
+            return changed.item() == null ? KeyVersions.NO_ROW : changed.index();
+        }
+        Row row = rowOf(key, true);
+        return row == null ? KeyVersions.NO_ROW : row.index();
     }
 
-    private boolean hasChanged(Watched watched, Workspace keys) {
-        Key key = watched.key();
-        return watched.version() < 0
-                ? keys.has(key) || !deleted.isUntouchedSince(-1 - watched.version(), key)
-                : versionOf(key, keys) != watched.version();
+    /// The time at which an operation runs. If a coordinator has chosen it, the group's time advances to it, so that
+    /// the next transaction does not run before the expiry of a key that this one has deleted.
+    private long timeFor(GroupOperation operation, GroupStep step) {
+        long chosen = operation instanceof TransactionStep part ? part.wallMillis() : TransactionStep.UNTIMED;
+        if (chosen == TransactionStep.UNTIMED) {
+            return now(step);
+        } else if (safeguards.has(Safeguard.ADOPT_TRANSACTION_TIME)) {
+            wallMillis = Math.max(wallMillis, chosen);
+        }
+        return chosen;
     }
 
     private long now(GroupStep step) {
@@ -607,7 +660,7 @@ final class LeaderTerm {
             lines.note(key);
             locks.note(key, item, index);
             if (item == null && !HiddenKeys.isHidden(key)) {
-                deleted.add(key, index);
+                versions.noteDeleted(key, index);
             }
         });
         notices.addAll(keys.notices());
@@ -655,7 +708,11 @@ final class LeaderTerm {
 
     /// Whether [#endBatch] has something to do when time has passed.
     boolean needsTicks() {
-        return lines.needsTicks() || locks.needsTicks() || cuts.needsTicks() || (isResumeDue && !held.isEmpty());
+        return lines.needsTicks()
+                || locks.needsTicks()
+                || cuts.needsTicks()
+                || !flushes.isIdle()
+                || (isResumeDue && !held.isEmpty());
     }
 
     /// Another replica asks for rows.

@@ -10,11 +10,13 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Executes the steps of transactions across groups at a leader. Each step is an ordinary command of the group: it
@@ -33,7 +35,23 @@ final class Participant {
     interface Leader {
 
         /// Opens a workspace that cannot list keys.
-        Trial open();
+        Trial open(long wallMillis);
+
+        /// A log index that includes all that the step has seen, and that is committed before the reply is sent.
+        long committedIndex();
+
+        /// The log index before the entry that takes the changes of the step.
+        long lastIndex();
+
+        /// Whether a key was certainly not changed after a log index.
+        boolean isUnchangedSince(long index, Key key);
+
+        /// The rows that the step has read outside of a [Trial]; null if it has listed keys.
+        @Nullable
+        Set<Key> readKeys();
+
+        /// Whether a flush keeps transactions from taking locks.
+        boolean isFlushing();
 
         /// Returns the results of commands; nil if a watched key has changed.
         Reply execute(GroupOperation.Transaction commands, Workspace keys);
@@ -47,14 +65,22 @@ final class Participant {
         this.safeguards = safeguards;
     }
 
-    /// @param logged takes the changes
+    /// @param logged takes the changes. It has the time of the step, if that names one
     /// @throws KeyLocked if the step has to wait
     Reply answer(TransactionStep step, Workspace logged, Leader leader) {
         return switch (step) {
+            case TransactionStep.Observe(var keys) -> {
+                // The lookups delete expired keys, and make the step wait for prepared changes.
+                keys.forEach(logged::has);
+                yield new Moment(logged.wallMillis(), leader.committedIndex()).asReply();
+            }
+            case TransactionStep.Read read -> read(read, logged, leader);
+            case TransactionStep.Prepare _, TransactionStep.Lock _ when leader.isFlushing() -> TransactionStep.FLUSHING;
             case TransactionStep.Prepare prepare -> prepare(prepare, logged, leader);
+            case TransactionStep.PrepareAt prepare -> prepareAt(prepare, logged, leader);
             case TransactionStep.Lock lock -> lock(lock, logged, leader);
             case TransactionStep.Fetch fetch -> fetch(fetch, logged);
-            case TransactionStep.Stage(var id, var changes) -> stage(id, changes, logged);
+            case TransactionStep.Stage(var id, var changes, _) -> stage(id, changes, logged);
             case TransactionStep.Decide(var id, var commits, var forgotten) -> {
                 forget(forgotten, logged);
                 yield decide(id, commits, logged);
@@ -65,19 +91,77 @@ final class Participant {
         };
     }
 
+    private Reply read(TransactionStep.Read step, Workspace logged, Leader leader) {
+        Reply results = leader.execute(step.part(), logged);
+        Set<Key> read = leader.readKeys();
+        // While a flush holds transactions, another group may already have dropped its old keys.
+        boolean isCurrent = read != null
+                && !leader.isFlushing()
+                && read.stream()
+                        .filter(key -> needsLock(key) && isValidated(key, step.part()))
+                        .allMatch(key -> leader.isUnchangedSince(step.moment().index(), key));
+        return isCurrent ? results : Replies.NO_LISTING;
+    }
+
+    private boolean isValidated(Key key, GroupOperation.Transaction part) {
+        return safeguards.has(Safeguard.VALIDATE_READS)
+                && (safeguards.has(Safeguard.VALIDATE_UNDECLARED_READS)
+                        || part.commands().stream()
+                                .anyMatch(command -> IntStream.range(1, command.size())
+                                        .anyMatch(at -> Arrays.equals(command.at(at), key.name()))));
+    }
+
     private Reply prepare(TransactionStep.Prepare step, Workspace logged, Leader leader) {
-        Trial trial = leader.open();
+        Trial trial = leader.open(logged.wallMillis());
         Reply results = leader.execute(step.part(), trial.keys());
         List<Key> keys = keysToLock(trial);
         if (conflicts(step.header(), keys, step.waits())) {
             return TransactionStep.CONFLICT;
+        } else if (!(results instanceof Reply.Listing)) {
+            return results;
+        } else if (step.deadlineMillis() == TransactionStep.UNTIMED) {
+            vote(step.header(), keys, changesOf(trial), logged);
+            return results;
+        }
+        Moment now = new Moment(logged.wallMillis(), leader.lastIndex());
+        long validUntil = trial.keys().validUntilMillis();
+        // An operator may commit by the votes alone. If all have voted here, the deadline is a time that suits all.
+        if (now.wallMillis() <= step.deadlineMillis() && step.deadlineMillis() < validUntil) {
+            vote(step.header(), keys, changesOf(trial), logged);
+            return new TimedVote(now, validUntil, results).asReply();
+        }
+        store(new Participation(step.header(), Participation.State.LOCKED, keys, StagedChanges.NONE), logged);
+        return new TimedVote(now, validUntil, Replies.NULL).asReply();
+    }
+
+    private Reply prepareAt(TransactionStep.PrepareAt step, Workspace logged, Leader leader) {
+        Participation part = locks.find(step.id());
+        if (part == null) {
+            return TransactionStep.CONFLICT;
+        }
+        Trial trial = leader.open(logged.wallMillis());
+        Reply results = leader.execute(step.part(), trial.keys());
+        List<Key> keys = keysToLock(trial);
+        // At another time the commands may use further keys. Those must be as if they had been locked too.
+        Set<Key> further = new LinkedHashSet<>(keys);
+        part.keys().forEach(further::remove);
+        if (locks.holderOf(further) != null
+                || !further.stream()
+                        .allMatch(key -> leader.isUnchangedSince(step.moment().index(), key))) {
+            return TransactionStep.CONFLICT;
         } else if (results instanceof Reply.Listing) {
-            trial.keys().lookups().report();
-            StagedChanges changes =
-                    StagedChanges.of(trial.keys().changes(), trial.keys().notices(), trial.read()::get);
-            vote(step.header(), keys, changes, logged);
+            vote(part.header(), keys, changesOf(trial), logged);
         }
         return results;
+    }
+
+    private static StagedChanges changesOf(Trial trial) {
+        trial.keys().lookups().report();
+        return StagedChanges.of(trial.keys().changes(), trial.keys().notices(), trial.read()::get);
+    }
+
+    private static boolean needsLock(Key key) {
+        return !HiddenKeys.isPage(key) && !HiddenKeys.isShared(key);
     }
 
     private List<Key> keysToLock(Trial trial) {
@@ -85,7 +169,7 @@ final class Participant {
         if (safeguards.has(Safeguard.LOCK_READ_KEYS)) {
             keys.addAll(trial.read().keySet());
         }
-        keys.removeIf(key -> HiddenKeys.isPage(key) || HiddenKeys.isShared(key));
+        keys.removeIf(key -> !needsLock(key));
         return List.copyOf(keys);
     }
 
@@ -119,7 +203,7 @@ final class Participant {
     }
 
     private Reply lock(TransactionStep.Lock step, Workspace logged, Leader leader) {
-        Trial trial = leader.open();
+        Trial trial = leader.open(logged.wallMillis());
         Workspace keys = trial.keys();
         Reply watched = leader.execute(new GroupOperation.Transaction(List.of(), step.watched()), keys);
         Map<Key, @Nullable Item> rows = new LinkedHashMap<>();

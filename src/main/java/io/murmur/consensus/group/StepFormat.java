@@ -21,15 +21,32 @@ public final class StepFormat {
     private static final int FINISH = 6;
     private static final int INQUIRE = 7;
     private static final int FORGET = 8;
+    private static final int TIMED_PREPARE = 9;
+    private static final int TIMED_STAGE = 10;
+    private static final int PREPARE_AT = 11;
+    private static final int OBSERVE = 12;
+    private static final int READ = 13;
 
     private StepFormat() {}
 
     static void write(TransactionStep step, BytesWriter out) {
         switch (step) {
-            case TransactionStep.Prepare(var header, var waits, var commands) -> {
-                header.writeTo(out.u8(PREPARE));
-                writeList(commands.commands(), GroupFormat::write, out.u8(waits ? 1 : 0));
-                writeList(commands.watched(), StepFormat::write, out);
+            case TransactionStep.Observe(var keys) -> writeKeys(keys, out.u8(OBSERVE));
+            case TransactionStep.Read(var moment, var part) -> {
+                moment.writeTo(out.u8(READ));
+                writePart(part, out);
+            }
+            case TransactionStep.Prepare(var header, var waits, var part, var deadline) -> {
+                header.writeTo(
+                        deadline == TransactionStep.UNTIMED
+                                ? out.u8(PREPARE)
+                                : out.u8(TIMED_PREPARE).i64(deadline));
+                writePart(part, out.u8(waits ? 1 : 0));
+            }
+            case TransactionStep.PrepareAt(var id, var moment, var part) -> {
+                id.writeTo(out.u8(PREPARE_AT));
+                moment.writeTo(out);
+                writePart(part, out);
             }
             case TransactionStep.Lock(var header, var waits, var watched, var keys, var writes) -> {
                 header.writeTo(out.u8(LOCK));
@@ -41,8 +58,11 @@ public final class StepFormat {
                 id.writeTo(out.u8(FETCH));
                 GroupFormat.writeKey(collection, out.bytes(row.bytes()));
             }
-            case TransactionStep.Stage(var id, var changes) -> {
-                id.writeTo(out.u8(STAGE));
+            case TransactionStep.Stage(var id, var changes, var millis) -> {
+                id.writeTo(
+                        millis == TransactionStep.UNTIMED
+                                ? out.u8(STAGE)
+                                : out.u8(TIMED_STAGE).i64(millis));
                 changes.writeTo(out);
             }
             case TransactionStep.Decide(var id, var commits, var forgotten) -> {
@@ -60,18 +80,21 @@ public final class StepFormat {
 
     static TransactionStep read(BytesReader in) {
         int kind = in.u8();
+        long millis = kind == TIMED_PREPARE || kind == TIMED_STAGE ? in.i64() : TransactionStep.UNTIMED;
         return switch (kind) {
-            case PREPARE ->
-                new TransactionStep.Prepare(
-                        TransactionHeader.readFrom(in),
-                        in.u8() != 0,
-                        new GroupOperation.Transaction(readList(in, GroupFormat::readRequest), readWatched(in)));
+            case OBSERVE -> new TransactionStep.Observe(readKeys(in));
+            case READ -> new TransactionStep.Read(Moment.readFrom(in), readPart(in));
+            case PREPARE, TIMED_PREPARE ->
+                new TransactionStep.Prepare(TransactionHeader.readFrom(in), in.u8() != 0, readPart(in), millis);
+            case PREPARE_AT ->
+                new TransactionStep.PrepareAt(TransactionId.readFrom(in), Moment.readFrom(in), readPart(in));
             case LOCK ->
                 new TransactionStep.Lock(
                         TransactionHeader.readFrom(in), in.u8() != 0, readWatched(in), readKeys(in), in.u8() != 0);
             case FETCH ->
                 new TransactionStep.Fetch(TransactionId.readFrom(in), Key.ofOwned(in.bytes()), GroupFormat.readKey(in));
-            case STAGE -> new TransactionStep.Stage(TransactionId.readFrom(in), StagedChanges.readFrom(in));
+            case STAGE, TIMED_STAGE ->
+                new TransactionStep.Stage(TransactionId.readFrom(in), StagedChanges.readFrom(in), millis);
             case DECIDE ->
                 new TransactionStep.Decide(
                         TransactionId.readFrom(in), in.u8() != 0, readList(in, TransactionId::readFrom));
@@ -80,6 +103,15 @@ public final class StepFormat {
             case FORGET -> new TransactionStep.Forget(readList(in, TransactionId::readFrom));
             default -> throw new MalformedBytes("no step of a transaction has the number " + kind);
         };
+    }
+
+    private static void writePart(GroupOperation.Transaction part, BytesWriter out) {
+        writeList(part.commands(), GroupFormat::write, out);
+        writeList(part.watched(), StepFormat::write, out);
+    }
+
+    private static GroupOperation.Transaction readPart(BytesReader in) {
+        return new GroupOperation.Transaction(readList(in, GroupFormat::readRequest), readWatched(in));
     }
 
     private static void write(GroupMessage.Watched watched, BytesWriter out) {

@@ -88,7 +88,7 @@ public record Popping(CollectionType type, String first, String last) {
         if (millis < 0) {
             throw new MalformedBytes("timeout is negative");
         }
-        if (millis > Long.MAX_VALUE - call.keys().wallMillis()) {
+        if (millis > Long.MAX_VALUE - call.keys().untrackedMillis()) {
             throw new MalformedBytes("timeout is out of range");
         }
         return millis;

@@ -61,7 +61,7 @@ final class ExpiringValueCommand {
                 return Replies.ZERO;
             }
         }
-        boolean isPast = end <= call.keys().wallMillis();
+        boolean isPast = call.keys().hasReached(end);
         for (int i = fields.from(); i < fields.to(); i += 2) {
             if (hasExpiryOption && end == Item.NEVER) {
                 hash.change(request.at(i), request.at(i + 1));

@@ -14,7 +14,7 @@ final class FieldChanges {
     FieldChanges(Invocation call, Hash hash, long end) {
         this.hash = hash;
         this.end = end;
-        this.isPast = end <= call.keys().wallMillis();
+        this.isPast = call.keys().hasReached(end);
     }
 
     /// Whether the time has passed, so that the fields are deleted.

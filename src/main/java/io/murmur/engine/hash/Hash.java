@@ -56,7 +56,7 @@ public final class Hash {
 
     /// The number of fields.
     public long size() {
-        return elements.size() - index.size() - index.countExpired(keys.wallMillis());
+        return elements.size() - index.size() - index.countExpired(keys.untrackedMillis());
     }
 
     /// Null if there is no such field.
@@ -72,7 +72,7 @@ public final class Hash {
     }
 
     private boolean isLive(Field field) {
-        return field.expiresAt() > keys.wallMillis();
+        return field.expiresAt() > keys.untrackedMillis();
     }
 
     /// The value of a field; null if there is none.
@@ -134,7 +134,7 @@ public final class Hash {
     ///
     /// @param events keyspace events that say what was done
     public void save(String... events) {
-        if (index.countExpired(keys.wallMillis()) > 0 && size() == 0) {
+        if (index.countExpired(keys.untrackedMillis()) > 0 && size() == 0) {
             elements.remove(0, elements.size());
         }
         index.save(events);

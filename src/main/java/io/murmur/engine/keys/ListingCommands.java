@@ -64,7 +64,7 @@ public final class ListingCommands {
         requireHere(call, pattern);
         List<Key> found = new ArrayList<>();
         walk(call, 0, PAGE_ROWS, (key, item) -> {
-            if (isShown(call, key, item) && matches(call, pattern, key)) {
+            if (call.keys().hasListed(key, item) && matches(call, pattern, key)) {
                 call.keys().gather(key.length());
                 found.add(key);
             }
@@ -76,7 +76,7 @@ public final class ListingCommands {
     private static Reply randomKey(Invocation call) {
         requireHere(call, ANY);
         List<Key> found = new ArrayList<>();
-        BiPredicate<Key, Item> untilFound = (key, item) -> !(isShown(call, key, item) && found.add(key));
+        BiPredicate<Key, Item> untilFound = (key, item) -> !(call.keys().hasListed(key, item) && found.add(key));
         walk(call, call.keys().random().nextLong(), COUNT_DEFAULT, untilFound);
         if (found.isEmpty()) {
             walk(call, 0, COUNT_DEFAULT, untilFound);
@@ -139,11 +139,6 @@ public final class ListingCommands {
         return pattern.matches(key.name(), call.keys()::spend);
     }
 
-    /// A key that has expired is deleted, so that it stays away if the time goes back.
-    private static boolean isShown(Invocation call, Key key, Item item) {
-        return !item.hasEndedAt(call.keys().wallMillis()) || call.keys().has(key);
-    }
-
     private static void walk(Invocation call, long fromHash, int pageRows, BiPredicate<Key, Item> visitor) {
         walk(call.keys(), 1 << call.database(), fromHash, pageRows, visitor);
     }
@@ -204,7 +199,7 @@ public final class ListingCommands {
                 return false;
             }
             cursor = place;
-            if (isShown(call, key, item)
+            if (call.keys().hasListed(key, item)
                     && matches(call, pattern, key)
                     && (type == null || type.equalsIgnoreCase(item.content().typeName()))) {
                 call.keys().gather(key.length());

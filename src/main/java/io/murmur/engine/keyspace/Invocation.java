@@ -45,8 +45,9 @@ public record Invocation(Request request, Workspace keys, Client client, int val
                         "TRYAGAIN",
                         "the namespace of a key is being added or changed; nothing was done, try again in a moment");
             }
-            throw new CommandError(
-                    "CROSSSLOT", "the key '" + Request.ofBytes(name).text(0, SHOWN_BYTES) + "' " + whyNotHeld(key));
+            String reason = "the key '" + Request.ofBytes(name).text(0, SHOWN_BYTES) + "' " + whyNotHeld(key);
+            keys.refuseTransaction(new Aborted("CROSSSLOT", reason + "; nothing was done"));
+            throw new CommandError("CROSSSLOT", reason);
         }
         return key;
     }
@@ -123,7 +124,7 @@ public record Invocation(Request request, Workspace keys, Client client, int val
 
     /// Gives a key that exists another end, with its event. One that is past deletes it.
     public void setEnd(Key key, long end) {
-        if (end <= keys.wallMillis()) {
+        if (keys.hasReached(end)) {
             delete(key);
         } else {
             StoredString.splitIfLarge(keys, key);

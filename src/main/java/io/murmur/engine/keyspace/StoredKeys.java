@@ -37,6 +37,11 @@ public interface StoredKeys {
         return true;
     }
 
+    /// Whether a running flush still has to delete this key, which exists. A lookup then deletes it.
+    default boolean isFlushed(Key key) {
+        return false;
+    }
+
     /// Whether a command may use a key.
     default boolean holds(Key key, Surroundings surroundings) {
         return surroundings.holds(key);

@@ -13,6 +13,11 @@ public interface Surroundings {
         return true;
     }
 
+    /// Whether the namespace of this partition has transactions across groups.
+    default boolean commitsAcrossGroups() {
+        return false;
+    }
+
     /// Whether a key is in the namespace of this partition, and that commits across groups. For errors.
     default boolean commitsWith(Key key) {
         return false;
@@ -95,6 +100,11 @@ public interface Surroundings {
     /// Whether the group may have rows of transactions across groups, even if its namespace allows no new ones.
     default boolean mayShareTransactions() {
         return false;
+    }
+
+    /// Whether all nodes know the steps that give a transaction across groups one time, and the steps of a flush.
+    default boolean hasTransactionTime() {
+        return true;
     }
 
     /// How many subscribers a message would reach.

@@ -48,8 +48,10 @@ public final class Workspace {
     private long fieldRemovalBytes;
     private long steps;
     private long checkedSteps;
+    private long validUntilMillis = Item.NEVER;
     private int flushable;
     private @Nullable Blocked blocked;
+    private @Nullable Aborted refusal;
 
     /// One without limits, subscribers or chance: a random choice takes the first element.
     public Workspace(StoredKeys stored, long wallMillis) {
@@ -73,8 +75,29 @@ public final class Workspace {
         return new Workspace(stored, Long.MIN_VALUE, surroundings, random, bytesMax);
     }
 
+    /// The time, for a command whose reply or changes depend on its exact value.
     public long wallMillis() {
+        validUntilMillis = Long.MIN_VALUE;
         return wallMillis;
+    }
+
+    /// The time, without an effect on [#validUntilMillis]. It is for housekeeping, and for comparisons with the expiry
+    /// times of an item that [#find] has returned.
+    public long untrackedMillis() {
+        return wallMillis;
+    }
+
+    /// Whether a time is now or in the past.
+    public boolean hasReached(long millis) {
+        if (millis > wallMillis) {
+            validUntilMillis = Math.min(validUntilMillis, millis);
+        }
+        return millis <= wallMillis;
+    }
+
+    /// The commands so far would have had the same results at any later time that is before this one.
+    public long validUntilMillis() {
+        return validUntilMillis;
     }
 
     public Surroundings surroundings() {
@@ -93,10 +116,17 @@ public final class Workspace {
     public @Nullable Item find(Key key) {
         spend(KEY_STEPS);
         Item found = changes.containsKey(key) ? changes.get(key) : stored.find(key);
+        if (found != null && stored.isFlushed(key) && !changes.containsKey(key)) {
+            discard(key, found);
+            found = null;
+        }
         boolean hasEnded = found != null && found.hasEndedAt(wallMillis);
         lookups.lookedUp(key, found != null && !hasEnded);
-        if (found == null || !hasEnded) {
-            return found != null && found.dueAt() <= wallMillis ? removeExpiredFields(key, found) : found;
+        if (found == null) {
+            return null;
+        } else if (!hasEnded) {
+            validUntilMillis = Math.min(validUntilMillis, found.dueAt());
+            return found.dueAt() <= wallMillis ? removeExpiredFields(key, found) : found;
         }
         discard(key, found);
         if (found.expiresAt() <= found.fields().last()) {
@@ -126,6 +156,11 @@ public final class Workspace {
     /// Whether the key exists.
     public boolean has(Key key) {
         return find(key) != null;
+    }
+
+    /// Whether a listed key exists. If it has expired it is deleted, so that it stays away if the time goes back.
+    public boolean hasListed(Key key, Item item) {
+        return !(item.hasEndedAt(wallMillis) || stored.isFlushed(key)) || has(key);
     }
 
     /// See [StoredKeys#pageAfter]. Items may have expired.
@@ -330,6 +365,19 @@ public final class Workspace {
 
     boolean mayFlush(int databases) {
         return (databases & ~flushable) == 0;
+    }
+
+    /// Notes that a command has failed only because keys are spread over groups. One Redis would have executed it, so
+    /// programs do not expect the rest of its transaction to take effect without it.
+    public void refuseTransaction(Aborted reason) {
+        refusal = reason;
+    }
+
+    /// Throws the reason that [#refuseTransaction] was given, if there is one.
+    public void checkTransaction() {
+        if (refusal != null) {
+            throw refusal;
+        }
     }
 
     /// A blocking command has found nothing. It answers as it does in a transaction, where nobody waits.

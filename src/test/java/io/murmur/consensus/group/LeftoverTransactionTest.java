@@ -68,7 +68,7 @@ final class LeftoverTransactionTest {
         a.lead(b, c);
         var header = new TransactionHeader(ID, CommitProtocol.THREE_PHASE, List.of(new GroupId(1)));
         var part = new GroupOperation.Transaction(List.of(Request.of("SET", "k", "v")), List.of());
-        submit(new TransactionStep.Prepare(header, false, part));
+        submit(new TransactionStep.Prepare(header, false, part, TransactionStep.UNTIMED));
         TestGroup.settle(a, b, c);
         a.nanos += LOOK_NANOS;
         a.tick();

@@ -32,7 +32,7 @@ final class LockWaitTest {
         leader.submit(8, 1, "SET", "large", "v".repeat(1 << 20));
         var header = new TransactionHeader(HOLDER, CommitProtocol.THREE_PHASE, List.of(new GroupId(1)));
         var part = new GroupOperation.Transaction(List.of(Request.of("SET", "locked", "1")), List.of());
-        submit(8, 2, new TransactionStep.Prepare(header, false, part));
+        submit(8, 2, new TransactionStep.Prepare(header, false, part, TransactionStep.UNTIMED));
 
         leader.submit(NODE, WAITING, "INCR", "locked");
         for (long number = WAITING + 1; number <= LAST_READ; number++) {

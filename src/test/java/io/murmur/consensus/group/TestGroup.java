@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// A replica of a group whose messages and syncs a test lets through one by one, and a client of its node.
 final class TestGroup implements GroupStep {
 
+    private static final long ASKER = 98;
+
     private record Sent(NodeId to, Message message) {}
 
     final NodeId node;
@@ -55,6 +57,7 @@ final class TestGroup implements GroupStep {
     boolean mayTurnTimeBack;
     final TreeSet<NodeId> busy = new TreeSet<>();
     private int unsynced;
+    private long asked;
 
     private final class Around implements Surroundings {
 
@@ -220,6 +223,17 @@ final class TestGroup implements GroupStep {
     void sync() {
         unsynced = 0;
         replica.synced(replica.written(), this);
+    }
+
+    /// Submits an operation, and lets these replicas exchange all messages.
+    ///
+    /// @return the reply; null if there is none yet
+    @Nullable
+    Reply ask(GroupOperation operation, List<TestGroup> all) {
+        Name name = new Name(new Caller(new NodeId(ASKER), 1), ++asked, 1);
+        submit(new Submit(name, 1, 0, false, Client.in(0), null, operation));
+        settle(all.toArray(TestGroup[]::new));
+        return answer(ASKER, asked);
     }
 
     /// Lets what was sent to `to` arrive.

@@ -12,6 +12,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.sim.World;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,18 +35,26 @@ final class CommitCalls {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final long LOOK_NANOS = 100 * World.MILLI;
     private static final char GROUP_MARK = '@';
-    private static final List<String> NOT_EXECUTED = List.of("TRYAGAIN", "TOOLARGE");
+    private static final List<String> NOT_EXECUTED = List.of("TRYAGAIN", "TOOLARGE", "CROSSSLOT");
+    private static final List<String> READS = List.of("GET", "MGET", "LRANGE", "HGET", "EVAL_RO");
+    private static final List<String> BLOCKING = List.of("BLMOVE", "BLPOP");
 
     /// The coordinator of one in so many transactions fails at about the time of its decision.
     private static final int UNLUCKY = 50;
 
     private final ShardSimulation simulation;
     private final CommitProtocol protocol;
+    private final int database;
     private final World world;
     private final SplittableRandom random;
     private final SortedMap<Long, Consumer<Outcome>> open = new TreeMap<>();
 
     CommitCalls(ShardSimulation simulation, CommitProtocol protocol) {
+        this(simulation, protocol, 0);
+    }
+
+    CommitCalls(ShardSimulation simulation, CommitProtocol protocol, int database) {
+        this.database = database;
         this.simulation = simulation;
         this.protocol = protocol;
         this.world = simulation.world;
@@ -67,9 +76,55 @@ final class CommitCalls {
         return outcome instanceof Outcome.Answered(_, Reply.Listing(var elements)) ? elements : null;
     }
 
+    /// A script that runs a command on a key without declaring it. It declares another key, which selects its group.
+    static Request undeclared(Request command, String declared) {
+        String key = command.text(1);
+        int mark = key.indexOf(GROUP_MARK);
+        List<String> words = new ArrayList<>(List.of(
+                "return redis.call(ARGV[1], ARGV[2] .. string.char(64) .. ARGV[3], unpack(ARGV, 4))",
+                "1",
+                declared,
+                command.text(0),
+                key.substring(0, mark),
+                key.substring(mark + 1)));
+        IntStream.range(2, command.size()).mapToObj(command::text).forEach(words::add);
+        return command(READS.contains(command.text(0)) ? "EVAL_RO" : "EVAL", words);
+    }
+
     GroupId groupOf(String key) {
-        int number = Integer.parseInt(key.substring(key.indexOf(GROUP_MARK) + 1));
-        return simulation.groups.get(number % simulation.groups.size());
+        return groupOf(key, simulation.groups);
+    }
+
+    private static GroupId groupOf(String key, List<GroupId> groups) {
+        return groups.get(Integer.parseInt(key.substring(key.indexOf(GROUP_MARK) + 1)) % groups.size());
+    }
+
+    /// The keys of other workloads name no group.
+    static boolean mayBeIn(Key key, GroupId group, List<GroupId> groups) {
+        String name = nameOf(key);
+        return name.indexOf(GROUP_MARK) < 0 || groupOf(name, groups).equals(group);
+    }
+
+    private static String nameOf(Key key) {
+        return new String(key.name(), StandardCharsets.UTF_8);
+    }
+
+    /// Sends a command, and continues with its reply, or with `otherwise` if it has none.
+    void ask(Request command, Runnable otherwise, Consumer<Reply> then) {
+        send(command, outcome -> {
+            if (outcome instanceof Outcome.Answered(_, var reply)) {
+                then.accept(reply);
+            } else {
+                otherwise.run();
+            }
+        });
+    }
+
+    void watch(String key, Runnable otherwise, Consumer<GroupMessage.Watched> then) {
+        ask(Request.of("WATCH", key), otherwise, versions -> {
+            Reply version = ((Reply.Listing) versions).elements().getFirst();
+            then.accept(new GroupMessage.Watched(Key.of(key), ((Reply.Whole) version).value()));
+        });
     }
 
     /// Sends one command, or several between `MULTI` and `EXEC`.
@@ -80,15 +135,14 @@ final class CommitCalls {
             List<Key> keys = IntStream.range(1, command.size())
                     .mapToObj(command::text)
                     .filter(word -> word.indexOf(GROUP_MARK) >= 0)
-                    .map(Key::of)
+                    .map(word -> Key.in(database, word.getBytes(StandardCharsets.UTF_8)))
                     .toList();
-            keys.forEach(key -> places.put(key, groupOf(key.toString())));
+            keys.forEach(key -> places.put(key, groupOf(nameOf(key))));
             keyed.add(new CrossGroup.Keyed(command, keys));
         }
         watched.forEach(one -> places.put(one.key(), groupOf(one.key().toString())));
         boolean isExec = commands.size() > 1;
-        boolean isRead =
-                commands.stream().allMatch(one -> one.is(0, "GET") || one.is(0, "MGET") || one.is(0, "LRANGE"));
+        boolean isRead = commands.stream().allMatch(one -> READS.contains(one.text(0)));
         var across = new CrossGroup(protocol, keyed, isExec, watched, places, isRead, random.nextInt(8) == 0);
         List<GroupId> groups = across.groups();
         send(groups.getFirst(), groups.size() > 1 ? across : GroupOperation.of(isExec, watched, commands), then);
@@ -124,7 +178,9 @@ final class CommitCalls {
                 end(id, mayHaveRun ? new Outcome.Unanswered() : new Outcome.Refused());
             }
         });
-        workload.call(node, new GroupRequest(id, id, 0, operation), TIMEOUT_MILLIS);
+        GroupRequest request = new GroupRequest(id, id, database, operation);
+        boolean blocks = BLOCKING.contains(operation.commands().getFirst().text(0));
+        workload.call(node, blocks ? request.blocking() : request, TIMEOUT_MILLIS);
         if (operation instanceof CrossGroup across && !across.isRead() && random.nextInt(UNLUCKY) == 0) {
             world.after(random.nextLong(10 * World.MILLI), () -> simulation.strike(node));
         }

@@ -61,6 +61,8 @@ final class CommitLists {
         int choice = random.nextInt(10);
         if (choice < 5 && pushes < PUSHES_MAX) {
             push(1 + random.nextInt(2), then);
+        } else if (choice == 7 && random.nextBoolean()) {
+            move(Request.of("BLMOVE", from, LISTS.get(random.nextInt(FILLED)), "LEFT", "RIGHT", "0.1"), then);
         } else if (choice < 8) {
             move(Request.of("LMOVE", from, LISTS.get(random.nextInt(FILLED)), "LEFT", "RIGHT"), then);
         } else if (choice < 9) {

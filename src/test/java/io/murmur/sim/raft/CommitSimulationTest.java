@@ -37,7 +37,7 @@ final class CommitSimulationTest {
     /// In these seeds an operator commits a transaction whose coordinator still waits for votes. The home group has
     /// forgotten it when the coordinator proposes an abort, and the client must not be told that nothing was done.
     @ParameterizedTest
-    @ValueSource(longs = {310, 340})
+    @ValueSource(longs = {464, 474})
     void doesNotDenyTransactionThatOperatorHasCommitted(long seed) {
         assertEquals(
                 List.of(),
@@ -47,13 +47,20 @@ final class CommitSimulationTest {
     /// The search begins at a seed that is known to notice. It goes on only if a change has shifted the runs.
     @ParameterizedTest
     @CsvSource({
-        "WRITE_WAITS_FOR_LOCK, 6",
+        "WRITE_WAITS_FOR_LOCK, 1",
         "READ_WAITS_FOR_PREPARED, 0",
         "LIST_WAITS_FOR_PREPARED, 0",
         "LOCK_READ_KEYS, 0",
         "VALIDATE_READS, 0",
-        "TAKE_PAGE_NUMBERS_AT_PREPARE, 18",
-        "PROVE_ABORT, 310"
+        "TAKE_PAGE_NUMBERS_AT_PREPARE, 56",
+        "VALIDATE_UNDECLARED_READS, 6",
+        "ONE_TRANSACTION_TIME, 0",
+        "ADOPT_TRANSACTION_TIME, 13",
+        "ABORT_FOR_FOREIGN_KEY, 0",
+        "WATCH_COMMITTED_INDEX, 132",
+        "FLUSH_HIDES_OLD_KEYS, 0",
+        "FLUSH_HOLDS_TRANSACTIONS, 0",
+        "PROVE_ABORT, 464"
     })
     void noticesWhenSafeguardIsOff(Safeguard off, long first) {
         assertTrue(LongStream.range(first, first + SEEDS_TO_NOTICE)

@@ -6,7 +6,6 @@ import io.murmur.linear.LinearizabilityChecker;
 import io.murmur.linear.Operation;
 import io.murmur.linear.Operation.Outcome;
 import io.murmur.linear.Verdict;
-import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -26,6 +25,11 @@ final class CommitStrings {
 
     static final String TOTALS = "totals of accounts";
     static final String WATCHED = "transfers with WATCH";
+
+    static final String SCRIPTS = "transactions with scripts";
+
+    private static final String TRANSFER =
+            "return {redis.call('decrby', KEYS[1], ARGV[1]), redis.call('incrby', KEYS[2], ARGV[1])}";
 
     /// Two of them share a group.
     private static final int KEYS = 4;
@@ -99,9 +103,43 @@ final class CommitStrings {
         }
     }
 
+    /// Reads and transfers with scripts. The history has the plain commands that are equal to them.
+    void useScripts(Runnable then) {
+        List<String> keys = draw("account");
+        String amount = Integer.toString(1 + random.nextInt(1_000));
+        Request debit = Request.of("INCRBY", keys.get(0), "-" + amount);
+        Request credit = Request.of("INCRBY", keys.get(1), amount);
+        List<Request> transfer = List.of(debit, credit);
+        List<Request> reads = keys.stream().map(key -> Request.of("GET", key)).toList();
+        Consumer<Outcome> counted = outcome -> {
+            simulation.verdicts.add(SCRIPTS, outcome instanceof Outcome.Answered ? 1 : 0);
+            then.run();
+        };
+        switch (random.nextInt(5)) {
+            case 0 ->
+                send(List.of(Request.of("EVAL", TRANSFER, "2", keys.get(0), keys.get(1), amount)), transfer, counted);
+            case 1 -> send(List.of(inOwnGroup(debit), inOwnGroup(credit)), transfer, counted);
+            // This script usually runs in another group than its key is in.
+            case 2 -> send(List.of(debit, CommitCalls.undeclared(credit, keys.get(2))), transfer, counted);
+            default ->
+                send(reads.stream().map(CommitStrings::inOwnGroup).toList(), reads, outcome -> {
+                    judgeTotal(CommitCalls.elementsOf(outcome));
+                    counted.accept(outcome);
+                });
+        }
+    }
+
+    private static Request inOwnGroup(Request command) {
+        return CommitCalls.undeclared(command, "beside " + command.text(1));
+    }
+
     private void send(List<Request> commands, Consumer<Outcome> then) {
+        send(commands, commands, then);
+    }
+
+    private void send(List<Request> actual, List<Request> commands, Consumer<Outcome> then) {
         long sent = world.nanos();
-        calls.send(commands, List.of(), outcome -> {
+        calls.send(actual, List.of(), outcome -> {
             record(commands, sent, outcome);
             then.accept(outcome);
         });
@@ -167,25 +205,14 @@ final class CommitStrings {
             }
             Request increment = increments.get(writes.size());
             String key = increment.text(1);
-            ask(Request.of("WATCH", key), versions -> {
-                Reply version = ((Reply.Listing) versions).elements().getFirst();
-                watched.add(new GroupMessage.Watched(Key.of(key), ((Reply.Whole) version).value()));
-                ask(Request.of("GET", key), reply -> {
+            calls.watch(key, then, version -> {
+                watched.add(version);
+                calls.ask(Request.of("GET", key), then, reply -> {
                     long balance = balanceIn(reply) + increment.number(2);
                     writes.add(Request.of("SET", key, Long.toString(balance)));
                     balances.add(Reply.number(balance));
                     proceed();
                 });
-            });
-        }
-
-        private void ask(Request command, Consumer<Reply> next) {
-            calls.send(command, outcome -> {
-                if (outcome instanceof Outcome.Answered(_, var reply)) {
-                    next.accept(reply);
-                } else {
-                    then.run();
-                }
             });
         }
 

@@ -19,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -46,11 +47,14 @@ final class CommitWorkload {
     private final CommitCalls calls;
     private final CommitStrings strings;
     private final CommitLists lists;
+    private final CommitWaits waits;
+    private final CommitCalls flushedCalls;
 
     /// Otherwise the operator resolves only the transactions of nodes that have left the cluster.
     private final boolean isOperatorHasty;
 
     private int listed;
+    private int stories;
     private boolean isOver;
 
     CommitWorkload(ShardSimulation simulation, CommitProtocol protocol) {
@@ -60,6 +64,8 @@ final class CommitWorkload {
         this.calls = new CommitCalls(simulation, protocol);
         this.strings = new CommitStrings(simulation, calls);
         this.lists = new CommitLists(simulation, calls);
+        this.waits = new CommitWaits(simulation, calls);
+        this.flushedCalls = new CommitCalls(simulation, protocol, CommitFlush.DATABASE);
         this.isOperatorHasty = random.nextInt(4) > 0;
     }
 
@@ -67,7 +73,30 @@ final class CommitWorkload {
         for (int i = 0; i < CLIENTS; i++) {
             pause();
         }
+        repeat(1, strings::useScripts);
+        repeat(1, then -> new CommitExpiry(simulation, calls, ++stories, then).begin());
+        repeat(5, lists::use);
+        repeat(3, waits::watch);
+        repeat(4, waits::pop);
+        if (random.nextBoolean()) {
+            // A flush that meets a fault delays all transactions, so half of the runs have none.
+            repeat(8, then -> new CommitFlush(simulation, flushedCalls, ++stories, then).begin());
+        }
+        repeat(1, then -> {
+            waits.compareVersions();
+            then.run();
+        });
         operate();
+    }
+
+    /// Starts a client that repeats one action while faults happen, at the moments at which the other clients act.
+    ///
+    /// @param periods how long it pauses at most
+    private void repeat(int periods, Consumer<Runnable> action) {
+        long pause = (1 + random.nextInt(periods)) * PAUSE_NANOS_MAX - world.nanos() % PAUSE_NANOS_MAX;
+        if (world.nanos() + pause < ShardSimulation.FAULTS_NANOS) {
+            world.after(pause + random.nextLong(4 * World.MILLI), () -> action.accept(() -> repeat(periods, action)));
+        }
     }
 
     /// Clients act at the same moments, so that they collide often although they send little.
@@ -181,6 +210,7 @@ final class CommitWorkload {
     /// @param rows the last rows of each group
     void judge(SortedMap<GroupId, NavigableMap<Key, Row>> rows) {
         calls.judge();
+        flushedCalls.judge();
         rows.forEach((group, own) -> {
             if (own.keySet().stream().anyMatch(key -> HiddenKeys.slotOf(key) >= 0)) {
                 simulation.violations.add("group " + group + " still has a transaction");

@@ -16,6 +16,7 @@ import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.log.LogSettings;
 import io.murmur.log.TornDisk;
@@ -26,6 +27,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
+import io.murmur.script.ScriptCommands;
 import io.murmur.shard.NodeDisk;
 import io.murmur.shard.Shard;
 import io.murmur.shard.ShardClients;
@@ -299,12 +301,23 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     @Override
     public Engine.Extension extension() {
         // Tokens that do not follow the time show every fault of the counter.
-        return new LockCommands(COMMANDS, Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME));
+        LockCommands locks = new LockCommands(COMMANDS, Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME));
+        return (commands, engine) -> {
+            locks.addTo(commands, engine);
+            if (simulation.hasTransactions()) {
+                new ScriptCommands(COMMANDS, WorkLimits.DEFAULT).addTo(commands, engine);
+            }
+        };
     }
 
     @Override
     public Surroundings surroundingsOf(GroupId group) {
         return new Surroundings() {
+            @Override
+            public boolean holds(Key key) {
+                return !simulation.hasTransactions() || CommitCalls.mayBeIn(key, group, simulation.groups);
+            }
+
             @Override
             public boolean mayCorrectCounts() {
                 return true;

@@ -28,7 +28,7 @@ record Settlement(GroupSender sender, Call call, GroupId group, GroupRequest sen
     static final byte[] NO_KEY = {};
 
     /// The codes of [Aborted], except for `TRYAGAIN`.
-    private static final List<String> ABORTED = List.of("TOOLARGE", "CROSSSLOT", "NOTSUPPORTED");
+    private static final List<String> ABORTED = List.of("TOOLARGE", "CROSSSLOT", "NOTSUPPORTED", "NOSCRIPT");
 
     /// Returns the receiver for the reply to the operation, which need not be a sequenced one.
     ///

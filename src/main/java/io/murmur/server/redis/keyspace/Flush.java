@@ -1,5 +1,6 @@
 package io.murmur.server.redis.keyspace;
 
+import io.murmur.consensus.commit.FlushCoordinator;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -21,14 +22,16 @@ import io.murmur.server.redis.data.Arguments;
 import io.murmur.server.redis.data.DataSupplies;
 import io.murmur.server.redis.data.FailureReplies;
 import io.murmur.shard.ClientCommands;
+import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// `FLUSHDB` and `FLUSHALL`: read and delete every key that existed when the command began, one database after the
 /// other.
 ///
-/// The leaders of `raft` namespaces first delete most of their keys by themselves, see [GroupFlush].
+/// The leaders of `raft` namespaces first delete their keys by themselves, see [GroupFlush].
 ///
 /// Each delete supersedes only what was read, so concurrent writes stay. The command has no timeout; it ends early
 /// only if its client disconnects. It handles a few keys at a time, so that other clients are not delayed.
@@ -55,6 +58,12 @@ final class Flush implements KeyWalk.Visitor {
     /// Whether keys may have been deleted that `deleted` does not count.
     private boolean mayHaveDeleted;
 
+    /// The keys of groups that are flushed completely. Those that exist were written during the flush, and stay.
+    private Predicate<Key> isKept = _ -> false;
+
+    /// Whether commands may have moved old data to keys that the flush had passed.
+    private boolean mayBeOutrun;
+
     Flush(Call call, DataSupplies supplies, ShownCluster cluster, int firstDatabase, int lastDatabase) {
         this.call = call;
         this.supplies = supplies;
@@ -75,10 +84,15 @@ final class Flush implements KeyWalk.Visitor {
     }
 
     /// Lets the leaders of some groups delete their keys first, which costs far less for each key.
-    void beginWith(List<GroupId> groups, ClientCommands commands, int timeoutMillis) {
-        new GroupFlush(call, commands, timeoutMillis, first -> {
+    void beginWith(GroupPlan plan, List<GroupId> groups, ClientCommands commands, int timeoutMillis) {
+        new GroupFlush(call, plan, commands, timeoutMillis, first -> {
                     deleted = first.keys();
                     mayHaveDeleted = first.mayBeMore();
+                    mayBeOutrun = first.raft() == FlushCoordinator.Ending.FAILED;
+                    if (first.raft() == FlushCoordinator.Ending.COMPLETE) {
+                        isKept = key -> plan.groupOf(key) != null
+                                && !plan.namespaceOf(key).isPaxos();
+                    }
                     begin();
                 })
                 .begin(groups, database, lastDatabase);
@@ -86,7 +100,12 @@ final class Flush implements KeyWalk.Visitor {
 
     @Override
     public void take(List<Key> keys) {
-        batch.addAll(keys);
+        keys.stream().filter(isKept.negate()).forEach(batch::add);
+        if (batch.isEmpty() && !keys.isEmpty()) {
+            // Any number of kept keys can come before the next batch.
+            call.keepOnly(0);
+            isOver |= !call.renew();
+        }
     }
 
     @Override
@@ -185,7 +204,9 @@ final class Flush implements KeyWalk.Visitor {
     }
 
     private Reply reply() {
-        if (failed == null) {
+        if (failed == null && mayBeOutrun) {
+            return fallenShort("a Raft group was unavailable, or a transaction kept its keys locked");
+        } else if (failed == null) {
             return isOver ? fallenShort("the connection closes") : Replies.OK;
         }
         Reply reason = FailureReplies.of(failed);

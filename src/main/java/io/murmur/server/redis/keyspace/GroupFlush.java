@@ -1,25 +1,31 @@
 package io.murmur.server.redis.keyspace;
 
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.consensus.commit.FlushCoordinator;
+import io.murmur.consensus.group.FlushStep;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Served;
 import io.murmur.engine.keys.ListingCommands;
+import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.shard.ClientCommands;
+import io.murmur.shard.GroupPlan;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// The first step of `FLUSHDB` and `FLUSHALL`: has the leaders of `raft` namespaces delete their keys page by page.
+/// The first step of `FLUSHDB` and `FLUSHALL`: has the groups delete their keys page by page.
 ///
-/// It ignores errors, and leaders of earlier versions that do not know the command. [Flush] then deletes what is left
-/// key by key, and reports why if it cannot.
-final class GroupFlush {
+/// Raft groups are flushed by a [FlushCoordinator]. Paxos groups get plain pages, since their commands cannot move data
+/// between keys. So do Raft groups if the coordinator has not completed. Errors of plain pages are ignored: [Flush]
+/// then deletes the remaining keys one by one, and reports why if it cannot.
+final class GroupFlush implements FlushCoordinator.Host {
 
     /// So many pages are under way at the most, so that other clients are not delayed.
     private static final int PAGES_AT_ONCE = 16;
@@ -29,20 +35,24 @@ final class GroupFlush {
     /// The result.
     ///
     /// @param keys how many were surely deleted
-    /// @param mayBeMore whether a page was not answered
-    record Deleted(long keys, boolean mayBeMore) {}
+    /// @param mayBeMore whether further keys may have been deleted
+    /// @param raft how the flush of the Raft groups has ended
+    record Deleted(long keys, boolean mayBeMore, FlushCoordinator.Ending raft) {}
 
     private final Call call;
+    private final GroupPlan plan;
     private final ClientCommands commands;
     private final int timeoutMillis;
     private final Consumer<Deleted> then;
     private final ArrayDeque<Page> pages = new ArrayDeque<>();
+    private FlushCoordinator.Ending raft = FlushCoordinator.Ending.FAILED;
     private int open;
     private long keys;
     private boolean mayBeMore;
 
-    GroupFlush(Call call, ClientCommands commands, int timeoutMillis, Consumer<Deleted> then) {
+    GroupFlush(Call call, GroupPlan plan, ClientCommands commands, int timeoutMillis, Consumer<Deleted> then) {
         this.call = call;
+        this.plan = plan;
         this.commands = commands;
         this.timeoutMillis = timeoutMillis;
         this.then = then;
@@ -54,24 +64,64 @@ final class GroupFlush {
                 pages.add(new Page(group, database, 0));
             }
         }
+        new FlushCoordinator(
+                        groups.stream().filter(this::isRaft).toList(),
+                        group -> plan.namespaceOf(group).commit() != CommitProtocol.OFF,
+                        (2 << lastDatabase) - (1 << firstDatabase),
+                        this,
+                        Safeguards.ALL)
+                .begin();
+    }
+
+    private boolean isRaft(GroupId group) {
+        return !plan.namespaceOf(group).isPaxos();
+    }
+
+    @Override
+    public void send(GroupId group, FlushStep step, Consumer<Reply> answered) {
+        submit(group, 0, step, Replies.NULL, answered);
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return call.renew();
+    }
+
+    @Override
+    public void ended(FlushCoordinator.Ending ending, long deleted, boolean mayHaveDeleted) {
+        raft = ending;
+        keys = deleted;
+        mayBeMore = mayHaveDeleted;
+        pages.removeIf(page -> ending == FlushCoordinator.Ending.COMPLETE && isRaft(page.group()));
         proceed();
     }
 
     private void proceed() {
         while (open < PAGES_AT_ONCE && !pages.isEmpty()) {
             open++;
-            send(pages.remove());
+            sendPage(pages.remove());
         }
         if (open == 0) {
-            then.accept(new Deleted(keys, mayBeMore));
+            then.accept(new Deleted(keys, mayBeMore, raft));
         }
     }
 
-    private void send(Page page) {
+    private void sendPage(Page page) {
         Request command = Request.of(ListingCommands.FLUSH_PAGE, Long.toString(page.fromHash()));
-        var request = new GroupRequest(0, call.session().id(), page.database(), new GroupOperation.Command(command));
+        submit(
+                page.group(),
+                page.database(),
+                new GroupOperation.Command(command),
+                Replies.ZERO,
+                reply -> take(page, reply));
+    }
+
+    /// @param notExecuted replaces a missing reply if the operation has certainly not run. Otherwise nil does
+    private void submit(
+            GroupId group, int database, GroupOperation operation, Reply notExecuted, Consumer<Reply> answered) {
+        var request = new GroupRequest(0, call.session().id(), database, operation);
         CompletableFuture<Reply> answer = new CompletableFuture<>();
-        commands.submit(page.group(), request, timeoutMillis, new ClientCommands.Receiver() {
+        commands.submit(group, request, timeoutMillis, new ClientCommands.Receiver() {
             @Override
             public void answered(Reply reply, Served served) {
                 answer.complete(reply);
@@ -79,15 +129,15 @@ final class GroupFlush {
 
             @Override
             public void gaveUp(boolean mayHaveRun) {
-                answer.complete(mayHaveRun ? Replies.NULL : Replies.ZERO);
+                answer.complete(mayHaveRun ? Replies.NULL : notExecuted);
             }
 
             @Override
             public void overloaded() {
-                answer.complete(Replies.ZERO);
+                answer.complete(notExecuted);
             }
         });
-        call.await(answer, reply -> take(page, reply));
+        call.await(answer, answered);
     }
 
     /// @param reply of the leader; without one nil if the page may have been deleted, else 0

@@ -77,7 +77,7 @@ public final class KeyspaceCommands {
         List<GroupId> listed = plan.replicas().keySet().stream()
                 .filter(group -> shown.isListed(plan.homeOf(group)))
                 .toList();
-        flush.beginWith(listed, groups.commands(), groups.timeoutMillis());
+        flush.beginWith(plan, listed, groups.commands(), groups.timeoutMillis());
     }
 
     private ShownCluster slotsOf(Call call) {

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a namespace that commits across groups refuses, and the reasons that it gives.
 final class CrossGroupCommandsTest {
@@ -60,6 +62,35 @@ final class CrossGroupCommandsTest {
         assertReplyHas("-CROSSSLOT the key 'bank:{b}' of database 0 was not declared", "EVAL", script, "1", ONE, OTHER);
         assertReplyHas("'bank:{a}x' of database 0 was not declared", "EVAL", script, "2", ONE, OTHER, ONE + "x");
         assertReplyHas("its namespace is raft", "EVAL", script, "2", ONE, OTHER, "raft:a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bank:{a}, bank:{b}, bank:{a}links",
+        "bank:{a}, bank:{a}child, bank:{b}",
+        "bank:{a}, bank:{b}, raft:links",
+        "raft:a, raft:b, bank:{a}"
+    })
+    void refusesWholeTransactionIfAScriptUsesAKeyOfAnotherGroup(String parent, String child, String undeclared)
+            throws IOException {
+        client.ask("MULTI");
+        client.ask("SET", parent, "v");
+        client.ask("EVAL", "redis.call('set', KEYS[1], 'v') redis.pcall('sadd', ARGV[1], 'm')", "1", child, undeclared);
+        String reply = client.ask("EXEC");
+        assertTrue(reply.startsWith("-CROSSSLOT") && reply.endsWith("nothing was done"), reply);
+        assertEquals("0", client.ask("DBSIZE"));
+    }
+
+    @Test
+    void refusesWholeTransactionIfOnlyAnotherGroupHasAScript() throws IOException {
+        String digest = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db";
+        client.ask("EVAL", "return 1", "1", ONE);
+        assertEquals("1", client.ask("EVALSHA", digest, "1", ONE));
+        client.ask("MULTI");
+        client.ask("SET", ONE, "v");
+        client.ask("EVALSHA", digest, "1", OTHER);
+        assertEquals("-NOSCRIPT No matching script. Please use EVAL.", client.ask("EXEC"));
+        assertEquals("0", client.ask("DBSIZE"));
     }
 
     @Test

@@ -1,0 +1,168 @@
+package io.murmur.consensus.commit;
+
+import io.murmur.consensus.group.FlushStep;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Takes Raft groups through the steps of one flush. All groups finish a [FlushStep] before the next one begins. So no
+/// transaction across groups can read from a group that is not marked yet and write to one that is.
+///
+/// If a group loses its leader, all groups begin again, because old data may have left that group. Not thread-safe.
+public final class FlushCoordinator {
+
+    private static final int ATTEMPTS_MAX = 8;
+
+    /// Limits the elections and deleted pages at a time, so that other clients are not delayed.
+    private static final int SLOW_STEPS_AT_ONCE = 16;
+
+    /// The limit for the steps that transactions wait for.
+    private static final int QUICK_STEPS_AT_ONCE = 256;
+
+    /// How a flush has ended.
+    public enum Ending {
+        /// No data from before the flush is left.
+        COMPLETE,
+        /// A node has an earlier version.
+        UNSUPPORTED,
+        FAILED
+    }
+
+    /// Sends the steps, and receives the result.
+    public interface Host {
+        /// Sends a step to the leader of a group.
+        ///
+        /// @param then gets the reply later; nil if there was none in time
+        void send(GroupId group, FlushStep step, Consumer<Reply> then);
+
+        /// Whether the client still waits.
+        boolean isAwaited();
+
+        /// Receives the result.
+        ///
+        /// @param deleted how many keys were certainly deleted
+        /// @param mayHaveDeleted false if the flush had no effect
+        void ended(Ending ending, long deleted, boolean mayHaveDeleted);
+    }
+
+    private record Task(GroupId group, long argument) {}
+
+    private final List<GroupId> groups;
+    private final List<GroupId> committing;
+    private final int databases;
+    private final Host host;
+
+    /// The groups that have begun this attempt and are not complete.
+    private final SortedMap<GroupId, Long> tokens = new TreeMap<>();
+
+    private final ArrayDeque<Task> tasks = new ArrayDeque<>();
+    private FlushStep.Kind kind = FlushStep.Kind.BEGIN;
+    private int open;
+    private int attempts;
+    private boolean hasFailed;
+    private long deleted;
+    private boolean hasMarked;
+
+    /// Set if another attempt would not help.
+    private @Nullable Ending ending;
+
+    /// Creates the coordinator of one flush.
+    ///
+    /// @param commits whether a group takes part in transactions across groups
+    /// @param databases the set of databases, with one bit for each
+    public FlushCoordinator(
+            List<GroupId> groups, Predicate<GroupId> commits, int databases, Host host, Safeguards safeguards) {
+        this.groups = groups;
+        this.committing = safeguards.has(Safeguard.FLUSH_HOLDS_TRANSACTIONS)
+                ? groups.stream().filter(commits).toList()
+                : List.of();
+        this.databases = databases;
+        this.host = host;
+    }
+
+    public void begin() {
+        attempts++;
+        tokens.clear();
+        start(FlushStep.Kind.BEGIN, groups, databases);
+    }
+
+    private void start(FlushStep.Kind next, Collection<GroupId> receivers, long argument) {
+        kind = next;
+        hasFailed = false;
+        hasMarked |= next == FlushStep.Kind.MARK && !receivers.isEmpty();
+        tasks.clear();
+        receivers.forEach(group -> tasks.add(new Task(group, argument)));
+        proceed();
+    }
+
+    private void proceed() {
+        boolean isSlow = kind == FlushStep.Kind.BEGIN || kind == FlushStep.Kind.PAGE;
+        while (!hasFailed && !tasks.isEmpty() && open < (isSlow ? SLOW_STEPS_AT_ONCE : QUICK_STEPS_AT_ONCE)) {
+            Task task = tasks.remove();
+            open++;
+            host.send(
+                    task.group(),
+                    new FlushStep(kind, tokens.getOrDefault(task.group(), 0L), task.argument()),
+                    reply -> {
+                        open--;
+                        boolean isAwaited = host.isAwaited();
+                        if (kind != FlushStep.Kind.END) {
+                            take(task.group(), reply);
+                            hasFailed |= !isAwaited && !tasks.isEmpty();
+                        }
+                        proceed();
+                    });
+        }
+        if (open == 0 && hasFailed) {
+            start(FlushStep.Kind.END, tokens.keySet(), 0);
+        } else if (open == 0) {
+            startNext();
+        }
+    }
+
+    private void take(GroupId group, Reply reply) {
+        if (kind == FlushStep.Kind.BEGIN && reply instanceof Reply.Whole(var token)) {
+            tokens.put(group, token);
+        } else if (reply instanceof Reply.Listing(var parts) && parts.size() == 1) {
+            tokens.remove(group);
+        } else if (reply instanceof Reply.Listing(var parts)) {
+            deleted += ((Reply.Whole) parts.getFirst()).value();
+            tasks.add(new Task(group, ((Reply.Whole) parts.getLast()).value()));
+        } else if (!reply.equals(Replies.OK)) {
+            hasFailed = true;
+            // A key that is still locked in the second attempt probably belongs to a blocked transaction.
+            if (reply instanceof Reply.Failure(var code, _) && (attempts > 1 || !code.equals("TRYAGAIN"))) {
+                ending = code.equals("NOTSUPPORTED") ? Ending.UNSUPPORTED : Ending.FAILED;
+            } else if (kind == FlushStep.Kind.BEGIN) {
+                ending = Ending.FAILED;
+            }
+        }
+    }
+
+    private void startNext() {
+        switch (kind) {
+            case BEGIN -> start(FlushStep.Kind.HOLD, committing, 0);
+            case HOLD -> start(FlushStep.Kind.MARK, groups, 0);
+            case MARK -> start(FlushStep.Kind.PAGE, groups, 0);
+            case PAGE -> host.ended(Ending.COMPLETE, deleted, hasMarked);
+            case END -> {
+                if (ending == null && attempts < ATTEMPTS_MAX && host.isAwaited()) {
+                    begin();
+                } else {
+                    host.ended(Objects.requireNonNullElse(ending, Ending.FAILED), deleted, hasMarked);
+                }
+            }
+        }
+    }
+}

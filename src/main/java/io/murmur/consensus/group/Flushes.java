@@ -1,0 +1,165 @@
+package io.murmur.consensus.group;
+
+import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The flushes that are running in a group. Belongs to a leader for one term. Not thread-safe.
+///
+/// A flush deletes its keys page by page, while other commands run. `RENAME` or `LMOVE` could carry old data to a page
+/// that the flush has passed. So the flush first notes the end of the log. A row up to that index is *old*, and a
+/// command that looks it up deletes it, as if it had expired. Newer rows therefore hold no old data, and are kept.
+///
+/// This state is only in memory. After a change of leader, the client's node starts the flush again.
+final class Flushes {
+
+    /// Transactions wait this long at most for a flush whose node has failed.
+    private static final int HOLD_MILLIS = 3_000;
+
+    /// A flush is abandoned if its next step does not arrive within this time.
+    private static final int UNUSED_MILLIS = 60_000;
+
+    private static final int FLUSHES_MAX = 1_024;
+    private static final int PAGE_ROWS = 1_000;
+    private static final int PAGE_BYTES = 256 << 10;
+    private static final long UNMARKED = -1;
+
+    /// What a step needs of the leader. Both methods delay the reply until the entries concerned are committed.
+    interface Leader {
+        long lastIndex();
+
+        /// Whether the log has a newer state of a key than the committed rows have.
+        boolean isSuperseded(Key key);
+    }
+
+    private static final class Flush {
+        private final int databases;
+        private long oldIndex = UNMARKED;
+        private boolean isHolding;
+        private long endNanos;
+
+        private Flush(int databases, long endNanos) {
+            this.databases = databases;
+            this.endNanos = endNanos;
+        }
+    }
+
+    private final RaftReplica raft;
+    private final Rows rows;
+    private final LockTable locks;
+
+    /// By token.
+    private final Map<Long, Flush> flushes = new LinkedHashMap<>();
+
+    Flushes(RaftReplica raft, Rows rows, LockTable locks) {
+        this.raft = raft;
+        this.rows = rows;
+        this.locks = locks;
+    }
+
+    boolean isIdle() {
+        return flushes.isEmpty();
+    }
+
+    boolean holdsTransactions() {
+        return !isIdle() && flushes.values().stream().anyMatch(flush -> flush.isHolding);
+    }
+
+    /// Whether a flush has to delete the row that the entry `index` has written.
+    boolean isOld(Key key, long index) {
+        return index != KeyVersions.NO_ROW
+                && flushes.values().stream().anyMatch(flush -> isOld(flush, index) && key.isIn(flush.databases));
+    }
+
+    /// After `murmur recover`, rows from an unfinished snapshot can have indexes beyond the log.
+    private boolean isOld(Flush flush, long index) {
+        return flush.oldIndex != UNMARKED && (index <= flush.oldIndex || index > raft.lastIndex() + 1);
+    }
+
+    /// Abandons the flushes whose time is over.
+    void expire(Now now) {
+        if (!isIdle()) {
+            flushes.values().removeIf(flush -> now.hasReached(flush.endNanos));
+        }
+    }
+
+    /// @throws KeyLocked if the step has to wait
+    Reply answer(FlushStep step, Workspace keys, Leader leader, Now now) {
+        Flush flush = flushes.get(step.token());
+        return switch (step.kind()) {
+            case BEGIN -> begin((int) step.argument() & Key.ALL_DATABASES, keys, now);
+            case HOLD -> flush == null ? FlushStep.LOST : hold(flush, now);
+            case MARK -> flush == null ? FlushStep.LOST : mark(flush, leader.lastIndex(), now);
+            case PAGE -> flush == null ? FlushStep.LOST : deletePage(flush, step, keys, leader, now);
+            case END -> {
+                flushes.remove(step.token());
+                yield Replies.OK;
+            }
+        };
+    }
+
+    private Reply begin(int databases, Workspace keys, Now now) {
+        if (!keys.surroundings().hasTransactionTime()) {
+            throw new Aborted("NOTSUPPORTED", "not all nodes know " + FlushStep.COMMAND + "; nothing was done");
+        } else if (flushes.size() == FLUSHES_MAX) {
+            throw new Aborted("TRYAGAIN", "too many flushes are running; nothing was done");
+        }
+        long token = keys.random().nextLong();
+        flushes.put(token, new Flush(databases, now.nanosAfterMillis(UNUSED_MILLIS)));
+        return Reply.number(token);
+    }
+
+    private Reply hold(Flush flush, Now now) {
+        if (!flush.isHolding && flush.oldIndex == UNMARKED) {
+            flush.isHolding = true;
+            flush.endNanos = now.nanosAfterMillis(HOLD_MILLIS);
+        }
+        for (Participation open : locks.participations()) {
+            if (open.keys().stream().anyMatch(key -> key.isIn(flush.databases))) {
+                throw new KeyLocked(open.id());
+            }
+        }
+        return Replies.OK;
+    }
+
+    private static Reply mark(Flush flush, long lastIndex, Now now) {
+        if (flush.oldIndex == UNMARKED) {
+            flush.oldIndex = lastIndex;
+            flush.isHolding = false;
+            flush.endNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+        }
+        return Replies.OK;
+    }
+
+    /// All old rows are committed, because the reply to the mark has waited for them.
+    private Reply deletePage(Flush flush, FlushStep step, Workspace keys, Leader leader, Now now) {
+        flush.endNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+        List<KeyedRow> page = rows.after(new WantedRows(Key.beforeHash(step.argument()), PAGE_ROWS, flush.databases));
+        long deleted = 0;
+        long lastHash = 0;
+        for (KeyedRow one : page) {
+            lastHash = one.key().hash();
+            if (isOld(flush, one.row().index()) && !leader.isSuperseded(one.key())) {
+                keys.discard(one.key(), one.row().item());
+                deleted++;
+            }
+            // Each collection that is deleted frees up to a page of children.
+            if (keys.changes().size() >= 2 * PAGE_ROWS || keys.changedBytes() >= PAGE_BYTES) {
+                break;
+            }
+        }
+        // Keys can have equal hashes, so the next page begins at the last hash if this one has made progress.
+        if (deleted > 0 || (!page.isEmpty() && lastHash != -1)) {
+            return Reply.listing(Reply.number(deleted), Reply.number(deleted > 0 ? lastHash : lastHash + 1));
+        }
+        flushes.remove(step.token());
+        return Reply.listing(Replies.ZERO);
+    }
+}

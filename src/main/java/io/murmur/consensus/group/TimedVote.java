@@ -1,0 +1,25 @@
+package io.murmur.consensus.group;
+
+import io.murmur.resp.Reply;
+import java.util.List;
+
+/// The reply of a participant that has locked its keys for a [TransactionStep.Prepare] with a deadline.
+///
+/// @param locked when it took the locks
+/// @param validUntilMillis the results hold if the time of the transaction is before this
+/// @param results of the commands; nil if the participant needs a [TransactionStep.PrepareAt] to prepare
+public record TimedVote(Moment locked, long validUntilMillis, Reply results) {
+
+    public boolean isPrepared() {
+        return results instanceof Reply.Listing;
+    }
+
+    Reply asReply() {
+        return Reply.listing(locked.asReply(), Reply.number(validUntilMillis), results);
+    }
+
+    public static TimedVote of(Reply reply) {
+        List<Reply> parts = ((Reply.Listing) reply).elements();
+        return new TimedVote(Moment.of(parts.get(0)), ((Reply.Whole) parts.get(1)).value(), parts.get(2));
+    }
+}
