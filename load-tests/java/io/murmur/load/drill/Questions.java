@@ -150,12 +150,24 @@ public record Questions(
 
     /// As [#command], started by another program such as `env` or `timeout`.
     public Commands.Ended commandUnder(List<String> starter, int node, String... words) throws IOException {
+        return Commands.run(commandLine(starter, node, words));
+    }
+
+    /// Starts a command of `bin/murmur` on the machine of a node, and discards its output.
+    public Process begin(int node, String... words) throws IOException {
+        return new ProcessBuilder(commandLine(List.of(), node, words))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    private List<String> commandLine(List<String> starter, int node, String... words) {
         List<String> all = new ArrayList<>(nodes.site().inside(node));
         all.addAll(starter);
         all.add(program.toString());
         all.addAll(List.of(words));
         all.addAll(List.of("--config", nodes.configurationFile(node).toString()));
-        return Commands.run(all);
+        return all;
     }
 
     /// As [#command], for one that must succeed.

@@ -19,7 +19,8 @@ enum Action {
     RESTORE(true),
     RESTORE_ALL(true),
     RECOVER(true),
-    ONLINE_BACKUP(true);
+    ONLINE_BACKUP(true),
+    INTERRUPTED_BACKUP(true);
 
     private final boolean movesData;
 

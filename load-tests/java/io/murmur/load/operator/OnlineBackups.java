@@ -7,13 +7,15 @@ import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Site;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Backs up the running cluster while one of its nodes is killed, and restores the backup into other clusters.
+/// Backs up the running cluster and restores the backup into other clusters, while nodes or the commands are killed.
 ///
 /// @param target see [OperatorPlan#backupTarget]
 record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspection inspection, List<String> target) {
@@ -25,6 +27,16 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
 
     /// Makes the backup of a few keys take several seconds.
     private static final String MIB_PER_SECOND = "0.002";
+
+    /// Makes the backup of the [Samples] take longer than [#INTERRUPT_MILLIS_MAX].
+    private static final String SAMPLES_MIB_PER_SECOND = "0.4";
+
+    /// A backup notes its progress after ten seconds. It is killed before or after that.
+    private static final int INTERRUPT_MILLIS_MAX = 20_000;
+
+    private interface Work<T> {
+        void on(T subject) throws IOException;
+    }
 
     void backUpAndRestore(RandomGenerator random) throws IOException {
         inspection.awaitWrites(Kind.all(), WRITES_BEFORE);
@@ -48,9 +60,91 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         cluster.say(backup.resultNow());
         writers.use(List.of());
         for (int size : SIZES) {
-            restore(size, began);
+            inNewCluster(size, "", began, this::restore);
         }
         writers.use(Kind.all());
+    }
+
+    /// Kills a backup and several restores, and runs the same commands again.
+    void interruptAndRerun(RandomGenerator random) throws IOException {
+        inspection.awaitWrites(Kind.all(), WRITES_BEFORE);
+        int node = cluster.shuffled(random).getFirst();
+        int run = random.nextInt(Integer.MAX_VALUE);
+        insist(cluster.fleet(), "the samples are written", new Samples(Kind.all(), run, 1)::write);
+        Process backup =
+                cluster.questions().begin(node, withTarget("backup", "--max-rate", SAMPLES_MIB_PER_SECOND, "--to"));
+        try {
+            cluster.await("the backup has begun", () -> !backup.isAlive() || isReadAt(node) ? "" : "it has not");
+            cluster.pass(random.nextInt(INTERRUPT_MILLIS_MAX));
+        } finally {
+            kill(backup, "the backup");
+        }
+        // What the interrupted backup has uploaded is now outdated.
+        Samples samples = new Samples(Kind.all(), run, 2);
+        insist(cluster.fleet(), "the samples are changed", samples::write);
+        Ledgers.Moment began = ledgers.now();
+        cluster.say(cluster.questions().succeed(node, withTarget("backup", "--to")));
+        insist(cluster.fleet(), "the samples are deleted", samples::delete);
+        writers.use(List.of());
+        inNewCluster(Cluster.REPLICAS, Samples.SMALL_VALUES, began, questions -> {
+            // A backup has its namespaces in this order.
+            for (Kind kind : Kind.all().stream()
+                    .sorted(Comparator.comparing(Kind::namespace))
+                    .toList()) {
+                interruptRestore(questions, samples.anyKey(kind, random), random.nextInt(3) == 0);
+            }
+            restore(questions);
+            List<String> faults = new ArrayList<>();
+            insist(questions.nodes(), "the samples are read", caller -> faults.addAll(samples.faults(caller)));
+            if (!faults.isEmpty()) {
+                throw new IOException("the restore has " + faults.size() + " things wrong, such as "
+                        + faults.stream().limit(5).toList());
+            }
+            cluster.say("the samples have their fields, expiry times and fences");
+        });
+        writers.use(Kind.all());
+    }
+
+    /// Kills a restore as soon as a key appears.
+    private void interruptRestore(Questions questions, String key, boolean killsNode) throws IOException {
+        if (questions.ask(0, "EXISTS", key).equals("1")) {
+            return;
+        }
+        Process restore = questions.begin(0, withTarget("restore", "--from"));
+        try {
+            questions.await(
+                    key + " is restored",
+                    () -> !restore.isAlive() || questions.ask(0, "EXISTS", key).equals("1"));
+            if (killsNode) {
+                questions.nodes().kill(0);
+            }
+        } finally {
+            kill(restore, "the restore at " + key + (killsNode ? ", with its node" : ""));
+        }
+        if (killsNode) {
+            questions.nodes().start(0);
+            questions.awaitReady(0);
+        }
+    }
+
+    private void kill(Process command, String name) throws IOException {
+        if (!command.isAlive() && command.exitValue() != 0) {
+            throw new IOException(name + " has failed with exit code " + command.exitValue());
+        }
+        cluster.say((command.isAlive() ? "kill -9 " : "too late to kill ") + name);
+        command.descendants().forEach(ProcessHandle::destroyForcibly);
+        command.destroyForcibly().onExit().join();
+    }
+
+    /// Repeats work at the first node until no command of it fails.
+    private void insist(MurmurFleet fleet, String goal, Work<Caller> work) throws IOException {
+        try (Caller caller = fleet.caller(0, Application.TIMEOUT_MILLIS)) {
+            cluster.await(goal, () -> {
+                var _ = caller.connect();
+                work.on(caller);
+                return "";
+            });
+        }
     }
 
     private boolean isReadAt(int node) {
@@ -67,12 +161,13 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         return Stream.concat(Stream.of(words), rest.stream()).toArray(String[]::new);
     }
 
-    private void restore(int size, Ledgers.Moment began) throws IOException {
+    private void inNewCluster(int size, String moreSettings, Ledgers.Moment began, Work<Questions> restore)
+            throws IOException {
         Path folder = directory("restored-" + size);
         Folders.renew(folder);
         List<Application> banks =
                 ledgers.applications().stream().filter(Bank.class::isInstance).toList();
-        String settings = Cluster.SETTINGS
+        String settings = Cluster.SETTINGS + moreSettings
                 + (banks.isEmpty() ? "" : Bank.configuration())
                 + "murmur.cluster.replicas = " + Math.min(size, Cluster.REPLICAS) + "\n";
         Path program = cluster.questions().program();
@@ -86,17 +181,18 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             for (int node = 0; node < size; node++) {
                 questions.awaitReady(node);
             }
-            cluster.say("restore into " + size + ": "
-                    + questions
-                            .succeed(0, withTarget("restore", "--from"))
-                            .lines()
-                            .filter(line -> line.endsWith(" keys."))
-                            .toList());
-            // Reads of `passive` keys may lag until the replicas are equal.
-            questions.awaitAgreement(0);
+            restore.on(questions);
             judge(fleet, began, banks);
         }
         Folders.remove(folder);
+    }
+
+    private void restore(Questions questions) throws IOException {
+        String output = questions.succeed(0, withTarget("restore", "--from"));
+        cluster.say("restore into " + questions.nodes().size() + ": "
+                + output.lines().dropWhile(line -> !line.startsWith("Restored")).toList());
+        // Reads of `passive` keys may lag until the replicas are equal.
+        questions.awaitAgreement(0);
     }
 
     private void judge(MurmurFleet restored, Ledgers.Moment began, List<Application> banks) throws IOException {
@@ -109,14 +205,8 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
                 }
             }
         }
-        try (Caller caller = restored.caller(0, Application.TIMEOUT_MILLIS)) {
-            for (Application bank : banks) {
-                cluster.await("the restored cluster serves " + bank.name(), () -> {
-                    var _ = caller.connect();
-                    bank.check(caller);
-                    return "";
-                });
-            }
+        for (Application bank : banks) {
+            insist(restored, "the restored cluster serves " + bank.name(), bank::check);
         }
         cluster.supervise();
     }

@@ -132,6 +132,8 @@ final class OperatorDrill implements AutoCloseable {
             case RECOVER -> losses.loseMajority(random);
             case ONLINE_BACKUP ->
                 new OnlineBackups(cluster, ledgers, writers, inspection, plan.backupTarget()).backUpAndRestore(random);
+            case INTERRUPTED_BACKUP ->
+                new OnlineBackups(cluster, ledgers, writers, inspection, plan.backupTarget()).interruptAndRerun(random);
         }
     }
 

@@ -284,6 +284,9 @@ public enum Safeguard {
     /// A fencing token is at least the time in microseconds. Keeps: tokens grow after the counter was lost.
     TOKEN_FOLLOWS_TIME,
 
+    /// A restore raises the tokens at all replicas of a Paxos group. Keeps: no proposer issues a lower token later.
+    RAISE_AT_ALL_REPLICAS,
+
     /// A key refuses a fenced command whose token is below one that it has seen. Keeps: no stale write is accepted.
     REFUSE_STALE_TOKEN,
 

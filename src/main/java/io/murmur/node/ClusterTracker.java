@@ -393,6 +393,16 @@ final class ClusterTracker implements ClusterView {
     }
 
     @Override
+    public boolean hasFenceBackups() {
+        return cluster.order().features().has(Feature.FENCE_BACKUPS);
+    }
+
+    @Override
+    public boolean hasExpiringElements() {
+        return cluster.order().features().has(Feature.EXPIRING_ELEMENTS);
+    }
+
+    @Override
     public boolean hasLocks() {
         return cluster.order().features().has(Feature.LOCKS);
     }

@@ -200,7 +200,8 @@ final class RandomMessages {
                         type,
                         names.stream()
                                 .map(name -> new PutElements.Entry(name, type == KeyType.SET ? null : value()))
-                                .toList());
+                                .toList(),
+                        random.nextBoolean() ? Lifetime.KEPT : random.nextLong(1, Long.MAX_VALUE));
     }
 
     StoredObject object() {

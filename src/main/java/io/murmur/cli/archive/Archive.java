@@ -146,7 +146,7 @@ public final class Archive implements AutoCloseable {
                         .toList());
     }
 
-    /// Reads all keys of a backup, and returns their number.
+    /// Reads all keys and fences of a backup, and returns the number of keys.
     ///
     /// @throws DamagedFile for the first file that is missing or damaged
     public long verify(Manifest manifest) throws IOException {
@@ -155,7 +155,7 @@ public final class Archive implements AutoCloseable {
         while (reader.next() != null) {
             keys++;
         }
-        return keys;
+        return keys - manifest.fences();
     }
 
     private KeyReader reader(Manifest manifest, List<Manifest.Part> parts) {

@@ -145,6 +145,9 @@ public final class BackupWriter implements AutoCloseable {
             archive.awaitPrunes(lease);
         }
         checkChunksExist(draft);
+        if (draft.fences() > 0) {
+            Descriptor.allowFences(files.store(), files.key());
+        }
         Manifest manifest =
                 manifest(name, state, uploads.bytes() + files.seal(file, ManifestFormat.encode(draft)).length);
         files.store().delete(UNFINISHED);

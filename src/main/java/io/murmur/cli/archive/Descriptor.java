@@ -3,6 +3,7 @@ package io.murmur.cli.archive;
 import io.murmur.cli.archive.store.Store;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +17,25 @@ final class Descriptor {
     private static final String PLAIN = "not encrypted\n";
     private static final String ENCRYPTED = "encrypted, key check ";
 
+    /// Some backup has fences. Earlier releases refuse this format, because they would restore it without them.
+    private static final int WITH_FENCES = 2;
+
     private Descriptor() {}
 
     static void create(Store store, @Nullable ArchiveKey key) throws IOException {
-        String text = "Murmur backups, format " + SealedFiles.FORMAT + "\n" + encryption(key);
-        store.write(NAME, text.getBytes(StandardCharsets.UTF_8));
+        store.write(NAME, contentOf(key, SealedFiles.FORMAT));
+    }
+
+    /// Call this before the manifest of a backup with fences is written.
+    static void allowFences(Store store, @Nullable ArchiveKey key) throws IOException {
+        if (!Arrays.equals(store.read(NAME), contentOf(key, WITH_FENCES))) {
+            store.write(NAME, contentOf(key, WITH_FENCES));
+        }
+    }
+
+    private static byte[] contentOf(@Nullable ArchiveKey key, int format) {
+        String text = "Murmur backups, format " + format + "\n" + encryption(key);
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /// Whether the store is an archive.
@@ -35,7 +50,11 @@ final class Descriptor {
         if (!text.matches()) {
             throw new DamagedFile(store.locate(NAME), "is not a file of a Murmur backup");
         }
-        SealedFiles.checkFormat(Integer.parseInt(text.group(1)), store.locate(""));
+        int format = Integer.parseInt(text.group(1));
+        if (format != SealedFiles.FORMAT && format != WITH_FENCES) {
+            throw new IOException(store.locate("") + " has backup format " + format
+                    + ", but this version reads only formats up to " + WITH_FENCES + "; use a newer version of Murmur");
+        }
         String found = text.group(2);
         if (found.equals(encryption(key))) {
             return true;

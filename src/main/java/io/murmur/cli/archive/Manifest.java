@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 public record Manifest(
         String name, String clusterId, long sequence, ClusterState state, long uploadedBytes, List<Part> parts) {
 
-    /// The keys of one partition of a namespace.
+    /// No namespace has a colon in its name.
+    private static final String FENCES = ":fences";
+
+    /// The keys of one partition of a namespace, or its [fences][Manifest#fencesOf].
     ///
     /// @param bytes of keys and values, before compression
     /// @param layers oldest first; an entry replaces those of its key in earlier layers
@@ -21,6 +24,15 @@ public record Manifest(
 
         public Part {
             layers = List.copyOf(layers);
+        }
+
+        /// Whether it has keys or fences of a namespace.
+        public boolean isOf(String name) {
+            return namespace.equals(name) || namespace.equals(fencesOf(name));
+        }
+
+        boolean hasFences() {
+            return namespace.endsWith(FENCES);
         }
     }
 
@@ -44,8 +56,20 @@ public record Manifest(
         parts = List.copyOf(parts);
     }
 
+    /// The name under which the parts with the fences of a namespace are stored.
+    public static String fencesOf(String namespace) {
+        return namespace + FENCES;
+    }
+
     public long keys() {
-        return parts.stream().mapToLong(Part::keys).sum();
+        return parts.stream()
+                .filter(part -> !part.hasFences())
+                .mapToLong(Part::keys)
+                .sum();
+    }
+
+    public long fences() {
+        return parts.stream().filter(Part::hasFences).mapToLong(Part::keys).sum();
     }
 
     /// The size of all keys and values, before compression.

@@ -30,13 +30,6 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
     private static final int CONTENT_BYTES_MAX = 1 << 30;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    static void checkFormat(int format, String where) throws IOException {
-        if (format != FORMAT) {
-            throw new IOException(where + " has backup format " + format + ", but this version reads only format "
-                    + FORMAT + "; use a newer version of Murmur");
-        }
-    }
-
     static String chunkFile(String hash) {
         return CHUNKS + hash.substring(0, 2) + "/" + hash;
     }

@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class OnlineBackup implements KeySink {
 
     private final BackupWriter writer;
+    private final boolean takesFences;
     private BackupWriter.@Nullable Part part;
 
-    private OnlineBackup(BackupWriter writer) {
+    private OnlineBackup(BackupWriter writer, boolean takesFences) {
         this.writer = writer;
+        this.takesFences = takesFences;
     }
 
     /// Makes a complete backup, and tells the nodes about it.
@@ -33,7 +35,7 @@ final class OnlineBackup implements KeySink {
             // First what is quick, so that a missing permission shows at once.
             List<String> users = cluster.users();
             List<String> scripts = cluster.scripts();
-            cluster.read(new OnlineBackup(writer));
+            cluster.read(new OnlineBackup(writer, false), new OnlineBackup(writer, true));
             List<ClusterState.Namespace> namespaces = cluster.layout().namespaces().stream()
                     .map(space -> new ClusterState.Namespace(
                             space.name(),
@@ -57,7 +59,7 @@ final class OnlineBackup implements KeySink {
 
     @Override
     public void beginPart(String namespace, int number) {
-        part = writer.part(namespace, number);
+        part = writer.part(takesFences ? Manifest.fencesOf(namespace) : namespace, number);
     }
 
     @Override

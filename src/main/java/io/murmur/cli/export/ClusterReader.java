@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Reads all keys of a running cluster, one namespace after the other. They include every write that was acknowledged
 /// before [#read] was called. Not thread-safe.
@@ -31,6 +32,9 @@ public final class ClusterReader implements AutoCloseable {
     private final Map<String, Long> tokens = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
+    /// Null while only keys are read.
+    private @Nullable FenceReader fences;
+
     ClusterReader(TargetCluster cluster, Pace pace) throws CommandFailed, InterruptedException {
         this.cluster = cluster;
         this.session = cluster.session();
@@ -43,7 +47,7 @@ public final class ClusterReader implements AutoCloseable {
         return layout;
     }
 
-    /// The highest fencing token of each `raft` namespace that was read.
+    /// The highest fencing token of each namespace that was read. Without fences, only `raft` ones have it.
     public Map<String, Long> fencingTokens() {
         return Map.copyOf(tokens);
     }
@@ -51,6 +55,17 @@ public final class ClusterReader implements AutoCloseable {
     /// What the keys that were read may lack, as sentences.
     public List<String> warnings() {
         return List.copyOf(warnings);
+    }
+
+    /// Reads the keys and the fences. A part of fences that begins again replaces the earlier one.
+    public void read(KeySink sink, KeySink fenceSink) throws IOException, CommandFailed, InterruptedException {
+        if (layout.hasFenceBackups()) {
+            fences = new FenceReader(calls, pace, fenceSink);
+        } else if (layout.namespaces().stream()
+                .anyMatch(space -> !space.groups().isEmpty())) {
+            warnings.add("This backup has no fences, because a member of the cluster runs an earlier release.");
+        }
+        read(sink);
     }
 
     public void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
@@ -67,15 +82,32 @@ public final class ClusterReader implements AutoCloseable {
                 readPaged(space, sink);
             }
         }
+        if (fences != null) {
+            updateTokens(fences);
+        }
         if (!Layout.of(calls.send("LAYOUT")).namespaces().equals(layout.namespaces())) {
             throw new CommandFailed(
                     ExitCode.FAILURE, "a plan has changed the namespaces meanwhile; run the command again");
         }
     }
 
+    /// A lock can protect the keys of a group that is read later than its own. Their fences may then be above all
+    /// counters, and would lock out every client of a restored cluster whose clock is behind.
+    private void updateTokens(FenceReader reader) throws IOException, CommandFailed, InterruptedException {
+        for (Layout.Space space : layout.namespaces()) {
+            if (!space.groups().isEmpty()
+                    && tokens.values().stream().allMatch(token -> token < reader.highestFence())) {
+                tokens.merge(space.name(), reader.lastToken(space), Math::max);
+            }
+        }
+    }
+
     private void readPaged(Layout.Space space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
         PagedReader reader = new PagedReader(calls, layout, space, pace);
         reader.read(sink);
+        if (fences != null && !space.groups().isEmpty()) {
+            tokens.put(space.name(), fences.readPaxos(space));
+        }
         if (reader.hasMissedReplicas()) {
             warnings.add("Not all replicas of namespace " + space.name()
                     + " were reachable. Writes and deletes that only those replicas have are missing.");
@@ -97,7 +129,7 @@ public final class ClusterReader implements AutoCloseable {
         sink.mark();
         for (int cuts = 0; cuts < CUTS_MAX; cuts++) {
             try {
-                return new CutReader(calls, space, groups, pace).read(sink);
+                return new CutReader(calls, space, groups, pace).read(sink, fences);
             } catch (BackupCalls.CutLost lost) {
                 sink.rewind();
                 // Leaders often change in a burst, as in a restart or a plan.

@@ -58,11 +58,22 @@ final class CutReader {
     }
 
     /// Returns the last fencing token.
-    long read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
+    ///
+    /// @param fences null to leave them out
+    long read(KeySink sink, @Nullable FenceReader fences) throws IOException, CommandFailed, InterruptedException {
         try {
             List<FrozenGroup> frozen = freeze();
             for (int i = 0; i < groups.size(); i++) {
-                readGroup(groups.get(i), frozen.get(i).wallMillis(), sink);
+                long group = groups.get(i);
+                readGroup(group, frozen.get(i).wallMillis(), sink);
+                if (fences != null) {
+                    fences.readRaft(
+                            space,
+                            space.groups().indexOf(group),
+                            after -> after == null
+                                    ? ask(List.of(group), CutStep.FENCES).getFirst()
+                                    : askOne(group, CutStep.FENCES, after));
+                }
             }
             return frozen.stream().mapToLong(FrozenGroup::lastToken).max().orElse(0);
         } finally {

@@ -8,7 +8,8 @@ import java.util.List;
 /// The reply to `KV.BACKUP LAYOUT`.
 ///
 /// @param replicas the most that a partition has
-public record Layout(String clusterId, int partitions, int replicas, List<Space> namespaces) {
+/// @param hasFenceBackups whether all members can list fences and raise the counters of tokens
+public record Layout(String clusterId, int partitions, int replicas, List<Space> namespaces, boolean hasFenceBackups) {
 
     /// A namespace.
     ///
@@ -30,7 +31,7 @@ public record Layout(String clusterId, int partitions, int replicas, List<Space>
         }
     }
 
-    static Layout of(Reply reply) {
+    public static Layout of(Reply reply) {
         List<Reply> fields = Words.elements(reply);
         return new Layout(
                 Words.text(fields.get(0)),
@@ -46,6 +47,7 @@ public record Layout(String clusterId, int partitions, int replicas, List<Space>
                                 Words.elements(space.get(2)).stream()
                                         .map(group -> Words.number(group, 0))
                                         .toList()))
-                        .toList());
+                        .toList(),
+                fields.size() > 4 && Words.number(fields.get(4), 0) == 1);
     }
 }

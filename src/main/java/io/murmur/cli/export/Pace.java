@@ -33,8 +33,13 @@ final class Pace {
     }
 
     void count(DumpedKey key) {
-        long size = (long) key.key().length() + key.payload().length();
         keys++;
+        charge(key);
+    }
+
+    /// Counts only the size, as for a fence.
+    void charge(DumpedKey key) {
+        long size = (long) key.key().length() + key.payload().length();
         bytes += size;
         dueNanos += (long) ((size + KEY_OVERHEAD_BYTES) * nanosPerByte);
     }

@@ -21,7 +21,7 @@ public final class Findings {
             examples = List.copyOf(examples);
         }
 
-        boolean isShortened() {
+        public boolean isShortened() {
             return examples.size() == EXAMPLES_MAX && count > EXAMPLES_MAX;
         }
     }

@@ -12,7 +12,7 @@ public final class FitOptions {
 
     @Option(
             names = "--all-names",
-            description = "Name all keys that do not fit or will work differently. Default: " + Findings.EXAMPLES_MAX
+            description = "Name all keys that do not fit or that differ. Default: " + Findings.EXAMPLES_MAX
                     + " for each reason.")
     private boolean namesAll;
 
@@ -20,7 +20,7 @@ public final class FitOptions {
         return skipsUnfit;
     }
 
-    boolean namesAll() {
+    public boolean namesAll() {
         return namesAll;
     }
 }

@@ -18,18 +18,21 @@ import org.jspecify.annotations.Nullable;
 
 /// Loads one batch of keys over one session. Most keys take one `RESTORE` or `SET`, or are part of a [StringGroup].
 /// A key with siblings, or one that is too large for a command, is created by a `RESTORE` of its first part, and
-/// completed by further commands.
+/// completed by further commands. It has a [LoadingMark] until then.
 final class BatchLoad {
 
     private static final Reply BUSY = new Reply.Failure("BUSYKEY", "");
-    private static final Reply INCOMPLETE = Reply.error(
-            "the key exists, but is shorter or lacks an expiry time, as after an interrupted run; delete it and run"
-                    + " the command again, or use --replace");
+    private static final String UNFINISHED_AND_CHANGED =
+            "an interrupted run has loaded a part of the key, and it also has other data; use --replace to overwrite"
+                    + " it";
 
     private final TargetCluster cluster;
     private final TargetSession session;
     private final boolean replaces;
     private final Tally tally;
+
+    /// The keys that were not written because they exist.
+    private final List<DumpedKey> existing = new ArrayList<>();
 
     BatchLoad(TargetCluster cluster, TargetSession session, boolean replaces, Tally tally) {
         this.cluster = cluster;
@@ -42,10 +45,13 @@ final class BatchLoad {
         Map<StringGroup.Scope, StringGroup> groups = new LinkedHashMap<>();
         Map<TargetNamespace, List<DumpedKey>> transactions = new LinkedHashMap<>();
         List<DumpedKey> single = new ArrayList<>();
+        List<DumpedKey> expired = new ArrayList<>();
         for (DumpedKey key : keys) {
             TargetNamespace namespace = cluster.namespaceOf(key.key());
             Value text = namespace.together() && key.expiresAt() == DumpedKey.NEVER ? textForSet(key) : null;
-            if (key.payload().length() > cluster.valueBytesMax()) {
+            if (Payloads.hasExpired(key)) {
+                expired.add(key);
+            } else if (key.payload().length() > cluster.valueBytesMax()) {
                 count(key, loadInPieces(key), false);
             } else if (!key.siblings().isEmpty() && namespace.isLeaderless()) {
                 count(key, loadWithSiblings(key), true);
@@ -63,6 +69,36 @@ final class BatchLoad {
             loadInTransaction(together);
         }
         loadEach(single, false);
+        compareExisting();
+        removeUnfinished(expired);
+    }
+
+    private void compareExisting() throws CommandFailed, InterruptedException {
+        List<ExistingKeys.State> states = new ExistingKeys(cluster, session).compare(existing);
+        for (int i = 0; i < existing.size(); i++) {
+            DumpedKey key = existing.get(i);
+            switch (states.get(i)) {
+                case UNFINISHED -> new BatchLoad(cluster, session, true, tally).load(List.of(key));
+                case UNFINISHED_AND_CHANGED -> tally.refused(key, UNFINISHED_AND_CHANGED);
+                case ABSENT, EQUAL, OTHER_VALUE, OTHER_EXPIRY -> tally.existed(key, states.get(i));
+            }
+        }
+    }
+
+    /// A key can expire between an interrupted run and this one. Its first part would then stay forever.
+    private void removeUnfinished(List<DumpedKey> expired) throws CommandFailed, InterruptedException {
+        ExistingKeys found = new ExistingKeys(cluster, session);
+        List<DumpedKey> marked = found.marked(expired);
+        for (DumpedKey key : expired) {
+            if (!marked.contains(key)) {
+                tally.expired();
+            } else if (replaces || found.compare(List.of(key)).contains(ExistingKeys.State.UNFINISHED)) {
+                session.require(key.key().database(), "DEL", key.key().name());
+                tally.expired();
+            } else {
+                tally.refused(key, UNFINISHED_AND_CHANGED);
+            }
+        }
     }
 
     /// A transaction is one entry of the Raft log, which costs the cluster less than an entry for each key.
@@ -162,14 +198,19 @@ final class BatchLoad {
         if (!isOwn) {
             return reply;
         }
-        // A leaderless collection gets its expiry time in a second step, which may be missing.
-        return isLeaderless(key) ? expire(key) : Replies.OK;
+        // In earlier releases, a leaderless collection gets its expiry time in a second step, which may be missing.
+        return isLeaderless(key) && key.expiresAt() != DumpedKey.NEVER ? setExpiry(key) : Replies.OK;
     }
 
-    private Reply expire(DumpedKey key) throws CommandFailed, InterruptedException {
-        return key.expiresAt() == DumpedKey.NEVER
-                ? Replies.OK
-                : session.send(TargetCommand.on(key.key(), "PEXPIREAT", key.expiresAt()));
+    private Reply setExpiry(DumpedKey key) throws CommandFailed, InterruptedException {
+        return session.send(
+                key.expiresAt() == DumpedKey.NEVER
+                        ? TargetCommand.on(key.key(), "PERSIST")
+                        : TargetCommand.on(key.key(), "PEXPIREAT", key.expiresAt()));
+    }
+
+    private long markOf(DumpedKey key) {
+        return LoadingMark.of(key, cluster.namespaceOf(key.key()));
     }
 
     private static boolean hasCode(Reply reply, String code) {
@@ -190,18 +231,14 @@ final class BatchLoad {
         }
         List<Value> values = new ArrayList<>(key.siblings());
         values.add(shown);
-        Reply reply =
-                restore(new DumpedKey(key.key(), key.expiresAt(), payloadOf(new Content.Text(values.getFirst()))));
+        Reply reply = restore(new DumpedKey(key.key(), markOf(key), payloadOf(new Content.Text(values.getFirst()))));
         byte[] context = ContextToken.empty(key.key());
         for (int i = 1; i < values.size() && !(reply instanceof Reply.Failure); i++) {
-            long millisLeft = Math.max(1, key.expiresAt() - System.currentTimeMillis());
+            long millisLeft = Math.max(1, markOf(key) - System.currentTimeMillis());
             reply = session.send(
-                    key.expiresAt() == DumpedKey.NEVER
-                            ? TargetCommand.on(key.key(), "KV.SET", values.get(i), "CONTEXT", context)
-                            : TargetCommand.on(
-                                    key.key(), "KV.SET", values.get(i), "CONTEXT", context, "PX", millisLeft));
+                    TargetCommand.on(key.key(), "KV.SET", values.get(i), "CONTEXT", context, "PX", millisLeft));
         }
-        return reply;
+        return reply instanceof Reply.Failure ? reply : setExpiry(key);
     }
 
     private static Value payloadOf(Content content) {
@@ -216,10 +253,8 @@ final class BatchLoad {
             return Reply.error(String.valueOf(malformed.getMessage()));
         }
         Pieces pieces = new Pieces(key.key(), content, cluster.valueBytesMax());
-        Reply reply = restore(new DumpedKey(key.key(), DumpedKey.NEVER, payloadOf(pieces.first())));
-        if (hasCode(reply, "BUSYKEY") && new LargeValues(session).mayBeIncomplete(key, content)) {
-            return INCOMPLETE;
-        } else if (reply instanceof Reply.Failure) {
+        Reply reply = restore(new DumpedKey(key.key(), markOf(key), payloadOf(pieces.first())));
+        if (reply instanceof Reply.Failure) {
             return reply;
         }
         boolean isRaft = cluster.namespaceOf(key.key()).isRaft();
@@ -235,7 +270,7 @@ final class BatchLoad {
                 return reply;
             }
         }
-        return expire(key);
+        return setExpiry(key);
     }
 
     /// The commands for the pieces of leaderless types are safe to execute twice.
@@ -250,7 +285,7 @@ final class BatchLoad {
 
     private void count(DumpedKey key, Reply reply, boolean keepsSiblings) {
         if (hasCode(reply, "BUSYKEY")) {
-            tally.existed();
+            existing.add(key);
         } else if (reply instanceof Reply.Failure failure) {
             tally.refused(key, failure.text());
         } else {

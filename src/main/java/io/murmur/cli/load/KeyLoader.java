@@ -3,6 +3,7 @@ package io.murmur.cli.load;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -11,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Loads a stream of keys into a cluster, in batches over several connections. Keys are not loaded in order, so a key
@@ -47,6 +49,12 @@ public final class KeyLoader implements AutoCloseable {
         }
     }
 
+    /// Writes one batch.
+    private interface Writer {
+        void write(List<DumpedKey> batch, TargetSession session, Tally tally)
+                throws CommandFailed, InterruptedException;
+    }
+
     /// A Raft leader commits a whole pipeline at once.
     private final Batch pipelined = new Batch(512, 8);
 
@@ -54,8 +62,8 @@ public final class KeyLoader implements AutoCloseable {
     private final Batch sequential = new Batch(32, 128);
 
     private final TargetCluster cluster;
-    private final boolean replaces;
-    private final Tally tally = new Tally();
+    private final Writer writer;
+    private final Tally tally;
     private final BlockingQueue<TargetSession> idle = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(BYTES_IN_FLIGHT);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -67,8 +75,26 @@ public final class KeyLoader implements AutoCloseable {
 
     /// @param replaces whether keys that exist are overwritten
     public KeyLoader(TargetCluster cluster, boolean replaces) {
+        this(cluster, replaces, (_, _) -> {});
+    }
+
+    /// @param skipped gets each key that is left alone because it exists, from one thread at a time
+    public KeyLoader(TargetCluster cluster, boolean replaces, BiConsumer<Key, ExistingKeys.State> skipped) {
+        this(
+                cluster,
+                new Tally(skipped),
+                (batch, session, tally) -> new BatchLoad(cluster, session, replaces, tally).load(batch));
+    }
+
+    private KeyLoader(TargetCluster cluster, Tally tally, Writer writer) {
         this.cluster = cluster;
-        this.replaces = replaces;
+        this.tally = tally;
+        this.writer = writer;
+    }
+
+    /// A loader that takes [Fence#asEntry]. A fence that is higher in the cluster stays, and counts as existing.
+    public static KeyLoader ofFences(TargetCluster cluster) {
+        return new KeyLoader(cluster, new Tally((_, _) -> {}), Fence::raise);
     }
 
     /// Queues a key, and waits while too many are in flight. A key whose expiry time has passed by the clock of this
@@ -76,15 +102,15 @@ public final class KeyLoader implements AutoCloseable {
     ///
     /// @throws CommandFailed if loading cannot go on, see [TargetSession]
     public void add(DumpedKey key) throws CommandFailed, InterruptedException {
-        if (Payloads.hasExpired(key)) {
-            tally.expired();
-        } else if (key.key().database() >= cluster.databases()) {
-            tally.refused(key, "its database is switched off; run murmur databases --on");
-        } else {
+        if (key.key().database() < cluster.databases()) {
             Batch batch = cluster.namespaceOf(key.key()).isRaft() ? pipelined : sequential;
             if (batch.add(key)) {
                 dispatch(batch);
             }
+        } else if (Payloads.hasExpired(key)) {
+            tally.expired();
+        } else {
+            tally.refused(key, "its database is switched off; run murmur databases --on");
         }
     }
 
@@ -101,7 +127,7 @@ public final class KeyLoader implements AutoCloseable {
         TargetSession session = nextSession();
         threads.execute(() -> {
             try {
-                new BatchLoad(cluster, session, replaces, tally).load(keys);
+                writer.write(keys, session, tally);
             } catch (CommandFailed | InterruptedException | RuntimeException failed) {
                 failure.compareAndSet(null, failed);
             } finally {

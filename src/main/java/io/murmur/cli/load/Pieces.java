@@ -81,7 +81,7 @@ final class Pieces {
 
     private Stream<TargetCommand> restOf(Value text, int valueBytesMax) {
         if (text.length() <= valueBytesMax) {
-            return Stream.of(TargetCommand.on(key, "SET", text));
+            return Stream.of(TargetCommand.on(key, "SET", text, "KEEPTTL"));
         }
         int size = Math.min(PIECE_BYTES, valueBytesMax);
         return IntStream.range(0, Math.ceilDiv(text.length(), size))
@@ -108,7 +108,7 @@ final class Pieces {
                         .map(end -> TargetCommand.on(key, "HPEXPIREAT", end.getValue(), "FIELDS", 1, end.getKey())));
     }
 
-    private static Value scoreOf(Value bits) {
+    static Value scoreOf(Value bits) {
         return Value.of(new Reply.Real(Double.longBitsToDouble(new BytesReader(bits.bytes()).i64())).text());
     }
 
@@ -153,7 +153,7 @@ final class Pieces {
                         textOf(stream.deletedIdMax()))));
     }
 
-    private static String textOf(StreamId id) {
+    static String textOf(StreamId id) {
         return Long.toUnsignedString(id.millis()) + "-" + Long.toUnsignedString(id.sequence());
     }
 }

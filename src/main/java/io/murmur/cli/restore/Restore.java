@@ -5,60 +5,79 @@ import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.fit.Fit;
 import io.murmur.cli.fit.FitReport;
+import io.murmur.cli.load.ExistingKeys;
 import io.murmur.cli.load.KeyLoader;
 import io.murmur.cli.load.LoadResult;
 import io.murmur.cli.load.ProgressLine;
 import io.murmur.cli.load.TargetCluster;
 import io.murmur.cli.load.TargetNamespace;
 import io.murmur.cli.load.TargetSession;
-import io.murmur.machine.Key;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The steps of one restore: all checks first, then scripts, keys and users.
+/// The steps of one restore: all checks first, then tokens, fences, scripts, keys and users.
 ///
+/// Tokens precede fences, which could otherwise refuse the new holder of a lock.
+/// Fences precede keys, so that no key is unprotected.
 /// Users come last, because they can change the password that the other steps need.
 record Restore(
         SelectedKeys keys, TargetCluster cluster, RestoreOptions options, PrintWriter out, ProgressLine progress) {
 
-    private static final int LOOKUP_KEYS = 1000;
     private static final int REFUSALS_SHOWN = 10;
 
-    /// @param isSameCluster whether the backup is of this cluster, which then still has its counters of tokens
+    /// @param isSameCluster whether the backup is of this cluster
     void run(boolean isSameCluster) throws IOException, CommandFailed, InterruptedException {
         Selection selection = keys.selection();
         ClusterState state = keys.backup().state();
         try (TargetSession session = cluster.session()) {
-            if (selection.hasWholeNamespaces()) {
-                refuseMissing(keys.namespaces());
+            if (selection.isFull()) {
+                // The manifest tells this at once.
+                refuseMissing(keys.namespaces().stream()
+                        .filter(namespace ->
+                                keys.backup().parts().stream().anyMatch(part -> part.isOf(namespace.name())))
+                        .toList());
             }
             Survey survey = survey(session);
-            List<ClusterState.Namespace> sources = keys.namespaces().stream()
-                    .filter(namespace -> selection.hasWholeNamespaces() || survey.hasKeysOf(namespace))
-                    .toList();
+            List<ClusterState.Namespace> sources =
+                    keys.namespaces().stream().filter(survey::hasKeysOf).toList();
             refuseMissing(sources);
+            if (selection.hasWholeNamespaces() && !options.allowsDefault) {
+                MissingNamespaces.mention(keys.namespaces(), selection, cluster, out);
+            }
             List<String> scripts = scriptsThatFit(selection.isFull() ? state.scripts() : List.of(), survey);
-            UserRestore users = selection.isFull() && !options.skipsUsers
-                    ? new UserRestore(state.users(), session, options.replaces)
-                    : null;
-            if (users != null) {
-                users.printPlan(out);
-            }
-            long token = TokenCheck.highest(state, sources);
-            if (token > 0 && !isSameCluster && !options.allowsLowerTokens) {
-                TokenCheck.awaitClocks(token, cluster, out);
-            }
+            UserRestore users = planUsers(session, isSameCluster);
+            boolean needsTokens = selection.isFull()
+                    || sources.stream()
+                            .anyMatch(source -> List.of("raft", "paxos").contains(source.protocol()));
+            TokenRestore tokens = needsTokens && !options.allowsLowerTokens
+                    ? TokenRestore.prepare(state, isSameCluster, cluster, session, out)
+                    : TokenRestore.NONE;
             if (options.isDryRun) {
                 out.println("This was a dry run; nothing was written.");
             } else {
+                tokens.apply(isSameCluster, cluster, session, out);
                 write(session, scripts, survey, users);
             }
         }
+    }
+
+    /// Null if users are not restored. In the cluster of the backup, a user may have been deleted or changed because
+    /// its password has leaked.
+    private @Nullable UserRestore planUsers(TargetSession session, boolean isSameCluster)
+            throws CommandFailed, InterruptedException {
+        if (!keys.selection().isFull() || options.skipsUsers) {
+            return null;
+        }
+        UserRestore users = new UserRestore(keys.backup().state().users(), session, options.replaces);
+        if (isSameCluster && !options.wantsUsers) {
+            users.printSkipped(out);
+            return null;
+        }
+        users.printPlan(out);
+        return users;
     }
 
     private void refuseMissing(List<ClusterState.Namespace> sources) throws CommandFailed {
@@ -67,26 +86,23 @@ record Restore(
         }
     }
 
-    /// Reads all selected keys, and prints what would become of them. A dry run also asks which of them exist.
+    /// Reads all selected keys, and prints what would become of them. A dry run also compares those that exist.
     private Survey survey(TargetSession session) throws IOException, CommandFailed, InterruptedException {
         Survey survey = new Survey(cluster, new FitReport(new Fit(cluster, session, true), options.fit, progress::say));
-        List<Key> unasked = new ArrayList<>();
-        AtomicLong existing = new AtomicLong();
+        DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(options, progress::say));
         try {
             keys.forEach((source, key) -> {
                 if (survey.add(source, key) && options.isDryRun) {
-                    unasked.add(key.key());
-                }
-                if (unasked.size() == LOOKUP_KEYS) {
-                    existing.addAndGet(session.existing(unasked).size());
-                    unasked.clear();
+                    dryRun.add(key);
                 }
                 progress.show(() -> "Checked " + survey.keys() + " keys");
             });
+            keys.forEachFence(survey::addFence);
         } finally {
             progress.clear();
         }
-        if (survey.keys() == 0 && !keys.selection().isFull()) {
+        boolean hasOnlyFences = keys.selection().kind() == Selection.Kind.NAMESPACE && survey.fences() > 0;
+        if (survey.keys() == 0 && !keys.selection().isFull() && !hasOnlyFences) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "the backup has no key that matches. Names and prefixes are literal, without wildcards. An older"
@@ -94,9 +110,7 @@ record Restore(
         }
         survey.print(out);
         if (options.isDryRun) {
-            existing.addAndGet(session.existing(unasked).size());
-            out.println(existing + " keys exist, and would be "
-                    + (options.replaces ? "overwritten." : "left as they are."));
+            dryRun.finish();
         }
         return survey;
     }
@@ -118,6 +132,7 @@ record Restore(
 
     private void write(TargetSession session, List<String> scripts, Survey survey, @Nullable UserRestore users)
             throws IOException, CommandFailed, InterruptedException {
+        LoadResult fences = loadFences(survey);
         for (String script : scripts) {
             session.require(0, "SCRIPT", "LOAD", script.getBytes(StandardCharsets.ISO_8859_1));
         }
@@ -129,19 +144,44 @@ record Restore(
         if (users != null) {
             users.apply(out);
         }
+        failIfRefused(result, "keys");
+        failIfRefused(fences, "fences");
+    }
+
+    private void failIfRefused(LoadResult result, String what) throws CommandFailed {
         if (result.refused() > 0) {
             result.refusals().stream()
                     .limit(REFUSALS_SHOWN)
                     .forEach(refusal -> out.println("Refused: " + refusal.printable()));
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "the restore is incomplete: the cluster has refused " + result.refused() + " keys");
+                    "the restore is incomplete: the cluster has refused " + result.refused() + " " + what);
+        }
+    }
+
+    private LoadResult loadFences(Survey survey) throws IOException, CommandFailed, InterruptedException {
+        try (KeyLoader loader = KeyLoader.ofFences(cluster)) {
+            keys.forEachFence((_, fence) -> {
+                if (survey.keepsFence(fence)) {
+                    loader.add(fence);
+                }
+                progress.show(() -> "Loaded " + loader.progress().keys() + " of " + survey.fences() + " fences");
+            });
+            LoadResult result = loader.finish();
+            if (result.keys() > 0) {
+                progress.say("Restored " + result.loaded() + " fences"
+                        + (result.existed() == 0 ? "." : "; " + result.existed() + " more are higher in the cluster."));
+            }
+            return result;
+        } finally {
+            progress.clear();
         }
     }
 
     private LoadResult load(Survey survey) throws IOException, CommandFailed, InterruptedException {
         long expected = survey.keys() - survey.misfits();
-        try (KeyLoader loader = new KeyLoader(cluster, options.replaces)) {
+        SkippedKeys skipped = new SkippedKeys(options, progress::say);
+        try (KeyLoader loader = new KeyLoader(cluster, options.replaces, skipped::add)) {
             try {
                 keys.forEach((source, key) -> {
                     if (survey.fits(source, key)) {
@@ -151,17 +191,10 @@ record Restore(
                 });
                 return loader.finish();
             } finally {
-                progress.clear();
-                print(loader.progress());
+                // After a failure too, so that the user knows that the cluster has changed.
+                progress.say("Restored " + loader.progress().loaded() + " keys.");
+                skipped.print();
             }
-        }
-    }
-
-    /// After a failure too, so that the user knows that the cluster has changed.
-    private void print(LoadResult result) {
-        out.println("Restored " + result.loaded() + " keys.");
-        if (result.existed() > 0) {
-            out.println(result.existed() + " keys exist and were left as they are; --replace overwrites them.");
         }
     }
 }

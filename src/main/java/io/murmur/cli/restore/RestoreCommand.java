@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /// `murmur restore`. Exit code 0 when all selected keys are restored or were there, 1 when some are not, 2 when the
@@ -29,7 +30,8 @@ import picocli.CommandLine.Spec;
         name = "restore",
         mixinStandardHelpOptions = true,
         description = {
-            "Loads an online backup into a running cluster: all keys, users and scripts, or only some keys.",
+            "Loads an online backup into a running cluster: all keys, fences and scripts, or only some keys.",
+            "Users are restored into another cluster, or with --users.",
             "It checks the backup and the cluster before it writes, and overwrites nothing without --replace."
         })
 public final class RestoreCommand implements Callable<Integer> {
@@ -72,6 +74,10 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, CommandFailed, InterruptedException {
         selecting.check(spec.commandLine());
+        if (options.wantsUsers && (options.skipsUsers || !selecting.selectsAll())) {
+            throw new ParameterException(
+                    spec.commandLine(), "--users cannot be combined with --skip-users, or with a selection of keys.");
+        }
         PrintWriter out = spec.commandLine().getOut();
         try (Archive archive = archives.open(target);
                 NodeClient node = servers.open()) {

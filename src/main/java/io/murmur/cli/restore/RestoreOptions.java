@@ -7,11 +7,18 @@ import picocli.CommandLine.Option;
 /// The options that say what a restore may do.
 final class RestoreOptions {
 
-    @Option(names = "--replace", description = "Overwrite keys and users that exist. Nothing else is deleted.")
+    @Option(
+            names = "--replace",
+            description = "Overwrite keys that exist, and users if they are restored. Nothing else is deleted.")
     boolean replaces;
 
     @Option(names = "--dry-run", description = "Check the backup and the cluster, and write nothing.")
     boolean isDryRun;
+
+    @Option(
+            names = "--users",
+            description = "Restore users also into the cluster that the backup is from. Deleted ones come back.")
+    boolean wantsUsers;
 
     @Option(names = "--skip-users", description = "Do not restore users.")
     boolean skipsUsers;
@@ -26,6 +33,6 @@ final class RestoreOptions {
 
     @Option(
             names = "--allow-lower-tokens",
-            description = "Restore even if new fencing tokens would be lower than those in the backup.")
+            description = "Do not make sure that new fencing tokens exceed those in the backup.")
     boolean allowsLowerTokens;
 }

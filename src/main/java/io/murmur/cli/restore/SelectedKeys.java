@@ -5,7 +5,10 @@ import io.murmur.cli.archive.ClusterState;
 import io.murmur.cli.archive.KeyReader;
 import io.murmur.cli.archive.Manifest;
 import io.murmur.cli.command.CommandFailed;
+import io.murmur.cli.load.Fence;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.machine.Key;
 import java.io.IOException;
 import java.util.List;
 
@@ -28,6 +31,21 @@ record SelectedKeys(Archive archive, Manifest backup, Selection selection) {
     void forEach(Visitor visitor) throws IOException, CommandFailed, InterruptedException {
         for (ClusterState.Namespace namespace : namespaces()) {
             visit(namespace, archive.read(backup, namespace.name()), visitor);
+        }
+    }
+
+    /// Reads the fences of the selected names, as [Fence#asEntry].
+    void forEachFence(Visitor visitor) throws IOException, CommandFailed, InterruptedException {
+        for (ClusterState.Namespace namespace : namespaces()) {
+            KeyReader fences = archive.read(backup, Manifest.fencesOf(namespace.name()));
+            for (DumpedKey stored = fences.next(); stored != null; stored = fences.next()) {
+                Key key = HiddenKeys.isHidden(stored.key()) ? HiddenKeys.fencedBy(stored.key()) : stored.key();
+                DumpedKey fence =
+                        selection.apply(new Fence(key, Fence.of(stored).token()).asEntry());
+                if (fence != null) {
+                    visitor.visit(namespace, fence);
+                }
+            }
         }
     }
 

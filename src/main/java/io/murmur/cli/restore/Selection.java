@@ -38,7 +38,7 @@ record Selection(Kind kind, List<String> namespaces, Value from, Value to, int d
         return kind == Kind.ALL && databases == Key.ALL_DATABASES;
     }
 
-    /// Whether namespaces are selected as a whole, so that the cluster needs them even if they have no keys.
+    /// Whether namespaces are selected as a whole.
     boolean hasWholeNamespaces() {
         return kind == Kind.ALL || kind == Kind.NAMESPACE;
     }

@@ -39,6 +39,10 @@ final class SelectionOptions {
             description = "Only the keys of this numbered database. Default: all.")
     private @Nullable Integer database;
 
+    boolean selectsAll() {
+        return Stream.of(namespace, prefix, key, database).allMatch(Objects::isNull);
+    }
+
     void check(CommandLine command) {
         long given = Stream.of(namespace, prefix, key).filter(Objects::nonNull).count();
         if (given > 1) {

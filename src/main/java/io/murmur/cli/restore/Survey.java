@@ -8,9 +8,11 @@ import io.murmur.cli.load.TargetCluster;
 import io.murmur.cli.load.TargetNamespace;
 import io.murmur.encoding.rdb.DumpedKey;
 import java.io.PrintWriter;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// What a restore would do with the selected keys.
 final class Survey {
@@ -21,7 +23,9 @@ final class Survey {
     private final FitReport report;
     /// The number of keys that would be loaded.
     private final Map<Route, Long> routes = new LinkedHashMap<>();
+    private final Set<ClusterState.Namespace> fenced = new HashSet<>();
     private long keys;
+    private long fences;
 
     Survey(TargetCluster cluster, FitReport report) {
         this.cluster = cluster;
@@ -41,6 +45,26 @@ final class Survey {
         return report.fits(key, source.protocol());
     }
 
+    void addFence(ClusterState.Namespace source, DumpedKey fence) {
+        fenced.add(source);
+        if (keepsFence(fence)) {
+            fences++;
+        } else {
+            report.addDifferent(
+                    "a fence that is lost, because its namespace is leaderless or its database is off",
+                    fence.key().toString());
+        }
+    }
+
+    boolean keepsFence(DumpedKey fence) {
+        return !cluster.namespaceOf(fence.key()).isLeaderless() && fence.key().database() < cluster.databases();
+    }
+
+    /// The number of fences that would be restored.
+    long fences() {
+        return fences;
+    }
+
     long keys() {
         return keys;
     }
@@ -49,9 +73,10 @@ final class Survey {
         return report.unfit().count();
     }
 
-    /// Whether any selected key comes from this namespace.
+    /// Whether any selected key or fence comes from this namespace.
     boolean hasKeysOf(ClusterState.Namespace source) {
-        return routes.keySet().stream().anyMatch(route -> route.from().equals(source));
+        return fenced.contains(source)
+                || routes.keySet().stream().anyMatch(route -> route.from().equals(source));
     }
 
     void print(PrintWriter out) {
@@ -62,6 +87,9 @@ final class Survey {
                 route.to().name() + " (" + route.to().protocol() + ")",
                 count.toString())));
         out.print(table.text());
+        if (fences > 0) {
+            out.println("Fences to restore: " + fences + ".");
+        }
         report.print();
     }
 }

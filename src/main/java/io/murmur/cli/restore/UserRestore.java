@@ -7,6 +7,7 @@ import io.murmur.cli.redis.Words;
 import io.murmur.resp.Reply;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,18 @@ final class UserRestore {
             rules.put(words.get(1), words.subList(2, words.size()));
         }
         return rules;
+    }
+
+    /// Names the users that differ, for a restore that leaves them all alone.
+    void printSkipped(PrintWriter out) {
+        List<String> names = Stream.of(changes.keySet(), kept, keptProtected)
+                .flatMap(Collection::stream)
+                .sorted()
+                .toList();
+        if (!names.isEmpty()) {
+            out.println("Users that were deleted or changed since the backup, and are not restored without --users: "
+                    + String.join(", ", names) + ".");
+        }
     }
 
     void printPlan(PrintWriter out) {

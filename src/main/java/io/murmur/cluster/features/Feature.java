@@ -45,6 +45,12 @@ public enum Feature {
     /// Nodes tell each other which keys change, for `CLIENT TRACKING`. Commands and accepts can name their writer.
     TRACKING(8),
 
+    /// Groups can list their fences for a backup, and raise their counters of tokens for a restore.
+    FENCE_BACKUPS(10),
+
+    /// One write can put elements into a leaderless collection together with their expiry time.
+    EXPIRING_ELEMENTS(10),
+
     /// The fields of a hash can have expiry times, which need a new kind of row.
     FIELD_EXPIRY(9),
 

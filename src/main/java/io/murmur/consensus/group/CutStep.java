@@ -20,6 +20,8 @@ public enum CutStep {
     PAGE,
     /// Replies with the rows of the first of the keys in the argument, as many as fit into a page.
     ROWS,
+    /// Like [#PAGE], for the rows of fences.
+    FENCES,
     /// Releases the frozen rows.
     END;
 

@@ -104,6 +104,7 @@ final class Cuts {
             cut.endNanos = now.nanosAfterMillis(UNUSED_MILLIS);
         }
         byte[] argument = command.size() > ARGUMENT_AT ? command.at(ARGUMENT_AT) : new byte[0];
+        Key after = command.size() > ARGUMENT_AT ? Key.ofOwned(argument) : null;
         return switch (CutStep.of(command)) {
             case DRAIN -> {
                 locks.checkPreparedTwoPhase(arrived);
@@ -113,7 +114,8 @@ final class Cuts {
             case HOLD -> Reply.number((cut == null ? hold(id, keys, now) : cut).mark);
             case FREEZE -> freeze(known(cut), keys.wallMillis(), now);
             case COMMIT -> commit(known(cut), new BytesReader(argument));
-            case PAGE -> page(known(cut), command.size() > ARGUMENT_AT ? Key.ofOwned(argument) : null);
+            case PAGE -> page(known(cut), after, Key.ALL_DATABASES);
+            case FENCES -> page(known(cut), after, HiddenKeys.OF_FENCES);
             case ROWS -> rows(rowsOf(cut), new BytesReader(argument));
             case END -> {
                 release(cuts.remove(id));
@@ -186,14 +188,14 @@ final class Cuts {
         return Replies.OK;
     }
 
-    private static Reply page(Cut cut, @Nullable Key after) {
+    private static Reply page(Cut cut, @Nullable Key after, int databases) {
         FrozenRows rows = rowsOf(cut);
         BytesWriter out = new BytesWriter(PAGE_BYTES / 4);
         Workspace keys = new Workspace(rows::find, Long.MIN_VALUE);
         Key last = null;
         long bytes = 0;
         int used = 0;
-        for (var row : rows.pageAfter(after, cut.pageRows).entrySet()) {
+        for (var row : rows.pageAfter(after, cut.pageRows, databases).entrySet()) {
             used++;
             last = row.getKey();
             Item item = row.getValue();

@@ -46,18 +46,18 @@ public final class FrozenRows {
         return row == null ? null : row.item();
     }
 
-    /// The keys of clients behind a key, from about `limit` rows. Only the last page is empty.
+    /// The keys of some databases behind a key, from about `limit` rows. Only the last page is empty.
     ///
     /// @param after null for the first page
     /// @return null for a deleted row
-    NavigableMap<Key, @Nullable Item> pageAfter(@Nullable Key after, int limit) {
+    NavigableMap<Key, @Nullable Item> pageAfter(@Nullable Key after, int limit, int databases) {
         NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
-        stored.after(new WantedRows(after, limit, Key.ALL_DATABASES))
+        stored.after(new WantedRows(after, limit, databases))
                 .forEach(one -> page.put(one.key(), one.row().item()));
         NavigableMap<Key, @Nullable Item> later = after == null ? changes : changes.tailMap(after, false);
         int added = 0;
         for (var change : (page.isEmpty() ? later : later.headMap(page.lastKey(), true)).entrySet()) {
-            if (change.getKey().isIn(Key.ALL_DATABASES)) {
+            if (change.getKey().isIn(databases)) {
                 page.put(change.getKey(), change.getValue());
                 if (++added == limit) {
                     return page.headMap(change.getKey(), true);

@@ -162,6 +162,11 @@ final class Acceptor {
         }
     }
 
+    /// New fencing tokens must exceed this one.
+    long tokenFloor() {
+        return ledger.pledges().forgotten().token();
+    }
+
     /// How many registers this process has purged.
     long purges() {
         return purges;

@@ -81,7 +81,7 @@ final class Execution {
 
     /// Runs an operation, and puts its changes into the register unless it is aborted.
     ///
-    /// @param token the last fencing token, if the register has none
+    /// @param token the last fencing token, unless the register has a higher one
     Outcome run(GroupMessage.Submit submit, Register register, long token, Effects effects) {
         Workspace keys = open(register, token);
         try {
@@ -208,7 +208,9 @@ final class Execution {
             public @Nullable Item find(Key row) {
                 requireOwn(register.key(), row);
                 Item item = isOutside(register.key(), row) ? findScript(row) : register.find(row);
-                return item == null && row.equals(HiddenKeys.LAST_TOKEN) ? Pages.counterAt(token) : item;
+                return row.equals(HiddenKeys.LAST_TOKEN)
+                        ? Pages.counterAt(Math.max(token, Pages.numberIn(item)))
+                        : item;
             }
 
             // A script gets the same error for every other key, whether that is in this group or not.

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// What a group keeps of all the registers that it has purged.
 ///
 /// @param marks one for each node, in the order of the nodes
-/// @param token the greatest fencing token that one of the registers had issued
+/// @param token the greatest fencing token that one of the registers had issued, or that a [TokenRaise] has set
 record Forgotten(List<Mark> marks, long token) {
 
     static final Forgotten NONE = new Forgotten(List.of(), 0);

@@ -1,11 +1,9 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.KeyPages;
 import io.murmur.consensus.group.WantedRows;
 import io.murmur.machine.Key;
-import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
@@ -17,20 +15,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers one [GroupOperation.Walk] from the pages of a majority. A key on which that majority does not agree, or
 /// which has expired, is read through the proposer. Not thread-safe.
-final class Listing {
+final class Listing implements GroupTask.Work {
 
     private static final int PAGE_ROWS_MIN = 250;
-    private static final int GIVE_UP_MILLIS = 10_000;
 
     private final Site site;
     private final Proposer proposer;
     private final Execution execution;
-    private final Command command;
+    private final GroupTask task;
     private final boolean isList;
     private final long keysMax;
     private final int rowsMax;
     private final int databases;
-    private final long giveUpNanos;
 
     private final List<Reply> keys = new ArrayList<>();
     private final long[] counts = new long[Key.DATABASES];
@@ -38,19 +34,16 @@ final class Listing {
     /// The registers of the current page, and whether each has a key.
     private final NavigableMap<Key, Boolean> page = new TreeMap<>();
 
-    private @Nullable Survey survey;
     private Key at;
     private int looked;
     private int reading;
-    private boolean isDone;
 
-    Listing(Site site, Proposer proposer, Execution execution, Command command, GroupOperation.Walk walk) {
+    Listing(Site site, Proposer proposer, Execution execution, GroupTask task, GroupOperation.Walk walk) {
         this.site = site;
         this.proposer = proposer;
         this.execution = execution;
-        this.command = command;
+        this.task = task;
         this.at = Key.beforeHash(walk.fromHash());
-        this.giveUpNanos = site.step.now().nanosAfterMillis(GIVE_UP_MILLIS);
         switch (walk) {
             case GroupOperation.ListKeys(_, var limit, var database) -> {
                 this.isList = true;
@@ -67,42 +60,12 @@ final class Listing {
         }
     }
 
-    boolean isDone() {
-        return isDone;
-    }
-
-    /// Whether it works on this or another attempt of a request.
-    boolean isFor(GroupMessage.Name name) {
-        GroupMessage.Name own = command.submit.name();
-        return !isDone && own.caller().equals(name.caller()) && own.number() == name.number();
-    }
-
-    /// Has the caller send its request again.
-    void decline() {
-        if (!isDone) {
-            isDone = true;
-            site.step.send(command.node(), new GroupMessage.Declined(command.submit.name(), false, site.self));
-        }
-    }
-
-    void take(NodeId from, PaxosMessage.Page answer) {
-        if (survey != null) {
-            survey.take(from, answer);
-        }
-    }
-
-    void tick() {
-        isDone |= site.step.now().hasReached(giveUpNanos);
-        if (survey != null) {
-            survey.tick();
-        }
-    }
-
-    void proceed() {
-        Survey current = survey;
+    @Override
+    public void proceed() {
+        Survey current = task.survey;
         boolean needsMajority = site.safeguards.has(Safeguard.LIST_FROM_ENOUGH);
         if (current != null && (needsMajority ? current.hasMajority() : current.has(site.self))) {
-            survey = null;
+            task.survey = null;
             current.registers()
                     .forEach((key, copies) ->
                             look(key, needsMajority ? copies.agreedBy(site.replicas()) : copies.at(site.self)));
@@ -110,7 +73,7 @@ final class Listing {
                 answer(0, true);
             }
         }
-        if (isDone || survey != null || reading > 0) {
+        if (task.isDone() || task.survey != null || reading > 0) {
             return;
         }
         while (!page.isEmpty() && hasRoom()) {
@@ -118,7 +81,7 @@ final class Listing {
         }
         if (hasRoom()) {
             int rows = (int) Math.min(rowsMax - looked, Math.max(keysMax, PAGE_ROWS_MIN));
-            survey = new Survey(site, PaxosMessage.Terms.NONE, new WantedRows(at, rows, databases), List.of());
+            task.survey = new Survey(site, PaxosMessage.Terms.NONE, new WantedRows(at, rows, databases), List.of());
         } else {
             answer(at.hash() + 1, false);
         }
@@ -138,7 +101,7 @@ final class Listing {
             proposer.read(key, chosen -> {
                 reading--;
                 if (chosen == null) {
-                    decline();
+                    task.decline();
                 } else {
                     page.put(key, chosen.expiresAt() != 0);
                 }
@@ -158,9 +121,6 @@ final class Listing {
     }
 
     private void answer(long next, boolean isLast) {
-        isDone = true;
-        site.step.send(
-                command.node(),
-                command.decided(KeyPages.answer(next, isLast, isList, keys, counts), site.step.runningNanos()));
+        task.answer(KeyPages.answer(next, isLast, isList, keys, counts));
     }
 }

@@ -13,6 +13,7 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.resp.CommandTable;
+import io.murmur.resp.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class PaxosReplica {
     private final Upkeep upkeep;
     private final Cleanup cleanup;
 
-    private final List<Listing> listings = new ArrayList<>();
+    private final List<GroupTask> tasks = new ArrayList<>();
     private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
     private final ArrayDeque<Parked> parked = new ArrayDeque<>();
     private long synced;
@@ -90,7 +91,7 @@ public final class PaxosReplica {
             }
             case PaxosMessage.Page page -> {
                 upkeep.take(from, page);
-                listings.forEach(listing -> listing.take(from, page));
+                tasks.forEach(task -> task.take(from, page));
             }
             case GroupMessage.Submit submit when commands.admit(submit) -> submit(submit);
             case GroupMessage.Seek _ -> site.step.send(from, new GroupMessage.Found(site.self));
@@ -154,10 +155,10 @@ public final class PaxosReplica {
         Command command = new Command(submit, target.use(), site.step.arrivedNanos());
         if (!acceptor.isVoter() || !site.reachesMajority()) {
             site.step.send(command.node(), new GroupMessage.Declined(submit.name(), false, null));
-        } else if (submit.operation() instanceof GroupOperation.Walk walk) {
+        } else if (Target.isOfGroup(submit.operation())) {
             // The caller takes the answer to any attempt of a read.
-            if (listings.stream().noneMatch(listing -> listing.isFor(submit.name()))) {
-                listings.add(new Listing(site, proposer, execution, command, walk));
+            if (tasks.stream().noneMatch(task -> task.isFor(submit.name()))) {
+                tasks.add(new GroupTask(site, command, task -> workFor(submit.operation(), task)));
             }
         } else if (target.use() != Target.Use.WRITE && execution.lacksScript(submit.operation())) {
             // This replica may have missed the SCRIPT LOAD.
@@ -172,6 +173,16 @@ public final class PaxosReplica {
                 proposer.submit(target.key(), command);
             });
         }
+    }
+
+    private GroupTask.Work workFor(GroupOperation operation, GroupTask task) {
+        if (operation instanceof GroupOperation.Walk walk) {
+            return new Listing(site, proposer, execution, task, walk);
+        }
+        Request request = operation.commands().getFirst();
+        return request.is(0, FenceListing.COMMAND)
+                ? new FenceListing(site, proposer, execution, task, request)
+                : new TokenRaise(site, task, request.number(1));
     }
 
     /// Runs work now, or again when the rows are loaded that it needs.
@@ -213,9 +224,9 @@ public final class PaxosReplica {
     public void endBatch() {
         upkeep.proceed();
         cleanup.proceed();
-        if (!listings.isEmpty()) {
-            listings.forEach(Listing::proceed);
-            listings.removeIf(Listing::isDone);
+        if (!tasks.isEmpty()) {
+            tasks.forEach(GroupTask::proceed);
+            tasks.removeIf(GroupTask::isDone);
         }
         proposer.endBatch();
         commands.endBatch();
@@ -226,14 +237,14 @@ public final class PaxosReplica {
         return !proposer.isIdle()
                 || upkeep.needsTicks()
                 || cleanup.needsTicks()
-                || !listings.isEmpty()
+                || !tasks.isEmpty()
                 || commands.needsTicks();
     }
 
     public void tick() {
         proposer.tick();
         upkeep.tick();
-        listings.forEach(Listing::tick);
+        tasks.forEach(GroupTask::tick);
     }
 
     /// Starts the background work: expiry, purges and repairs. Call it about once a second.
@@ -253,8 +264,8 @@ public final class PaxosReplica {
             proposer.restart();
             upkeep.restart();
             cleanup.restart();
-            listings.forEach(Listing::decline);
-            listings.clear();
+            tasks.forEach(GroupTask::decline);
+            tasks.clear();
         }
     }
 

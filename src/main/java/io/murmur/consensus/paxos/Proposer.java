@@ -209,6 +209,9 @@ final class Proposer {
         if (!base.ballot().equals(line.proposed)) {
             line.effects = new Execution.Effects();
         }
+        if (acceptor.tokenFloor() > forgotten.token()) {
+            forgotten = new Forgotten(forgotten.marks(), acceptor.tokenFloor());
+        }
         Register register = new Register(line.key, base);
         commands.execute(line.batch, register, forgotten, line.effects)
                 .reversed()

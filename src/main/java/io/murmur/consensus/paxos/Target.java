@@ -27,7 +27,7 @@ record Target(Key key, Use use) {
     }
 
     static Target of(GroupOperation operation, int database, CommandTable table) {
-        if (operation instanceof GroupOperation.Walk) {
+        if (isOfGroup(operation)) {
             return new Target(HiddenKeys.KEYLESS, Use.READ);
         }
         Request command = innerOf(operation);
@@ -46,6 +46,13 @@ record Target(Key key, Use use) {
                 facts.flags().contains("write")
                         ? Use.WRITE
                         : isPlain && facts.flags().contains("readonly") ? Use.READ : Use.EITHER);
+    }
+
+    /// Whether an operation is a [GroupTask].
+    static boolean isOfGroup(GroupOperation operation) {
+        return operation instanceof GroupOperation.Walk
+                || (operation instanceof GroupOperation.Command(var command)
+                        && (command.is(0, FenceListing.COMMAND) || command.is(0, LockCommands.RAISE_TOKEN)));
     }
 
     /// The first command of an operation, without `KV.ONCE` and `KV.FENCE`.

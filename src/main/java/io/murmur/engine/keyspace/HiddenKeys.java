@@ -22,6 +22,9 @@ public final class HiddenKeys {
     /// The set of databases with the rows of [#transaction] and [#refusedTransactions].
     public static final int OF_TRANSACTIONS = (1 << TRANSACTIONS) | (1 << REFUSED_TRANSACTIONS);
 
+    /// The set of databases with the rows of [#fence].
+    public static final int OF_FENCES = 1 << FENCES;
+
     /// Holds the number of the last page that was made. It is not there before the first one.
     public static final Key LAST_PAGE = page(0);
 
@@ -56,6 +59,11 @@ public final class HiddenKeys {
     /// Holds the highest fencing token that a key has seen, in the format of [#LAST_TOKEN]. It outlives the key.
     public static Key fence(Key key) {
         return Key.in(FENCES, key.bytes());
+    }
+
+    /// The key that a row of [#fence] protects.
+    public static Key fencedBy(Key fence) {
+        return Key.ofOwned(fence.name());
     }
 
     /// A transaction across groups in which this group takes part. Slots are used again, so that a search for these

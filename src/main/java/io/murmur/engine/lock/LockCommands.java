@@ -27,6 +27,13 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
     /// The position of the command that [#FENCE] wraps.
     public static final int FENCED_COMMAND_AT = 2;
 
+    /// `KV.TOKEN token` raises the last token of a group to at least this one. A Raft group returns the result, so with
+    /// 0 it only reads. Nodes send it for backups and restores; clients cannot.
+    public static final String RAISE_TOKEN = "KV.TOKEN";
+
+    /// The highest token. Lua, JavaScript and JSON parsers represent every token exactly.
+    public static final long TOKEN_MAX = (1L << 53) - 1;
+
     public static final List<String> NAMES = List.of("KV.LOCK", "KV.RENEW", "KV.UNLOCK", FENCE, "KV.UNFENCE");
 
     public static final Reply NOT_YET = new Reply.Failure(
@@ -48,6 +55,9 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
             Command command = all.get(i);
             commands.put(NAMES.get(i), call -> call.keys().surroundings().hasLocks() ? command.run(call) : NOT_YET);
         }
+        commands.put(
+                RAISE_TOKEN,
+                call -> Reply.number(Tokens.raise(call.keys(), call.request().number(1))));
     }
 
     /// `KV.LOCK key owner milliseconds`. The owner of the lock gets its token again, so that a retry is safe.

@@ -12,8 +12,7 @@ import io.murmur.machine.Safeguards;
 /// Issues fencing tokens, and stores them in hidden rows.
 final class Tokens {
 
-    /// Lua, JavaScript and JSON parsers represent every token exactly.
-    private static final long MAX = (1L << 53) - 1;
+    private static final long MAX = LockCommands.TOKEN_MAX;
 
     private static final long PER_MILLI = 1_000;
 
@@ -35,6 +34,15 @@ final class Tokens {
         long token = Math.max(last + 1, millis * PER_MILLI);
         write(keys, HiddenKeys.LAST_TOKEN, token);
         return token;
+    }
+
+    /// Makes all later tokens exceed this one. Returns the last token, which never falls.
+    static long raise(Workspace keys, long token) {
+        long last = read(keys, HiddenKeys.LAST_TOKEN);
+        if (token > last) {
+            write(keys, HiddenKeys.LAST_TOKEN, token);
+        }
+        return Math.max(last, token);
     }
 
     /// The token at argument `index`.

@@ -180,8 +180,8 @@ final class ArchiveTest {
     void refusesForeignDirectoryAndNewerFormat() throws IOException {
         Files.writeString(directory.resolve("thesis.txt"), "mine");
         assertFails("has other files than online backups", this::open);
-        Files.writeString(directory.resolve(Descriptor.NAME), "Murmur backups, format 2\nwho knows");
-        assertFails("has backup format 2", this::open);
+        Files.writeString(directory.resolve(Descriptor.NAME), "Murmur backups, format 3\nwho knows");
+        assertFails("has backup format 3", this::open);
     }
 
     @Test

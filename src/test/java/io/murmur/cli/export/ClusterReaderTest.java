@@ -77,6 +77,23 @@ final class ClusterReaderTest {
         public void endPart() {}
     }
 
+    private static final class Discarding implements KeySink {
+        @Override
+        public void mark() {}
+
+        @Override
+        public void rewind() {}
+
+        @Override
+        public void beginPart(String namespace, int part) {}
+
+        @Override
+        public void add(DumpedKey key) {}
+
+        @Override
+        public void endPart() {}
+    }
+
     @TempDir
     private Path folder = Path.of("");
 
@@ -99,6 +116,21 @@ final class ClusterReaderTest {
         }
         assertValues("first", "old");
         assertValues("second", "new");
+    }
+
+    @Test
+    void hasTheTokenOfALockThatIsTakenAfterItsGroupWasFrozen() throws Exception {
+        try (TargetNode node = new TargetNode(folder);
+                TargetSession client = node.cluster(node.plainPort()).session();
+                ClusterReader reader = readerOf(node.cluster(node.plainPort()))) {
+            client.require(0, "SET", "key", "value");
+            Callable<Reply> fence = () -> client.require(
+                    0, "KV.FENCE", Words.text(client.require(0, "KV.LOCK", "lock", "me", 1000)), "GET", "spread:key");
+            reader.read(new Disturbing(new Discarding(), fence), new Discarding());
+            long token = Words.number(client.require(0, "KV.UNFENCE", "spread:key"), 0);
+            assertTrue(token > 0);
+            assertEquals(token, reader.fencingTokens().get("default"));
+        }
     }
 
     private static List<TargetSession.Answer> setAll(TargetSession client, String prefix, String value)

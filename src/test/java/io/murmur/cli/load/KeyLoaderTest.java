@@ -26,6 +26,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -210,18 +212,100 @@ final class KeyLoaderTest {
         LoadResult again = load(cluster, false, keys);
         assertEquals(keys.size(), again.existed());
 
-        // An interrupted load leaves keys like these.
+        assertEquals(Set.of(ExistingKeys.State.EQUAL), Set.copyOf(new ExistingKeys(cluster, session).compare(keys)));
+
+        // The changes of clients are reported, and are not taken for an interrupted load.
         session.require(2, "RPOP", "large-list");
+        session.require(0, "HSET", "large-hash", element(MANY - 1), "other");
         session.require(0, "PERSIST", "active:large-set");
+        session.require(0, "ZINCRBY", "spread:large-ranking", 1, element(900));
         session.require(0, "XSETID", "large-stream", "90000-0", "ENTRIESADDED", MANY);
         session.require(0, "HPERSIST", "large-fields", "FIELDS", 1, element(7));
-        assertEquals(
-                List.of("active:large-set", "large-fields", "large-list (database 2)", "large-stream"),
-                load(cluster, false, keys).refusals().stream()
-                        .map(LoadResult.Refusal::key)
-                        .sorted()
-                        .toList());
+        session.require(0, "SET", "active:largest-text", "y".repeat(1 << 20), "KEEPTTL");
+        session.require(0, "SETRANGE", "large-text", 2_400_000, "x");
+        Map<Key, ExistingKeys.State> skipped = new TreeMap<>();
+        try (KeyLoader loader = new KeyLoader(cluster, false, skipped::put)) {
+            for (DumpedKey key : keys) {
+                loader.add(key);
+            }
+            assertEquals(keys.size(), loader.finish().existed());
+        }
+        assertEquals(ExistingKeys.State.OTHER_EXPIRY, skipped.remove(Key.of("active:large-set")));
+        assertEquals(Set.of(ExistingKeys.State.OTHER_VALUE), Set.copyOf(skipped.values()), skipped::toString);
         assertEquals(Reply.number(MANY - 1), session.send(2, "LLEN", "large-list"));
+    }
+
+    /// Loads a key as a user who may neither send one of the commands nor clean up, which ends the load there.
+    private void interruptAt(String command, DumpedKey key) throws Exception {
+        session.require(
+                0, "ACL", "SETUSER", "until-" + command, "on", ">secret", "allkeys", "+@all", "-del", "-" + command);
+        TargetCluster limited = TargetCluster.at(
+                new Address("127.0.0.1", node.plainPort()),
+                new RedisLogin(null, "until-" + command, "secret"),
+                Duration.ofSeconds(60),
+                Key.DATABASES);
+        assertThrows(CommandFailed.class, () -> load(limited, true, List.of(key)));
+        assertEquals(
+                List.of(ExistingKeys.State.UNFINISHED),
+                new ExistingKeys(cluster, session).compare(List.of(key)),
+                key.key() + " at " + command);
+    }
+
+    private void assertCompleted(DumpedKey key, String... interruptions) throws Exception {
+        for (String command : interruptions) {
+            interruptAt(command, key);
+            assertEquals(1, load(cluster, false, List.of(key)).loaded());
+            assertHolds(key);
+        }
+    }
+
+    @Test
+    void aSecondRunCompletesWhatTheFirstHasBegun() throws Exception {
+        List<StreamContent.Entry> entries = IntStream.range(1, 4)
+                .mapToObj(i -> new StreamContent.Entry(
+                        new StreamId(i, 1), List.of(Value.of("f"), Value.of("x".repeat(600_000)))))
+                .toList();
+        var stream = new StreamContent(entries, new StreamId(9, 0), new StreamId(0, 0), 7, List.of());
+        var fields = new Content.ExpiringHash(many(KeyType.HASH).held(), Map.of(element(7), FAR));
+        assertCompleted(key(2, "half-list", FAR, longList()), "rpush", "pexpireat");
+        assertCompleted(key(0, "half-stream", DumpedKey.NEVER, stream), "xadd", "xsetid");
+        assertCompleted(key(0, "half-fields", DumpedKey.NEVER, fields), "hpexpireat");
+        assertCompleted(key(0, "spread:half-ranking", DumpedKey.NEVER, many(KeyType.SORTED_SET)), "persist");
+        assertCompleted(key(0, "paxos:half-text", FAR, text("x".repeat(1_500_000))), "setrange", "pexpireat");
+        assertCompleted(key(0, "active:half-set", FAR, many(KeyType.SET)), "sadd", "pexpireat");
+        assertCompleted(key(0, "active:half-hash", DumpedKey.NEVER, many(KeyType.HASH)), "persist");
+        assertCompleted(key(0, "active:half-text", FAR, text("x".repeat(1 << 20))), "set", "pexpireat");
+
+        Value shown = key(0, "", FAR, text("shown")).payload();
+        List<Value> siblings = List.of(Value.of("a"), Value.of("b"));
+        assertCompleted(new DumpedKey(Key.of("active:half"), FAR, shown, siblings), "kv.set");
+        assertCompleted(new DumpedKey(Key.of("active:half"), DumpedKey.NEVER, shown, siblings), "kv.set", "persist");
+        assertEquals(
+                3,
+                Words.elements(Words.field(session.send(0, "KV.GET", "active:half"), "values"))
+                        .size());
+    }
+
+    @Test
+    void aSecondRunKeepsWhatAClientHasAddedToAnUnfinishedKey() throws Exception {
+        DumpedKey key = key(0, "half-queue", FAR, longList());
+        interruptAt("rpush", key);
+        session.require(0, "RPUSH", "half-queue", "new job");
+        assertEquals(
+                "half-queue",
+                load(cluster, false, List.of(key)).refusals().getFirst().key());
+        assertEquals("new job", Words.text(session.send(0, "LINDEX", "half-queue", -1)));
+    }
+
+    @Test
+    void aSecondRunRemovesAnUnfinishedKeyThatHasExpired() throws Exception {
+        interruptAt("rpush", key(0, "half-expired", FAR, longList()));
+        session.require(0, "SET", "not-expired", "v");
+        List<DumpedKey> keys = List.of(key(0, "half-expired", 1, longList()), key(0, "not-expired", 1, text("v")));
+        assertEquals(2, load(cluster, false, keys).expired());
+        assertEquals(
+                List.of(Key.of("not-expired")),
+                session.existing(keys.stream().map(DumpedKey::key).toList()));
     }
 
     @Test

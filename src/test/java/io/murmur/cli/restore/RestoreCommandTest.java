@@ -2,6 +2,7 @@ package io.murmur.cli.restore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.archive.Archive;
@@ -9,6 +10,7 @@ import io.murmur.cli.archive.ArchiveOptions;
 import io.murmur.cli.archive.BackupWriter;
 import io.murmur.cli.archive.ClusterState;
 import io.murmur.cli.archive.Manifest;
+import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.load.TargetNode;
@@ -327,14 +329,86 @@ final class RestoreCommandTest {
 
     @Test
     void keepsFencingTokensGrowing() throws Exception {
+        List<String> locks = List.of("lock", "spread:lock", "paxos:lock");
         backUp(List.of(), List.of(), FAR * 1000, text("fenced", "a"));
-        assertSays("new fencing tokens would be lower", restore(ExitCode.FAILURE));
-        assertEquals("0", ask("EXISTS", "fenced"));
+        restore(ExitCode.OK, "--dry-run");
         restore(ExitCode.OK, "--allow-lower-tokens");
-
-        long soon = (System.currentTimeMillis() + 1500) * 1000;
-        backUp(List.of(), List.of(), soon, text("fenced", "a"));
+        for (String lock : locks) {
+            assertTrue(nextToken(lock) < FAR * 1000);
+        }
         restore(ExitCode.OK);
-        assertTrue(Long.parseLong(ask("KV.LOCK", "lock", "me", 1000)) > soon);
+        for (String lock : locks) {
+            assertEquals(FAR * 1000 + 1, nextToken(lock));
+        }
+        restore(ExitCode.OK);
+        for (String lock : locks) {
+            assertEquals(FAR * 1000 + 2, nextToken(lock));
+        }
+    }
+
+    private long nextToken(String lock) throws Exception {
+        ask("DEL", lock);
+        return Long.parseLong(ask("KV.LOCK", lock, "me", 600_000));
+    }
+
+    @Test
+    void refusesClocksThatAreBehindWhereCountersCannotBeRaised() {
+        CommandFailed failed = assertThrows(
+                CommandFailed.class,
+                () -> TokenRestore.awaitClocks(
+                        FAR * 1000, node.cluster(node.plainPort()), new PrintWriter(new StringWriter())));
+        assertSays("new fencing tokens would be lower", String.valueOf(failed.getMessage()));
+    }
+
+    @Test
+    void changesTheUsersOfItsOwnClusterOnlyWhenAsked() throws Exception {
+        clusterId = Words.text(
+                Words.elements(session.require(0, "KV.BACKUP", "LAYOUT")).getFirst());
+        ask("ACL", "SETUSER", "fired", "on", ">leaked");
+        ask("ACL", "SETUSER", "rotated", "on", ">leaked");
+        String before = users();
+        backUp(before.lines().toList(), List.of(), 0);
+        ask("ACL", "DELUSER", "fired");
+        ask("ACL", "SETUSER", "rotated", "resetpass", ">new");
+        String after = users();
+
+        assertSays("without --users: fired, rotated", restore(ExitCode.OK));
+        restore(ExitCode.OK, "--replace");
+        restore(ExitCode.USAGE, "--users", "--skip-users");
+        restore(ExitCode.USAGE, "--users", "--database", "0");
+        assertEquals(after, users());
+        assertSays("Restored 1 users", restore(ExitCode.OK, "--users"));
+        restore(ExitCode.OK, "--users", "--replace");
+        assertEquals(before, users());
+    }
+
+    @Test
+    void namesTheKeysThatExistAndDiffer() throws Exception {
+        backUp(text("kept-equal", "a"), text("kept-type", "a"), text("paxos:kept", "a"), text("active:kept", "a"));
+        ask("SET", "kept-equal", "a");
+        ask("RPUSH", "kept-type", "a");
+        ask("SET", "paxos:kept", "b");
+        ask("SET", "active:kept", "a", "PXAT", FAR);
+        for (String output : List.of(restore(ExitCode.OK, "--dry-run"), restore(ExitCode.OK))) {
+            assertSays("4 keys exist", output);
+            assertSays("2 x another value", output);
+            assertSays("kept-type", output);
+            assertSays("1 x another expiry time\n      active:kept", output);
+            assertFalse(output.contains("kept-equal"), output);
+        }
+        assertSays("Differs: paxos:kept: another value", restore(ExitCode.OK, "--all-names"));
+    }
+
+    @Test
+    void needsNoNamespaceThatHasNothingToRestore() throws Exception {
+        var unused = new ClusterState.Namespace("unused", "raft", List.of("unused", "protocol=raft"));
+        try (Archive archive = new ArchiveOptions(Map.of()).openOrCreate(directory.toString());
+                BackupWriter writer = archive.begin(clusterId)) {
+            writer.commit(new ClusterState(Instant.now(), List.of(unused), List.of(), List.of(), Map.of()));
+        }
+        assertSays("bin/murmur plan namespace unused protocol=raft", restore(ExitCode.OK));
+
+        backUp(text("unused:key", "a"), key(Key.in(1, Value.of("used").bytes()), FAR, new Content.Text(Value.EMPTY)));
+        assertSays("Restored 1 key", restore(ExitCode.OK, "--database", "1"));
     }
 }

@@ -61,6 +61,8 @@ final class PaxosSafeguardsTest {
                 rule(Safeguard.PURGE_RAISES_FLOOR, PaxosSafeguardsTest::acceptArrivesAfterPurge),
                 rule(Safeguard.REMEMBER_PURGED, PaxosSafeguardsTest::commandArrivesAfterPurge),
                 rule(Safeguard.REMEMBER_PURGED, PaxosSafeguardsTest::lockIsTakenAfterPurge),
+                rule(Safeguard.RAISE_AT_ALL_REPLICAS, PaxosSafeguardsTest::proposerMissesRaise),
+                rule(Safeguard.PROPOSE_WHAT_MAY_BE_CHOSEN, PaxosSafeguardsTest::replicaThatIsBehindListsFences),
                 rule(Safeguard.REFUSE_SEEN_BEFORE, PaxosSafeguardsTest::pageArrivesAfterPurge),
                 rule(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE, PaxosSafeguardsTest::acceptorLosesValue),
                 rule(Safeguard.NEW_ERA_BEFORE_FILL, PaxosSafeguardsTest::acceptorLosesPromise),
@@ -269,6 +271,38 @@ final class PaxosSafeguardsTest {
         deleteAndPurge(group);
 
         assertEquals(Reply.number(2), group.ask(B, "KV.LOCK", "k", "second", "60000"));
+    }
+
+    private static void proposerMissesRaise(PlayedGroup group) {
+        group.ask(A, "KV.LOCK", "k", "first", "60000");
+        group.ask(A, "DEL", "k");
+        group.connect(B, C);
+        GroupMessage.Submit raise = group.submit(B, "KV.TOKEN", "70");
+        group.loseHeld();
+        group.heal();
+        group.pass(1_000);
+        assertEquals(Replies.OK, group.replyTo(raise));
+        assertEquals(Replies.OK, group.ask(C, "KV.TOKEN", "5"));
+        assertEquals(Reply.number(71), group.ask(A, "KV.LOCK", "k", "second", "60000"));
+
+        group.ask(A, "DEL", "k");
+        group.node(A).stop();
+        assertEquals(Replies.NULL, group.ask(B, "KV.TOKEN", "90"));
+        group.restart(A);
+        assertEquals(Reply.number(91), group.ask(A, "KV.LOCK", "k", "third", "60000"));
+    }
+
+    private static void replicaThatIsBehindListsFences(PlayedGroup group) {
+        group.ask(A, "KV.LOCK", "purged", "owner", "1");
+        group.pass(UPKEEP_MILLIS);
+        group.ask(A, "KV.FENCE", "5", "SET", "k", "1");
+        group.connect(A, B);
+        group.ask(A, "KV.FENCE", "7", "DEL", "k");
+        group.loseHeld();
+        group.connect(B, C);
+
+        Reply fences = Reply.listing(Reply.listing(text("k"), Reply.number(7)));
+        assertEquals(Reply.listing(text("k"), Reply.number(1), fences), group.ask(C, "KV.FENCES"));
     }
 
     private static void pageArrivesAfterPurge(PlayedGroup group) {

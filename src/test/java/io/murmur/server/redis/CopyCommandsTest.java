@@ -164,6 +164,18 @@ class CopyCommandsTest {
     }
 
     @Test
+    void aCollectionHasItsExpiryTimeEvenIfTheLastStepFails() {
+        fail(Failure.OVERLOADED, put -> put.mutation() instanceof Mutation.Expire);
+        for (String key : List.of("set", "hash", "sorted")) {
+            assertFails(
+                    "UNKNOWN",
+                    () -> jedis.restore("new-" + key, FAR_OFF, jedis.dump(key), new RestoreParams().absTtl()));
+            assertEquals(FAR_OFF, jedis.pexpireTime("new-" + key));
+            assertEquals(held(key), held("new-" + key));
+        }
+    }
+
+    @Test
     void dumpsAndRestoresEveryType() {
         for (String key : TYPES) {
             byte[] dump = jedis.dump(key);

@@ -7,7 +7,9 @@ import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.consensus.group.CutStep;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.paxos.FenceListing;
 import io.murmur.engine.keys.ListingCommands;
+import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
@@ -56,6 +58,9 @@ public final class BackupCommands {
         registry.serve("KV.BACKUP LAYOUT", guarded(this::layout))
                 .serve("KV.BACKUP CUT", guarded(this::cut))
                 .serveAfterEarlier("KV.BACKUP KEYS", guarded(this::keys))
+                .serve("KV.BACKUP FENCES", guarded(this::fences))
+                .serve("KV.BACKUP TOKEN", guarded(this::token))
+                .serve("KV.BACKUP RAISE", guarded(this::raise))
                 .serve("KV.BACKUP SCRIPTS", guarded(this::scripts))
                 .serve("KV.BACKUP DONE", guarded(call -> {
                     backedUp.run();
@@ -75,7 +80,7 @@ public final class BackupCommands {
     }
 
     /// Replies with the cluster's id, its partitions, their replicas, and each namespace: its name, its settings, and
-    /// its groups.
+    /// its groups. The last field is 1 if all members support `FENCES`, `TOKEN` and `RAISE`.
     private void layout(Call call) {
         Topology topology = server.topology().topology();
         int replicas = topology.replicas().stream().mapToInt(List::size).max().orElse(1);
@@ -90,7 +95,8 @@ public final class BackupCommands {
                                 new Reply.Listing(groupsOf(namespace).stream()
                                         .map(group -> Reply.number(group.number()))
                                         .toList())))
-                        .toList())));
+                        .toList()),
+                Reply.number(server.cluster().hasFenceBackups() ? 1 : 0)));
     }
 
     /// The words of `bin/murmur plan namespace`.
@@ -189,6 +195,42 @@ public final class BackupCommands {
         int partition = call.request().number(3, 0, replicas.size() - 1);
         int readQuorum = replicas.get(partition).size() - call.request().number(5, 0, Byte.MAX_VALUE);
         return new LeaderlessKeys(call, supplies, namespace, partition, Math.max(1, readQuorum));
+    }
+
+    /// `FENCES group [key]`, see [FenceListing#COMMAND].
+    private void fences(Call call) {
+        Request request = call.request();
+        if (!isPaxos(call)) {
+            throw new MalformedBytes("a raft namespace is read from a cut");
+        }
+        byte[] name = Value.of(FenceListing.COMMAND).bytes();
+        askAboutTokens(call, request.size() > 3 ? Request.ofBytes(name, request.at(3)) : Request.ofBytes(name));
+    }
+
+    /// `TOKEN group`.
+    private void token(Call call) {
+        if (isPaxos(call)) {
+            throw new MalformedBytes("the tokens of a paxos namespace are read with its fences");
+        }
+        askAboutTokens(call, Request.of(LockCommands.RAISE_TOKEN, "0"));
+    }
+
+    /// `RAISE group token`.
+    private void raise(Call call) {
+        long token = call.request().number(3);
+        if (token < 1 || token > LockCommands.TOKEN_MAX) {
+            throw new MalformedBytes("a fencing token is an integer from 1 to " + LockCommands.TOKEN_MAX);
+        }
+        askAboutTokens(call, Request.of(LockCommands.RAISE_TOKEN, Long.toString(token)));
+    }
+
+    private boolean isPaxos(Call call) {
+        return queries().plan().namespaceOf(group(call.request().text(2))).isPaxos();
+    }
+
+    /// A member of an earlier release replies with `NOTSUPPORTED`.
+    private void askAboutTokens(Call call, Request command) {
+        call.await(queries().ask(group(call.request().text(2)), 0, new GroupOperation.Command(command)), call::answer);
     }
 
     /// `SCRIPTS group` lists the sources of `SCRIPT LOAD`.

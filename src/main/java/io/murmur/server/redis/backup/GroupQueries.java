@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/// Sends requests that change nothing to Raft and Paxos groups. Thread-safe.
+/// Sends requests that are safe to repeat to Raft and Paxos groups. Thread-safe.
 public final class GroupQueries {
 
     /// Below the numbers of connections and of listings, so that no request waits for another.

@@ -25,6 +25,12 @@ public interface ClusterView {
     /// Whether all members know `KV.ONCE` with a sequence number. Once true, it stays true.
     boolean hasSequencedOnce();
 
+    /// Whether all members can list fences and raise the counters of tokens. Once true, it stays true.
+    boolean hasFenceBackups();
+
+    /// Whether all members can write leaderless elements together with an expiry time. Once true, it stays true.
+    boolean hasExpiringElements();
+
     /// The time that decides whether values have expired, in milliseconds since 1970.
     long wallMillis();
 

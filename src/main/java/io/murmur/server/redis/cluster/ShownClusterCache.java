@@ -41,6 +41,11 @@ public final class ShownClusterCache {
         return view.hasSequencedOnce();
     }
 
+    /// See [ClusterView#hasFenceBackups].
+    public boolean hasFenceBackups() {
+        return view.hasFenceBackups();
+    }
+
     /// See [ClusterView#hasLocks].
     public boolean hasLocks() {
         return view.hasLocks();

@@ -64,7 +64,12 @@ final class Replacement {
                 if (order.empty() == null) {
                     replacement.steps.add(new Mutation.Delete());
                 }
-                replacement.steps.add(new PutElements(type, entriesOf(type, held)));
+                // The elements carry the time themselves, in case the node fails before the next step. That step
+                // is still needed: unlike these times, an expiry event applies to the whole key.
+                boolean expires = carried.expiry() != Lifetime.PLAIN
+                        && supplies.expiryOptions().cluster().hasExpiringElements();
+                replacement.steps.add(
+                        new PutElements(type, entriesOf(type, held), expires ? carried.expiry() : Lifetime.KEPT));
                 if (carried.expiry() != Lifetime.PLAIN) {
                     replacement.steps.add(new Mutation.Expire(carried.expiry()));
                 }

@@ -112,7 +112,7 @@ final class TranscriptText {
                 signed(amount) + (before == null ? "" : " unless " + dot(before) + " counts");
             case HyperLogLogAdd(var seen) -> " unite about " + seen.estimate();
             case AddToElement add -> " " + add.name() + " +" + add.amount();
-            case PutElements(_, var entries) ->
+            case PutElements(_, var entries, _) ->
                 " put " + entries.stream().map(TranscriptText::entry).collect(Collectors.joining(" "));
             case RemoveElements(_, var names) ->
                 " remove " + names.stream().map(name -> "." + name).collect(Collectors.joining(" "));

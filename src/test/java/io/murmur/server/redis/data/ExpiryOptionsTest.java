@@ -38,6 +38,16 @@ class ExpiryOptionsTest {
         }
 
         @Override
+        public boolean hasFenceBackups() {
+            return true;
+        }
+
+        @Override
+        public boolean hasExpiringElements() {
+            return true;
+        }
+
+        @Override
         public boolean hasLocks() {
             return true;
         }

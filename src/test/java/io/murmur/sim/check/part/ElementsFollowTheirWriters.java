@@ -235,7 +235,7 @@ public final class ElementsFollowTheirWriters implements Checker {
 
         private boolean wasReplaced(History.Change put, Value name) {
             return put.isAcknowledged()
-                    && put.mutation() instanceof PutElements(var type, _)
+                    && put.mutation() instanceof PutElements(var type, _, _)
                     && type != KeyType.SET
                     && changes.stream()
                             .anyMatch(later -> later.mutation() instanceof PutElements elements

@@ -78,9 +78,9 @@ public sealed interface ElementChange extends TypeChange permits PutElements, Ad
         if ((kind & AddToElement.ADDED) != 0) {
             return AddToElement.read(kind, in);
         }
-        KeyType type = Element.typeOf(kind & ~RemoveElements.REMOVED);
-        ElementChange change =
-                (kind & RemoveElements.REMOVED) != 0 ? RemoveElements.read(type, in) : PutElements.read(type, in);
+        ElementChange change = (kind & RemoveElements.REMOVED) != 0
+                ? RemoveElements.read(Element.typeOf(kind & ~RemoveElements.REMOVED), in)
+                : PutElements.read(kind, in);
         if (change.names().isEmpty()
                 || new TreeSet<>(change.names()).size() < change.names().size()) {
             throw new MalformedBytes("a change names no element, or one of them twice");

@@ -2,6 +2,7 @@ package io.murmur.leaderless.value.type.collection;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Element;
@@ -10,6 +11,7 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Effect;
+import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
@@ -22,7 +24,11 @@ import org.jspecify.annotations.Nullable;
 /// Adds elements to a collection or overwrites them.
 ///
 /// @param entries at least one, without duplicate names
-public record PutElements(KeyType type, List<Entry> entries) implements ElementChange {
+/// @param expiresAt wall milliseconds, for the elements of a new key; [Lifetime#KEPT] to share the expiry of the others
+public record PutElements(KeyType type, List<Entry> entries, long expiresAt) implements ElementChange {
+
+    /// A flag in the kind of an encoded change: an expiry time follows the elements.
+    static final int EXPIRING = 32;
 
     /// An element and its value.
     ///
@@ -31,6 +37,10 @@ public record PutElements(KeyType type, List<Entry> entries) implements ElementC
 
     public PutElements {
         entries = List.copyOf(entries);
+    }
+
+    public PutElements(KeyType type, List<Entry> entries) {
+        this(type, entries, Lifetime.KEPT);
     }
 
     @Override
@@ -50,7 +60,9 @@ public record PutElements(KeyType type, List<Entry> entries) implements ElementC
 
     @Override
     public List<Sibling> written(StoredObject current, NewEvents events, Terms terms) {
-        Expiry expiry = CollectionStep.expiryOfElements(type, current, terms);
+        Expiry expiry = expiresAt == Lifetime.KEPT
+                ? CollectionStep.expiryOfElements(type, current, terms)
+                : Expiry.at(expiresAt);
         List<Sibling> written = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
@@ -86,7 +98,8 @@ public record PutElements(KeyType type, List<Entry> entries) implements ElementC
 
     @Override
     public void writeTo(BytesWriter out) {
-        out.u8(Element.codeOf(type)).varint(entries.size());
+        out.u8(Element.codeOf(type) | (expiresAt == Lifetime.KEPT ? 0 : EXPIRING))
+                .varint(entries.size());
         for (Entry entry : entries) {
             out.bytes(entry.name().bytes());
             Value value = entry.value();
@@ -94,15 +107,26 @@ public record PutElements(KeyType type, List<Entry> entries) implements ElementC
                 out.shared(value.bytes());
             }
         }
+        if (expiresAt != Lifetime.KEPT) {
+            out.i64(expiresAt);
+        }
     }
 
-    static PutElements read(KeyType type, BytesReader in) {
+    static PutElements read(int kind, BytesReader in) {
+        KeyType type = Element.typeOf(kind & ~EXPIRING);
         int count = in.count(in.remaining());
         List<Entry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             Value name = Value.ofOwned(in.bytes());
             entries.add(new Entry(name, type == KeyType.SET ? null : Value.ofOwned(in.bytes())));
         }
-        return new PutElements(type, entries);
+        if ((kind & EXPIRING) == 0) {
+            return new PutElements(type, entries);
+        }
+        long expiresAt = in.i64();
+        if (expiresAt <= 0) {
+            throw new MalformedBytes("the expiry time of elements must be positive");
+        }
+        return new PutElements(type, entries, expiresAt);
     }
 }

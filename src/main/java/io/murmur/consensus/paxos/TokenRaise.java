@@ -1,0 +1,37 @@
+package io.murmur.consensus.paxos;
+
+import io.murmur.consensus.group.WantedRows;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.resp.Replies;
+import java.util.List;
+
+/// Makes all later fencing tokens of a group exceed a given one. Not thread-safe.
+///
+/// The replicas store the token as if a purged register had issued it. A majority is not enough, because a proposer
+/// needs no prepare for a key that it has written last. The reply is OK if all replicas have the token, and nil if only
+/// a majority has it. The others learn of it with their next prepare.
+final class TokenRaise implements GroupTask.Work {
+
+    private final Site site;
+    private final GroupTask task;
+    private final Survey survey;
+
+    TokenRaise(Site site, GroupTask task, long token) {
+        this.site = site;
+        this.task = task;
+        var terms = new PaxosMessage.Terms(0, 0, new Forgotten(List.of(), token));
+        this.survey = new Survey(site, terms, new WantedRows(null, 0), List.of());
+        task.survey = survey;
+    }
+
+    @Override
+    public void proceed() {
+        List<NodeId> missing = site.safeguards.has(Safeguard.RAISE_AT_ALL_REPLICAS)
+                ? site.all().stream().filter(node -> !survey.has(node)).toList()
+                : List.of();
+        if (survey.hasMajority() && missing.stream().noneMatch(site::isReachable)) {
+            task.answer(missing.isEmpty() ? Replies.OK : Replies.NULL);
+        }
+    }
+}

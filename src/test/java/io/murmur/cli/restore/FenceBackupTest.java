@@ -1,0 +1,132 @@
+package io.murmur.cli.restore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cli.backup.BackupCommand;
+import io.murmur.cli.export.Layout;
+import io.murmur.cli.load.TargetCommand;
+import io.murmur.cli.load.TargetNode;
+import io.murmur.cli.load.TargetSession;
+import io.murmur.cli.redis.Words;
+import io.murmur.resp.Reply;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/// Backs up the fences and tokens of one real node, and restores them into another.
+@Timeout(300)
+final class FenceBackupTest {
+
+    private static final List<String> PREFIXES = List.of("", "spread:", "paxos:");
+
+    /// The token of a clock that is decades ahead.
+    private static final long AHEAD = 4_000_000_000_000_000L;
+
+    /// More than one page, in one group.
+    private static final int MANY = 1_100;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void restoresFencesAndLowersNone() throws Exception {
+        try (TargetNode source = new TargetNode(folder.resolve("source"));
+                TargetSession client = source.cluster(source.plainPort()).session()) {
+            backUpTwice(source, client);
+        }
+        try (TargetNode target = new TargetNode(folder.resolve("target"));
+                TargetSession client = target.cluster(target.plainPort()).session()) {
+            for (String prefix : PREFIXES) {
+                client.require(0, "KV.FENCE", 99, "GET", prefix + "higher");
+            }
+            restore(target, "--dry-run");
+            assertEquals(0, removeFence(client, 0, "raised"));
+            assertSays("Restored " + (2 * MANY + 6) + " fences; 3 more are higher", restore(target, "--replace"));
+            for (String prefix : PREFIXES) {
+                assertSays("FENCED", Words.text(client.send(0, "KV.FENCE", 77, "SET", prefix + "raised", "stale")));
+                assertEquals(78, removeFence(client, 0, prefix + "raised"));
+                assertEquals(77, removeFence(client, 3, prefix + "absent"));
+                assertEquals(0, removeFence(client, 0, prefix + "removed"));
+                assertEquals(99, removeFence(client, 0, prefix + "higher"));
+                assertEquals(Reply.number(AHEAD + 2), client.send(0, "KV.LOCK", prefix + "new-lock", "me", 1000));
+            }
+            restore(target, "--prefix", "spread:r", "--as", "paxos:moved-r");
+            assertEquals(78, removeFence(client, 0, "paxos:moved-raised"));
+            assertEquals(0, removeFence(client, 3, "spread:absent"));
+            assertSays("1 x a fence that is lost", restore(target, "--key", "raised", "--as", "active:raised"));
+        }
+    }
+
+    private void backUpTwice(TargetNode source, TargetSession client) throws Exception {
+        assertSays("format 1", backUp(source));
+        for (String prefix : PREFIXES) {
+            for (String name : List.of("raised", "removed", "higher")) {
+                client.require(0, "KV.FENCE", 77, "SET", prefix + name, "value");
+            }
+            client.require(3, "KV.FENCE", 77, "GET", prefix + "absent");
+        }
+        client.sendAll(IntStream.range(0, 2 * MANY)
+                .mapToObj(i ->
+                        new TargetCommand(0, Words.request("KV.FENCE", 5, "GET", (i < MANY ? "" : "paxos:{one}") + i)))
+                .toList());
+        assertSays("format 2", backUp(source));
+        for (String prefix : PREFIXES) {
+            client.require(0, "KV.FENCE", 78, "GET", prefix + "raised");
+            client.require(0, "KV.UNFENCE", prefix + "removed");
+        }
+        for (Layout.Space space :
+                Layout.of(client.require(0, "KV.BACKUP", "LAYOUT")).namespaces()) {
+            for (long group : space.groups()) {
+                client.require(0, "KV.BACKUP", "RAISE", group, AHEAD);
+            }
+        }
+        client.require(0, "KV.LOCK", "paxos:lock", "me", 1000);
+        client.require(0, "DEL", "paxos:lock");
+        backUp(source);
+        run(new BackupCommand(Map.of(), false), "--prune", archive(), "--keep", "1");
+        assertSays("intact: 9 keys", run(new BackupCommand(Map.of(), false), "--verify", archive()));
+    }
+
+    private static long removeFence(TargetSession client, int database, String key) throws Exception {
+        return Words.number(client.require(database, "KV.UNFENCE", key), -1);
+    }
+
+    private String archive() {
+        return folder.resolve("backups").toString();
+    }
+
+    /// Returns the file that names the format of the target.
+    private String backUp(TargetNode node) throws IOException {
+        run(new BackupCommand(Map.of(), false), "--to", archive(), "--address", node.address());
+        return Files.readString(Path.of(archive(), "murmur-backups"));
+    }
+
+    private String restore(TargetNode node, String... options) {
+        return run(
+                new RestoreCommand(Map.of(), false),
+                Stream.concat(Stream.of("--from", archive(), "--address", node.address()), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private static String run(Object command, String... arguments) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output, true);
+        assertEquals(0, new CommandLine(command).setOut(writer).setErr(writer).execute(arguments), output::toString);
+        return output.toString();
+    }
+
+    private static void assertSays(String expected, String output) {
+        assertTrue(output.contains(expected), output);
+    }
+}
