@@ -8,6 +8,7 @@ import io.murmur.cli.archive.Pruning;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.command.TextTable;
+import io.murmur.cli.load.KeyNames;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
@@ -74,7 +75,7 @@ record ArchiveActions(Archive archive, PrintWriter out) {
     private boolean isIntact(String name) throws IOException {
         try {
             Manifest backup = archive.find(name);
-            out.println(name + " is intact: " + archive.verify(backup) + " keys, " + size(backup.bytes()));
+            out.println(name + " is intact: " + KeyNames.count(archive.verify(backup)) + ", " + size(backup.bytes()));
             return true;
         } catch (DamagedFile damaged) {
             out.println(name + ": " + damaged.getMessage());

@@ -61,9 +61,10 @@ public final class FitReport {
         }
     }
 
-    /// Whether a key that was [added][#add] fits. It decodes the key again only if some key did not fit.
+    /// Whether a key that was [added][#add] fits. It decodes the key again only if some key did not fit. An
+    /// expired key passes, so that the loader skips and counts it.
     public boolean fits(DumpedKey key, String source) throws CommandFailed, InterruptedException {
-        return unfit.isEmpty() || fit.against(key, source) == null;
+        return unfit.isEmpty() || Payloads.hasExpired(key) || fit.against(key, source) == null;
     }
 
     public long expired() {

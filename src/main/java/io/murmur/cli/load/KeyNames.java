@@ -9,7 +9,12 @@ public final class KeyNames {
 
     /// "1 key" or "2 keys".
     public static String count(long keys) {
-        return keys + (keys == 1 ? " key" : " keys");
+        return count(keys, "key");
+    }
+
+    /// The same for another noun whose plural ends in "s".
+    public static String count(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     /// A name that is short, and cannot control a terminal.

@@ -5,6 +5,7 @@ import io.murmur.cli.archive.DamagedFile;
 import io.murmur.cli.archive.Manifest;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.load.KeyNames;
 import java.io.IOException;
 
 /// Chooses the backup if the user has named none.
@@ -43,6 +44,7 @@ final class DefaultBackup {
     }
 
     private static String choice(Manifest backup) {
-        return "\n  --backup " + backup.name() + "  (cluster " + backup.clusterId() + ", " + backup.keys() + " keys)";
+        return "\n  --backup " + backup.name() + "  (cluster " + backup.clusterId() + ", "
+                + KeyNames.count(backup.keys()) + ")";
     }
 }

@@ -7,6 +7,7 @@ import io.murmur.cli.fit.Fit;
 import io.murmur.cli.fit.FitReport;
 import io.murmur.cli.load.ExistingKeys;
 import io.murmur.cli.load.KeyLoader;
+import io.murmur.cli.load.KeyNames;
 import io.murmur.cli.load.LoadResult;
 import io.murmur.cli.load.ProgressLine;
 import io.murmur.cli.load.TargetCluster;
@@ -119,7 +120,8 @@ record Restore(
     private List<String> scriptsThatFit(List<String> scripts, Survey survey) throws CommandFailed {
         boolean fit = scripts.isEmpty() || !cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless);
         if (!fit) {
-            out.println("Does not fit: " + scripts.size() + " scripts need a raft or paxos namespace.");
+            out.println("Does not fit: " + KeyNames.count(scripts.size(), "script")
+                    + "; scripts need a raft or paxos namespace.");
         }
         if ((!fit || survey.misfits() > 0) && !options.fit.skipsUnfit()) {
             throw new CommandFailed(
@@ -137,7 +139,7 @@ record Restore(
             session.require(0, "SCRIPT", "LOAD", script.getBytes(StandardCharsets.ISO_8859_1));
         }
         if (!scripts.isEmpty()) {
-            out.println("Restored " + scripts.size() + " scripts.");
+            out.println("Restored " + KeyNames.count(scripts.size(), "script") + ".");
         }
         out.flush();
         LoadResult result = load(survey);
@@ -169,7 +171,7 @@ record Restore(
             });
             LoadResult result = loader.finish();
             if (result.keys() > 0) {
-                progress.say("Restored " + result.loaded() + " fences"
+                progress.say("Restored " + KeyNames.count(result.loaded(), "fence")
                         + (result.existed() == 0 ? "." : "; " + result.existed() + " more are higher in the cluster."));
             }
             return result;
@@ -192,7 +194,11 @@ record Restore(
                 return loader.finish();
             } finally {
                 // After a failure too, so that the user knows that the cluster has changed.
-                progress.say("Restored " + loader.progress().loaded() + " keys.");
+                progress.say("Restored " + KeyNames.count(loader.progress().loaded()) + ".");
+                long expired = loader.progress().expired() - survey.expired();
+                if (expired > 0) {
+                    progress.say(KeyNames.count(expired) + " expired since the check.");
+                }
                 skipped.print();
             }
         }

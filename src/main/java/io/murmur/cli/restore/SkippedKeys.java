@@ -45,11 +45,11 @@ final class SkippedKeys {
             out.accept("Left unfinished by an interrupted run, and would be completed: " + KeyNames.count(unfinished)
                     + ".");
         }
+        String exist = existing == 1 ? "1 key exists" : existing + " keys exist";
         if (options.isDryRun) {
-            out.accept(existing + " keys exist, and would be "
-                    + (options.replaces ? "overwritten." : "left as they are."));
+            out.accept(exist + ", and would be " + (options.replaces ? "overwritten." : "left unchanged."));
         } else if (existing > 0) {
-            out.accept(existing + " keys exist and were left as they are; --replace overwrites them.");
+            out.accept(exist + " and stayed unchanged; --replace overwrites existing keys.");
         }
         if (existing > 0 && differing.isEmpty()) {
             out.accept("None of them differs from the backup.");

@@ -69,6 +69,10 @@ final class Survey {
         return keys;
     }
 
+    long expired() {
+        return report.expired();
+    }
+
     long misfits() {
         return report.unfit().count();
     }

@@ -2,6 +2,7 @@ package io.murmur.cli.restore;
 
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
+import io.murmur.cli.load.KeyNames;
 import io.murmur.cli.load.TargetSession;
 import io.murmur.cli.redis.Words;
 import io.murmur.resp.Reply;
@@ -114,7 +115,7 @@ final class UserRestore {
             }
         }
         if (restored > 0) {
-            out.println("Restored " + restored + " users.");
+            out.println("Restored " + KeyNames.count(restored, "user") + ".");
         }
     }
 }

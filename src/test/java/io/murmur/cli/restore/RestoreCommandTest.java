@@ -158,7 +158,7 @@ final class RestoreCommandTest {
         ask("SET", "full", "new");
         ask("ACL", "SETUSER", "changed", "on");
 
-        assertSays("1 keys exist, and would be left", restore(ExitCode.OK, "--dry-run"));
+        assertSays("1 key exists, and would be left", restore(ExitCode.OK, "--dry-run"));
         assertEquals("0", ask("EXISTS", "active:full"));
         assertFalse(users().contains("added"));
 
@@ -213,9 +213,9 @@ final class RestoreCommandTest {
         String older = backUp(text("some1", "older")).name();
         backUp(text("some1", "a"), text("some12", "b"), text("somebody", "c"), text("spread:some", "d"));
 
-        assertSays("Restored 1 keys", restore(ExitCode.OK, "--key", "some1", "--as", "one", "--backup", older));
+        assertSays("Restored 1 key.", restore(ExitCode.OK, "--key", "some1", "--as", "one", "--backup", older));
         assertSays("Restored 2 keys", restore(ExitCode.OK, "--prefix", "some1", "--as", "active:p"));
-        assertSays("Restored 1 keys", restore(ExitCode.OK, "--namespace", "spread", "--as", "paxos"));
+        assertSays("Restored 1 key.", restore(ExitCode.OK, "--namespace", "spread", "--as", "paxos"));
         assertSays("Restored 3 keys", restore(ExitCode.OK, "--namespace", "default", "--as", "spread"));
         assertEquals(
                 List.of("older", "b", "d", "c"),
@@ -377,7 +377,7 @@ final class RestoreCommandTest {
         restore(ExitCode.USAGE, "--users", "--skip-users");
         restore(ExitCode.USAGE, "--users", "--database", "0");
         assertEquals(after, users());
-        assertSays("Restored 1 users", restore(ExitCode.OK, "--users"));
+        assertSays("Restored 1 user.", restore(ExitCode.OK, "--users"));
         restore(ExitCode.OK, "--users", "--replace");
         assertEquals(before, users());
     }
