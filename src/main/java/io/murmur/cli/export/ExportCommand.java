@@ -107,7 +107,7 @@ public final class ExportCommand implements Callable<Integer> {
 
     /// Returns what the user is told, behind the name of the file.
     private String write(FileChannel channel) throws IOException, CommandFailed, InterruptedException {
-        ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), isTerminal);
+        ProgressLine progress = new ProgressLine(spec.commandLine().getOut(), isTerminal);
         try (ClusterReader cluster = source.open(progress)) {
             RdbFileSink sink = new RdbFileSink(channel, "new".equals(streamFormat));
             cluster.read(sink);
