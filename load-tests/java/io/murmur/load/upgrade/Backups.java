@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Backups of all nodes, and a cluster of this build that is restored from them as `src/docs/node-backup.md` says.
+/// Backups of all nodes, and a cluster of this build that is restored from them as `src/docs/restore.md` says.
 final class Backups {
 
     /// Keys with one prefix that a restored cluster must show.

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// replaced by one with the checksums of all files last. So a copy that was cut off is never taken for a backup, and
 /// the next try begins anew in its place. A backup
 /// put in place of a data directory is opened only when the operator accepts the loss of what was written since
-/// (`src/docs/node-backup.md`, "Restore one node"): it knows nothing of the dots its node has used after it was made.
+/// (`src/docs/recovery.md`, "Restore one node"): it knows nothing of the dots its node has used after it was made.
 public final class Backup {
 
     static final String MANIFEST = "backup";

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Goes back to backups as `src/docs/node-backup.md` says, and as it says not to, with every kind of namespace.
+/// Goes back to backups as `src/docs/restore.md` says, and as it says not to, with every kind of namespace.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 final class RestorePathTest {

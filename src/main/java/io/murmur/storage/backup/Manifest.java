@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The list of the files of a backup with their checksums (`src/docs/formats.md`, "Backup manifest"). It is written
+/// The list of the files of a backup with their checksums (`src/docs/formats.md`, "Manifest of a copy"). It is written
 /// last, in place of one that says that the backup is not complete.
 ///
 /// @param chain chain number of the last write in the database
