@@ -5,6 +5,7 @@ import io.murmur.consensus.group.Caller;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupReplica;
+import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Requester;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -39,6 +40,7 @@ final class GroupTable {
     private final Peers peers;
     private final Protocols protocols;
     private final Caller caller;
+    private final ReplyRouter replies;
     private final BooleanSupplier isDamaged;
     private final Map<GroupId, GroupHost> hosted = new LinkedHashMap<>();
     private final Map<GroupId, CalledGroup> called = new LinkedHashMap<>();
@@ -79,6 +81,7 @@ final class GroupTable {
                 group -> protocols.of(group).kind() == GroupProtocol.RAFT,
                 shared.thread().nanos());
         this.transactions = new HostedCoordinator(supplies, shared, this, caller, counts);
+        this.replies = new ReplyRouter(supplies.clients(), transactions);
         ticking.add(transactions);
         peers.replicas().forEach(this::updateCaller);
     }
@@ -146,7 +149,7 @@ final class GroupTable {
             called.put(
                     group,
                     new CalledGroup(
-                            group, replicas.voters(), fresh, peers, shared.batch(), transactions, supplies.context()));
+                            group, replicas.voters(), fresh, peers, shared.batch(), replies, supplies.context()));
         } else {
             known.follow(replicas.voters());
         }
@@ -204,6 +207,17 @@ final class GroupTable {
     @Nullable
     CalledGroup called(GroupId group) {
         return called.get(group);
+    }
+
+    /// Sends a request to one group. The request fails as not executed if the group does not exist any more.
+    void call(GroupId group, GroupRequest request, int timeoutMillis) {
+        CalledGroup target = called.get(group);
+        if (target == null) {
+            replies.gaveUp(request.id(), false);
+        } else {
+            target.call(request, timeoutMillis);
+            keepTicking(target);
+        }
     }
 
     void deliver(Arrivals.Addressed one) {

@@ -81,31 +81,21 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
         coordinator.tick();
     }
 
-    // What callers tell: to the coordinator about its own requests, and to the node about those of clients.
+    // Replies to the coordinator's own requests, passed on by the ReplyRouter.
 
     @Override
     public void answered(long id, Reply reply, Served served) {
-        if (Coordinator.hasSent(id)) {
-            replies.add(() -> coordinator.answered(id, reply, served));
-        } else {
-            supplies.clients().answered(id, reply, served);
-        }
+        replies.add(() -> coordinator.answered(id, reply, served));
     }
 
     @Override
     public void gaveUp(long id, boolean mayHaveRun) {
-        if (Coordinator.hasSent(id)) {
-            replies.add(() -> coordinator.gaveUp(id, mayHaveRun));
-        } else {
-            supplies.clients().gaveUp(id, mayHaveRun);
-        }
+        replies.add(() -> coordinator.gaveUp(id, mayHaveRun));
     }
 
     @Override
     public boolean isAwaited(long id) {
-        return Coordinator.hasSent(id)
-                ? coordinator.isAwaited(id)
-                : supplies.clients().isAwaited(id);
+        return coordinator.isAwaited(id);
     }
 
     // What the coordinator does.
@@ -122,13 +112,7 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
 
     @Override
     public void call(GroupId group, GroupRequest request, int timeoutMillis) {
-        CalledGroup called = groups.called(group);
-        if (called == null) {
-            gaveUp(request.id(), false);
-        } else {
-            called.call(request, timeoutMillis);
-            groups.keepTicking(called);
-        }
+        groups.call(group, request, timeoutMillis);
     }
 
     @Override

@@ -126,7 +126,7 @@ public final class Shard implements AutoCloseable {
                 thread.run(() -> groups.transactions.touch().submit(request, across, timeoutMillis));
             }
         } else if (admits(group, request)) {
-            thread.run(() -> groups.transactions.call(group, request, timeoutMillis));
+            thread.run(() -> groups.call(group, request, timeoutMillis));
         }
     }
 
