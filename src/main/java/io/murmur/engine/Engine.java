@@ -115,7 +115,12 @@ public final class Engine {
         if (!knows(command.at(0))) {
             throw new Aborted("NOTSUPPORTED", "the leader does not know " + command.text(0) + "; nothing was done");
         }
-        return run(command, keys, client);
+        Reply reply = run(command, keys, client);
+        // In a namespace that commits across groups, a single script is a transaction too.
+        if (keys.surroundings().commitsAcrossGroups() && safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
+            keys.checkTransaction();
+        }
+        return reply;
     }
 
     /// Runs the commands of a transaction, and lists their replies. A [Sequenced] one may have another reply.

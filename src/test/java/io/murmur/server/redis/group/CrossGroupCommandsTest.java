@@ -81,6 +81,15 @@ final class CrossGroupCommandsTest {
         assertEquals("0", client.ask("DBSIZE"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"call, bank:{a}child, bank:{b}", "pcall, bank:{a}child, bank:{b}", "pcall, bank:{b}, bank:{a}links"})
+    void refusesWholeScriptIfItUsesAKeyOfAnotherGroup(String call, String child, String undeclared) throws IOException {
+        String script = "redis.call('set', KEYS[1], 'v') redis." + call + "('sadd', ARGV[1], 'm')";
+        String reply = client.ask("EVAL", script, "2", ONE, child, undeclared);
+        assertTrue(reply.startsWith("-CROSSSLOT") && reply.endsWith("nothing was done"), reply);
+        assertEquals("0", client.ask("DBSIZE"));
+    }
+
     @Test
     void refusesWholeTransactionIfOnlyAnotherGroupHasAScript() throws IOException {
         String digest = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db";
