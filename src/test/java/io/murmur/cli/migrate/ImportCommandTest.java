@@ -374,6 +374,26 @@ final class ImportCommandTest {
     }
 
     @Test
+    void failsIfAReplicaDisconnectsAndIsPromotedLater() throws Exception {
+        try (RealRedis second = new RealRedis(Files.createDirectory(folder.resolve("replica")));
+                RedisConnection replica = connect(second.port())) {
+            send(replica, "REPLICAOF 127.0.0.1 " + server.port());
+            awaitReply(redis, "INFO replication", "state=online");
+            awaitReply(replica, "INFO replication", "master_link_status:up");
+            murmurImport()
+                    .at("Loaded", () -> {
+                        // A user that does not exist keeps the replica from connecting again.
+                        send(replica, "CONFIG SET masteruser missing masterauth wrong");
+                        send(replica, "CLIENT KILL TYPE master");
+                        awaitReply(redis, "INFO replication", "connected_slaves:1");
+                    })
+                    .at("Point the clients", () -> send(replica, "REPLICAOF NO ONE"))
+                    .run(url, "--cut-over", "--stop-writes")
+                    .assertEnds(1, "Redis has failed over", "has become a primary");
+        }
+    }
+
+    @Test
     void failsIfRedisAcceptsWritesAgainBeforeTheEnd() {
         murmurImport()
                 .at("Point the clients", () -> send(redis, "CONFIG SET min-replicas-to-write 0"))

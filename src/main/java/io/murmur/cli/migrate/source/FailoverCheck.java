@@ -5,6 +5,7 @@ import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import io.murmur.cli.redis.Words;
 import io.murmur.resp.Reply;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,29 +49,35 @@ public final class FailoverCheck {
                 throw failedOver(server + " has become a replica");
             }
             // A primary learns only later that its replica was promoted.
-            List<Address> present = replicasIn(role);
+            List<Address> watched = new ArrayList<>(replicasIn(role));
             for (Address replica : primary.getValue()) {
-                if (!present.contains(replica) && isPromoted(replica, server)) {
-                    throw failedOver("its replica at " + replica + " has become a primary");
+                // An unreachable replica is dropped, because its timeout must not recur while writes are stopped.
+                if (!watched.contains(replica) && checkDisconnected(replica, server)) {
+                    watched.add(replica);
                 }
             }
-            // An unreachable replica costs a timeout, which must not recur while writes are stopped.
-            primary.setValue(present);
+            primary.setValue(watched);
         }
         servers.requireSameSlots();
         servers.requireUpToDate();
     }
 
-    private static boolean isPromoted(Address address, SourceServer primary)
+    /// Checks a replica that its primary no longer lists, and returns whether it is reachable.
+    ///
+    /// @throws CommandFailed if the replica has been promoted
+    private static boolean checkDisconnected(Address address, SourceServer primary)
             throws CommandFailed, InterruptedException {
         String history = primary.replicationField("master_replid");
+        String formerHistory;
         try (SourceServer replica = primary.at(address)) {
-            return !history.isEmpty()
-                    && replica.replicationField("master_replid2").equals(history);
+            formerHistory = replica.replicationField("master_replid2");
         } catch (CommandFailed _) {
-            // The replica is down, or cannot be reached from here.
             return false;
         }
+        if (!history.isEmpty() && formerHistory.equals(history)) {
+            throw failedOver("its replica at " + address + " has become a primary");
+        }
+        return true;
     }
 
     private static CommandFailed failedOver(String evidence) {
