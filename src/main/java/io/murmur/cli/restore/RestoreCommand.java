@@ -86,6 +86,10 @@ public final class RestoreCommand implements Callable<Integer> {
             Manifest backup = name == null ? DefaultBackup.of(archive, clusterId) : archive.find(name);
             out.println("Backup " + backup.name() + " of cluster " + backup.clusterId() + ", started at "
                     + backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS) + ".");
+            if (name == null) {
+                // A scheduled backup may save the half-restored cluster, and would then be the newest.
+                out.println("If this restore is interrupted, run it again with --backup " + backup.name() + ".");
+            }
             out.flush();
             SelectedKeys keys = new SelectedKeys(archive, backup, selecting.of(backup.state()));
             ProgressLine progress = new ProgressLine(out, isTerminal);

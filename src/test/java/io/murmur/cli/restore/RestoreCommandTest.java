@@ -400,6 +400,14 @@ final class RestoreCommandTest {
     }
 
     @Test
+    void saysHowToRerunWithTheSameBackup() throws Exception {
+        backUp(text("rerun", "a"));
+        try (Archive archive = new ArchiveOptions(Map.of()).open(directory.toString())) {
+            assertSays("run it again with --backup " + archive.names().getLast(), restore(ExitCode.OK));
+        }
+    }
+
+    @Test
     void needsNoNamespaceThatHasNothingToRestore() throws Exception {
         var unused = new ClusterState.Namespace("unused", "raft", List.of("unused", "protocol=raft"));
         try (Archive archive = new ArchiveOptions(Map.of()).openOrCreate(directory.toString());
