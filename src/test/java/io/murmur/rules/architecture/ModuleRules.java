@@ -27,7 +27,7 @@ final class ModuleRules {
         Modules modules = new Modules(root);
         return classesShould(
                 "live in a room that has a row in io.murmur.rules.architecture.Modules",
-                type -> modules.moduleOf(type) != null || isDescriptionOf(root, type)
+                type -> modules.moduleOf(type) != null || isPackageDescription(type)
                         ? Stream.of()
                         : Stream.of(type.getName() + " lives in no room"));
     }
@@ -106,8 +106,9 @@ final class ModuleRules {
                 || modules.maySee(fromModule, toModule, to.getBaseComponentType());
     }
 
-    /// The root package holds only its `package-info`.
-    private static boolean isDescriptionOf(String root, JavaClass type) {
-        return type.getName().equals(root + ".package-info");
+    /// Returns whether a class is a `package-info`. A package that only contains other packages, such as the root or
+    /// `server`, has this class without being a module.
+    private static boolean isPackageDescription(JavaClass type) {
+        return type.getName().endsWith(".package-info");
     }
 }
