@@ -8,28 +8,29 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.OperationTrace;
 import io.murmur.machine.trace.ServiceTime;
 
-/// The inputs of a coordinator.
+/// An input of the [CoordinatorMachine].
 public sealed interface CoordinatorInput {
 
-    /// A client of this node submits an operation.
+    /// A client that is connected to this node has submitted an operation.
     ///
-    /// @param ticket identifies the client in the answer
-    /// @param timeoutMillis how long the client waits, a duration
-    /// @param trace records where the time goes, until the answer
+    /// @param ticket the number by which the outcome is matched with the waiting client
+    /// @param timeoutMillis how long the client waits for the outcome
+    /// @param trace records how long each step of the operation takes
     record Submitted(long ticket, ClientOperation operation, long timeoutMillis, OperationTrace trace)
             implements CoordinatorInput {}
 
-    /// A replica, of this node or another, replied.
+    /// A replica has replied to a request. The replica may be on this node or on another node.
     record Replied(NodeId from, ReplicaReply reply, ServiceTime serviceTime) implements CoordinatorInput {}
 
-    /// Another coordinator forwards an operation, or sends the result of one that was forwarded to it.
+    /// The coordinator of another node has forwarded an operation, or has sent the result of an operation that this
+    /// node forwarded.
     ///
-    /// @param serviceTime when the message arrived; for a result also how long the other node needed
+    /// @param serviceTime when the message arrived and, for a result, how long the other node needed
     record PeerSpoke(NodeId from, PeerMessage message, ServiceTime serviceTime) implements CoordinatorInput {}
 
-    /// The local replica has skipped event counters, for instance after a crash.
+    /// The local replica has skipped event counters, for instance after a crash. The other replicas must be notified.
     record VoidFound(ReplicaEvent.GapVoided gap) implements CoordinatorInput {}
 
-    /// Time has passed. Comes about every [ReplicationLimits#tickMillis].
+    /// The timer has ticked. Ticks arrive about every [ReplicationLimits#tickMillis] milliseconds.
     record Ticked() implements CoordinatorInput {}
 }

@@ -32,39 +32,49 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 
-/// Coordinates operations: creates a [RequestMachine] for each, passes replies to it, and advances its time.
+/// Coordinates the operations of clients on leaderless keys. `actor.coordinator.CoordinatorActor` passes the inputs
+/// to this state machine and sends its outputs.
 ///
-/// Not thread-safe; a node may run several, each with its own tables. The local replica is reached by messages,
-/// too.
+/// For each operation, the coordinator selects the replicas ([Targets]) and starts a [RequestMachine]. A `SET`, for
+/// example, gets a [WriteMachine], or a [ForwardMachine] if this node has no usable replica of the key. The
+/// coordinator then passes replies and timer ticks to that machine until the request is done. A reply finds its
+/// request by the correlation id ([RequestTable]). Even the replica on this node is reached by messages.
+///
+/// This class is not thread-safe. A node may run several coordinators, each with its own tables of requests.
 public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput, Outcome> {
 
-    /// Maximum number of [GapMachine]s. Gaps beyond it are found later, when replicas compare their clocks.
+    /// The maximum number of [GapMachine]s in flight. Further gaps are not announced. The other replicas find them
+    /// later, when they compare their partition clocks.
     private static final int VOIDS_MAX = 1024;
-    /// Maximum number of keys being read for scans.
+    /// The maximum number of keys that are read for scans at the same time.
     private static final int PARTS_MAX = 1024;
 
     private final NamespaceSource namespaces;
     private Targets targets;
     private final ReplicationLimits limits;
     private final CoordinatorSettings settings;
+    /// The operations of clients that are in flight.
     private final RequestTable requests;
-    /// Separate table: a [GapMachine] may wait a minute for a replica, and must not take a client's place.
+    /// The [GapMachine]s in flight. They have their own table, because each may wait a minute for a replica and must
+    /// not take up the capacity that clients need.
     private final RequestTable voids;
-    /// Separate table: the scan that needs these reads already holds a place, and must not fail because the
-    /// main table is full.
+    /// The reads of single keys that scans have started. They have their own table, because a scan that was admitted
+    /// must not fail when [#requests] is full.
     private final RequestTable parts;
     private final List<RequestTable> tables;
     private final ForwardedOperations forwards;
     private final StaleReplicas laggards = new StaleReplicas();
     private final AckTimes ackTimes;
+    /// Supplies the time in milliseconds after which a write is resent.
     private final LongSupplier writePatience;
     private final TracedOutputs out = new TracedOutputs();
+    /// The current batch of inputs, for latency tracing. All inputs of a batch have the same time.
     private Turn turn = new Turn(0);
 
-    /// Creates a coordinator with nothing in flight.
+    /// Creates a coordinator with no requests in flight.
     ///
-    /// @param cluster the initial state; each input brings the current one
-    /// @param boot random per start of the coordinator
+    /// @param cluster the initial state of the cluster. Each input comes with the current state
+    /// @param boot a random number that changes with each start of the coordinator
     public CoordinatorMachine(
             ClusterState cluster, NamespaceSource namespaces, CoordinatorSettings settings, long boot) {
         this.namespaces = namespaces;
@@ -74,7 +84,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         this.ackTimes = new AckTimes(limits.resendMillis());
         this.writePatience = ackTimes::patienceMillis;
         this.requests = new RequestTable(limits.inFlightMax(), boot);
-        // Different random bits separate the tables' correlations. The low bits stay: they identify the coordinator.
+        // Each table flips a different random bit, so that the tables have different correlation ids. The low bits
+        // stay the same, because they identify the coordinator.
         this.voids = new RequestTable(VOIDS_MAX, boot ^ 1 << (DialogueTable.ASKER_BITS - 1));
         this.parts = new RequestTable(PARTS_MAX, boot ^ 1 << (DialogueTable.ASKER_BITS - 2));
         this.tables = List.of(requests, voids, parts);
@@ -107,7 +118,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     }
 
     private void tick(Now now) {
-        // Parts first: a scan that ends with its last part is then removed in the same tick.
+        // The reads of scans come first. A scan that ends with its last read is then removed in the same tick.
         parts.sweep(part -> tick(part, now));
         List<RequestMachine> outdated = new ArrayList<>(0);
         requests.sweep(request -> {
@@ -130,7 +141,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
-    /// Whether an operation has to go on under another epoch than that of its request.
+    /// Returns whether the operation must continue in another epoch than the one in which its request started. The
+    /// epoch changes when a replica of the partition moves.
     private boolean isOutdated(RequestMachine request, Now now) {
         Ticket ticket = request.ticket();
         if (ticket == null || request.isDone() || !ticket.isWorthMore(now) || !request.mayGoOnAnew()) {
@@ -139,7 +151,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         return request instanceof ForwardMachine || targets.isOutdated(ticket.target());
     }
 
-    /// Goes on under the current epoch, with a correlation of its own, so that no earlier answer counts.
+    /// Continues an operation in the current epoch. A write that has created an event resumes with that event, and
+    /// any other operation starts again. The operation gets a new correlation id, so replies from the old epoch do
+    /// not count.
     private void goOn(RequestMachine request, Now now) {
         Ticket ticket = Objects.requireNonNull(request.ticket());
         requests.remove(ticket.target().correlation());
@@ -156,28 +170,30 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
-    /// The messages of this turn were sent. Without this call, the time until the replies counts as the
-    /// coordinator's work.
+    /// Records the time at which the messages of the current batch were sent. Without this call, the traces would
+    /// count the wait for the replies as work of the coordinator.
     public void left(long nanos) {
         turn.leave(nanos);
     }
 
-    /// Messages sent from now on belong to this operation's trace.
+    /// Starts a step in the operation's trace. The messages that are sent next are recorded in that trace.
     private void begin(Ticket ticket) {
         ticket.trace().step(turn);
         out.note(ticket.trace());
     }
 
-    /// Whether any request needs ticks. Without them, a request whose replies are lost would never end.
+    /// Returns whether any request is in flight, so that the coordinator needs timer ticks. Without ticks, a request
+    /// whose replies are lost would never end.
     public boolean hasWork() {
         return requests.size() + parts.size() + voids.size() > 0;
     }
 
-    /// Number of operations in flight, without the keys read for scans.
+    /// Returns the number of operations in flight. Reads of single keys for scans do not count.
     public int inFlight() {
         return requests.size();
     }
 
+    /// Starts an operation: selects its replicas, and then executes it on this node or forwards it to another node.
     private void submit(Ticket ticket, ClientOperation operation, Now now) {
         begin(ticket);
         ticket.isFor(operation);
@@ -211,9 +227,11 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
+    /// An operation's replicas, its ticket, and the events that its session has seen.
     private record Asked(Target target, Ticket ticket, VersionVector seen) {}
 
-    /// The events of the partition that the operation's session has seen; empty without a session.
+    /// Returns the events of the partition that the operation's session has seen. The result is empty without a
+    /// session.
     private VersionVector seenBy(ClientOperation.OfKey operation) {
         Safeguard rule = operation.isWrite() ? Safeguard.SUPERSEDE_WHAT_WAS_SEEN : Safeguard.READ_WHAT_WAS_SEEN;
         return operation instanceof ClientOperation.InSession(_, var seen)
@@ -251,7 +269,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         return new ReadMachine(asked.target(), asked.ticket(), request, settings);
     }
 
-    /// A page may hold keys of all namespaces, so it usually needs the greatest read quorum of any of them.
+    /// Returns how many replicas must reply for one page of a scan. A page may contain keys of all namespaces. So
+    /// unless the operation has its own read quorum, it needs the greatest read quorum of any namespace.
     private int listReplicas(ClientOperation.List list, Target target) {
         boolean asksEnough = settings.safeguards().has(Safeguard.LIST_FROM_ENOUGH);
         int wanted = Math.min(list.readQuorum(), target.voters().size());
@@ -267,7 +286,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
-    /// Reads the keys about which the replicas of a page differ. Each read uses the same quorum as the page.
+    /// Starts a read for each key on which the replicas' pages disagree. Each read uses the same quorum as the scan.
     private void readDoubted(ScanMachine page, Now now) {
         for (Key key : page.takeDoubted()) {
             Ticket ticket = page.ticketOf(key);
@@ -281,6 +300,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
+    /// Starts a write on this node, or fails it at once if fewer than W replicas are reachable.
     private void write(Asked asked, ClientOperation.Put put, Now now) {
         Target target = asked.target();
         Level level = levelOf(put, target);
@@ -294,7 +314,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         start(target, machine, now);
     }
 
-    /// A leaving replica is no quorum by itself, so it sends what others would fetch.
+    /// Returns the consistency level of a write. A replica that is leaving the partition is not a quorum by itself.
+    /// So it sends the write to the other replicas even in a namespace in which they normally fetch writes.
     private Level levelOf(ClientOperation.OfKey put, Target target) {
         Namespace namespace = namespaces.of(put.key());
         int writeQuorum = targets.writeQuorum(put, target);
@@ -306,9 +327,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         return !ticket.isForwarded() ? Failure.TOO_FEW_OWNERS : Failure.TRY_AGAIN;
     }
 
-    /// Forwards an operation to another replica, unless it was itself forwarded to this node.
+    /// Forwards an operation to another replica. Fails the operation instead if it was already forwarded once, or if
+    /// no other replica is reachable.
     ///
-    /// @param otherwise the failure if it cannot be forwarded
+    /// @param otherwise the failure to report if the operation cannot be forwarded
     private void forward(Target target, Ticket ticket, ClientOperation.OfKey operation, Failure otherwise, Now now) {
         List<NodeId> others = targets.reachableOthers(target);
         if (ticket.isForwarded() || others.isEmpty()) {
@@ -329,12 +351,14 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                 now);
     }
 
-    /// Forwards a write that the local replica refused for a reason specific to this node. Without enough other
-    /// replicas it fails here: forwarding would turn a definite refusal into an unknown outcome.
+    /// Forwards a write that the local replica refused for a reason specific to this node, such as a full disk. If
+    /// too few other replicas are reachable, the write fails here. Forwarding it would turn "not executed" into
+    /// "outcome unknown".
     private void forward(WriteMachine write, Failure refused, Now now) {
         ClientOperation.OfKey put = write.operation();
         Target target = targets.of(put, requests.nextCorrelation());
         int needed = targets.writeQuorum(put, target);
+        // A replica with a wrong clock cannot create events, but it can store the events of other nodes.
         int storing = targets.reachableOthers(target).size() + (refused == Failure.CLOCK_AHEAD ? 1 : 0);
         boolean isForwarded = settings.safeguards().has(Safeguard.HAND_OVER_REFUSED);
         if (!isForwarded || storing < needed || !write.ticket().isWorthMore(now)) {
@@ -344,6 +368,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
+    /// Executes an operation that another node has forwarded, unless the message is a duplicate.
     private void carryOut(NodeId from, PeerMessage.Forward forward, long arrivedNanos, Now now) {
         if (forwards.receive(forward)) {
             OperationTrace trace = new OperationTrace(targets.cluster().self(), arrivedNanos, forward.isDetailed());
@@ -353,6 +378,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
+    /// Handles the result of an operation that this node forwarded. If the other nodes have not executed the
+    /// operation, this node may do so.
     private void forwarded(NodeId from, PeerMessage.Forwarded result, ServiceTime serviceTime, Now now) {
         if (requests.find(result.correlation()) instanceof ForwardMachine machine) {
             OperationTrace trace = machine.ticket().trace();
@@ -405,6 +432,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
+    /// Passes a reply to its request, and then starts any follow-up work: reads for a scan, forwarding a refused
+    /// write, or continuing in a new epoch.
     private void hear(RequestTable table, RequestMachine machine, CoordinatorInput.Replied replied, Now now) {
         Ticket ticket = machine.ticket();
         long correlation = replied.reply().correlation();

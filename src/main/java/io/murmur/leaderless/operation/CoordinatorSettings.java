@@ -2,5 +2,5 @@ package io.murmur.leaderless.operation;
 
 import io.murmur.machine.Safeguards;
 
-/// Settings of a coordinator.
+/// The settings of a [CoordinatorMachine].
 public record CoordinatorSettings(ReplicationLimits limits, Safeguards safeguards) {}

@@ -12,37 +12,44 @@ import io.murmur.machine.Outputs;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/// Forwards an operation to a replica of its key. Needed if this node is no replica, cannot execute the operation, or
-/// is not the replica that orders the writes of the key.
+/// Forwards an operation to the coordinator on a replica of its key, and passes the result back. A node forwards an
+/// operation if it is not a replica, if it cannot execute the operation, or if another replica orders the writes of
+/// the key.
 ///
-/// Each replica is asked once. The next one is asked if a replica did surely not execute the operation, for a reason
-/// specific to that node. If a replica becomes unreachable, a read goes to the next one, but a write fails at once as
-/// unknown. The silent node may still execute the write at any later time, and a second attempt beside it could restore
-/// deleted data or count twice (`src/docs/design-replication.md`, "Forwarding"). Slow replicas are waited for: more
-/// requests would increase an overload (`QuorumsAreServed` tests that).
+/// Each replica is asked at most once:
+///
+/// - If a replica reports "not executed" for a reason specific to its node, the next replica is asked.
+/// - If the replica becomes unreachable during a read, the next replica is asked.
+/// - If the replica becomes unreachable during a write, the write fails at once with an unknown outcome. The silent
+///   node may still execute the write at any later time. A second attempt could then restore deleted data or count
+///   twice (`src/docs/design-replication.md`, "Forwarding").
+/// - If the replica is only slow, this machine waits. More requests would make an overload worse (the test
+///   `QuorumsAreServed` checks this).
 final class ForwardMachine implements RequestMachine {
 
-    /// The nodes to ask.
+    /// The nodes to which the operation may be forwarded.
     ///
-    /// @param replicas reachable nodes, preferred first; at least one
-    /// @param thenHere whether this node executes the operation if none of them does
+    /// @param replicas one or more reachable nodes, in order of preference
+    /// @param thenHere whether this node executes the operation if none of the other nodes does
     record Way(List<NodeId> replicas, boolean thenHere) {}
 
     private final Way way;
     private final Ticket ticket;
     private final PeerMessage.Forward forward;
     private final ToLongFunction<NodeId> startOf;
+    /// The number of replicas that have been asked.
     private int asked;
-    /// The start of the process that was asked last.
+    /// Identifies the process of the replica that was asked last. The number changes if that node restarts.
     private long start;
     private boolean leftToUs;
 
-    /// Whether all nodes have said that they are no replicas, so that the operation is to be submitted again.
+    /// Whether all nodes have been asked and the last one replied "try again" while a replica was moving. The nodes
+    /// may not be replicas any more, so the operation must be submitted again.
     private boolean isMisdirected;
 
-    /// Creates the request; nothing is sent yet.
+    /// Creates the request. Nothing is sent until [#begin] is called.
     ///
-    /// @param startOf see [ClusterState#startOf]; asked again each time
+    /// @param startOf returns the current [ClusterState#startOf] of a node
     ForwardMachine(Way way, Ticket ticket, PeerMessage.Forward forward, ToLongFunction<NodeId> startOf) {
         this.startOf = startOf;
         this.way = way;
@@ -64,10 +71,13 @@ final class ForwardMachine implements RequestMachine {
 
     @Override
     public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        // Replicas reply to the coordinator that asked them. This one asks coordinators, see forwarded().
+        // This machine sends no requests to replicas. It asks other coordinators, whose results have a separate
+        // method below.
     }
 
-    /// @param isMoving whether the other nodes may know another epoch of the partition
+    /// Handles the result that another coordinator has sent.
+    ///
+    /// @param isMoving whether the other nodes may be in another epoch of the partition
     void forwarded(NodeId from, Outcome outcome, boolean isMoving, Now now, Outputs<Outcome> out) {
         if (isDone() || isMisdirected || !(from.equals(current()) || isLateRead(outcome))) {
             return;
@@ -85,7 +95,8 @@ final class ForwardMachine implements RequestMachine {
         }
     }
 
-    /// Who was handed the operation goes on with it, whatever its epoch.
+    /// Returns true only if the operation must be submitted again. Otherwise the node that received the operation
+    /// finishes it, even if the epoch changes.
     @Override
     public boolean mayGoOnAnew() {
         return isMisdirected;
@@ -95,7 +106,8 @@ final class ForwardMachine implements RequestMachine {
         return way.replicas().get(asked - 1);
     }
 
-    /// A late result of a read is as good as that of the next replica.
+    /// Returns whether the outcome is the successful result of a read. Such a result is valid even if it arrives
+    /// after the next replica was asked.
     private boolean isLateRead(Outcome outcome) {
         return !forward.operation().isWrite() && !(outcome instanceof Outcome.Failed);
     }
@@ -112,7 +124,7 @@ final class ForwardMachine implements RequestMachine {
         }
     }
 
-    /// Whether the process that was asked is silent or has been restarted.
+    /// Returns whether the node that was asked last has become silent or has restarted.
     private boolean isSilent() {
         return start == ClusterState.SILENT || startOf.applyAsLong(current()) != start;
     }
@@ -122,8 +134,8 @@ final class ForwardMachine implements RequestMachine {
         ticket.fail(forward.operation().isWrite() && !isMisdirected ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
     }
 
-    /// Whether no other node executed the operation, and this one should. Then this machine is done without having
-    /// answered.
+    /// Returns whether this node must execute the operation, because no other node did. In that case this machine is
+    /// done, but the client has no reply yet.
     boolean isLeftToUs() {
         return leftToUs;
     }

@@ -14,19 +14,22 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the other replicas that event counters were skipped (a void), until each has made that durable or has not
-/// answered for too long. A replica that misses it finds the gap later, when clocks are compared. No client waits for
-/// this.
+/// Notifies the other replicas that this node has skipped event counters, which are therefore *void*: no event will
+/// ever use them. No client waits for this request.
+///
+/// The notice is resent until each replica has made it durable, or until the attempts are used up. A replica that
+/// misses the notice finds the gap later, when the replicas compare their partition clocks.
 final class GapMachine implements RequestMachine {
 
     private final ReplicaRequest offer;
     private final Poll poll;
     private final BooleanSupplier mayClaim;
 
-    /// Creates the request; nothing is sent yet.
+    /// Creates the request. Nothing is sent until [#begin] is called.
     ///
-    /// @param mayClaim whether this node knows that its data directory was not restored from an old copy. Counters
-    ///     that look skipped in an old copy may have been used for writes (found by simulation)
+    /// @param mayClaim tells whether this node is sure that its data directory was not restored from an old copy. The
+    ///     notice waits until then, because counters that look skipped in an old copy may have been used for writes
+    ///     (found by simulation)
     GapMachine(Target target, ReplicaEvent.GapVoided gap, ReplicationLimits limits, BooleanSupplier mayClaim) {
         this.mayClaim = mayClaim;
         this.offer = new ReplicaRequest.FillVoid(target.routing(0), gap.actor(), gap.from(), gap.to());

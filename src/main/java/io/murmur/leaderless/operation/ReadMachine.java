@@ -22,50 +22,59 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Executes one read: asks R replicas, and merges their answers. If they differ, enough replicas must hold the merged
-/// object before the read is answered (blocking read repair, [Level#holders]). With 2R > N, a later read then never
-/// returns an older state.
+/// Executes one read: asks R of the N replicas and merges their objects. [CoordinatorMachine] creates one instance
+/// per read.
 ///
-/// 1. Ask R replicas. If they agree, answer.
-/// 2. If they differ, ask the other replicas. Answer if enough of them already hold the merged object; the rest is sent
-///    it, but not waited for.
-/// 3. Otherwise send the merged object to the replicas, and answer when enough of them hold it.
-/// 4. Start again if a replica that knew nothing of a value does not accept it. If read repair does not block, or
-///    fallback nodes replace replicas, only such replicas are waited for.
+/// If the objects differ, enough replicas ([Level#holders]) must hold the merged object before the client gets it.
+/// This is *blocking read repair*. With 2R > N, it ensures that a later read never returns an older state.
 ///
-/// If the deadline passes, the read fails with [Failure#TRY_AGAIN]. A read for a page of a scan does not wait in step 3
-/// when a disk is full. Otherwise one such key would stop `SCAN` and `FLUSHALL`, which are needed to make room.
+/// 1. Ask R replicas. If they agree, reply to the client.
+/// 2. If they differ, ask the other replicas. If enough replicas already hold the merged object, reply. The outdated
+///    replicas are sent the merged object, but the read does not wait for them.
+/// 3. Otherwise send the merged object to the replicas, and reply when enough of them hold it.
+/// 4. Start again if a replica that did not know one of the values does not accept it. The read waits only for such
+///    replicas if read repair is not blocking, or if fallback nodes replace some replicas.
 ///
-/// Why start again: a replica that knows nothing of a value may have purged the delete that superseded it, just after
-/// another replica sent the value (found by simulation). If the other one still sends the value when asked again, it
-/// had not voted for the purge, so no replica has purged the delete. This is not needed if as many replicas hold the
-/// value as a read asks: one of them would know of a delete that was acknowledged before.
+/// If the deadline passes, the read fails with [Failure#TRY_AGAIN]. A read that belongs to a scan does not wait in
+/// step 3 if a disk is full. Otherwise one such key would block `SCAN` and `FLUSHALL`, which are needed to free disk
+/// space.
 ///
-/// In a session, at least one replica must have applied everything that the session has seen. If none has, all replicas
-/// must answer: what they lack is then held by no replica any more.
+/// Step 4 keeps a deleted value from coming back (found by simulation). Suppose that replica A sends a value that
+/// replica B does not know. The value may have been deleted just after A sent it, and B may have purged the delete
+/// already. So the read asks again. If A still sends the value, A has not voted for the purge, so no replica has
+/// purged the delete. The check is unnecessary if R replicas hold the value, because one of them would know of any
+/// delete that was acknowledged before.
+///
+/// For a read in a session, at least one replica must have applied all events that the session has seen. If no
+/// replica has, the read waits for the replies of all replicas. They prove that no replica holds the missing events
+/// any more.
 final class ReadMachine implements RequestMachine {
 
-    /// Rounds of questions have even numbers, each followed by the odd number of its repair; see [Target#PHASE_BITS].
+    /// The maximum number of phases ([Target#PHASE_BITS]). Each round of read requests has an even number, and its
+    /// repair has the next odd number.
     private static final int PHASES_MAX = 16;
 
     private final Target target;
     private final Ticket ticket;
     private final ReadRequest request;
     private final Level level;
-    /// Number of replicas that must hold the merged object if the answers differ.
+    /// The number of replicas that must hold the merged object if the replies differ. It is 0 if the read does not
+    /// wait for repairs.
     private final int needed;
     private final ReplicationLimits limits;
     private final Safeguards safeguards;
     private final ObjectMerge merge;
     private ReadRound answers;
-    /// The objects received in the previous round of questions.
+    /// The objects that were received in the previous round of read requests.
     private List<StoredObject> before = List.of();
-    /// Null while replicas are being asked.
+    /// The repair in progress, or null while the read is still collecting replies.
     private @Nullable RepairRound repairing;
-    /// Whether asking more than R replicas may make a repair unnecessary.
+    /// Whether the read may ask more than R replicas, in the hope that this makes a repair unnecessary.
     private boolean mayLookFurther;
+    /// Whether the read is waiting for these additional replicas.
     private boolean looksFurther;
-    /// False once a replica refused the merged object because it had purged it. Fallback nodes do not know of purges.
+    /// Whether the objects of fallback nodes count. It becomes false when a replica refuses the merged object because
+    /// it has purged that object. Fallback nodes do not learn of purges.
     private boolean trustsFallbacks = true;
     private long heldBytes;
     private long retryNanos;
@@ -120,8 +129,8 @@ final class ReadMachine implements RequestMachine {
             case ReplicaReply.Stored(_, var beyond) -> countHolder(from, beyond, now, out);
             case ReplicaReply.Refused(_, var reason)
             when reason == Refusal.SEEN_BEFORE && repairing != null && repairing.isGone(from) -> {
-                // If it was not deleted, anti-entropy finds that. The replica then accepts the object when it is sent
-                // again.
+                // If the object was lost rather than deleted, anti-entropy detects that. The replica then accepts the
+                // object when it is sent again.
                 if (mayBeginAnew()) {
                     beginAnew(now, out);
                 }
@@ -133,7 +142,7 @@ final class ReadMachine implements RequestMachine {
                 trustsFallbacks &= isFallback || reason != Refusal.SEEN_BEFORE;
                 turnToOthers(from, now, out);
             }
-            // One of the two nodes is about to learn the next epoch.
+            // This node or the replica is about to learn the next epoch, so retry at the next tick.
             case ReplicaReply.StaleEpoch _ -> retryNanos = now.nanos();
             case ReplicaReply.PurgeVoted _, ReplicaReply.OfWrite _, ReplicaReply.OfScan _ -> {}
         }
@@ -144,7 +153,7 @@ final class ReadMachine implements RequestMachine {
         compare(now, out);
     }
 
-    /// Asks another replica in place of one that refuses: a disk may be full on one node only.
+    /// Turns to the other replicas after one has refused. The cause, such as a full disk, may affect only one node.
     private void turnToOthers(NodeId from, Now now, Outputs<Outcome> out) {
         if (repairing == null) {
             if (!stopsLooking(now, out)) {
@@ -173,6 +182,7 @@ final class ReadMachine implements RequestMachine {
         begin(now, out);
     }
 
+    /// Compares the replies received so far, and chooses the next step: wait, ask more replicas, repair, or reply.
     private void compare(Now now, Outputs<Outcome> out) {
         if (repairing != null || answers.quorum() < level.readQuorum()) {
             return;
@@ -201,7 +211,7 @@ final class ReadMachine implements RequestMachine {
         }
     }
 
-    /// Whether the merged object can be returned without a repair.
+    /// Returns whether the client may get the merged object without waiting for a repair.
     private boolean isSettled() {
         return isHeldByMany()
                 || (answers.quorumOfHolders() >= needed
@@ -212,13 +222,15 @@ final class ReadMachine implements RequestMachine {
         return target.fallbacks().isEmpty() && answers.quorumOfHolders() >= Math.max(needed, level.readQuorum());
     }
 
+    /// Returns whether the replica may have purged a delete of a merged value. Only the first round checks this (step
+    /// 4).
     private boolean isLacking(NodeId replica) {
         return before.isEmpty() && safeguards.has(Safeguard.READ_AGAIN) && answers.mayHavePurged(replica);
     }
 
-    /// Stops asking more than R replicas, because that did not help, or not in time.
+    /// Stops waiting for more than R replicas, because an additional replica has refused or is late.
     ///
-    /// @return false if no more than R were asked
+    /// @return false if the read was not waiting for additional replicas
     private boolean stopsLooking(Now now, Outputs<Outcome> out) {
         mayLookFurther = false;
         if (!looksFurther) {
@@ -275,7 +287,7 @@ final class ReadMachine implements RequestMachine {
         }
     }
 
-    /// Replies are late: asks all replicas that have not answered, or sends the merged object again.
+    /// Handles late replies: asks all replicas that have not replied, or resends the merged object.
     private void retry(Now now, Outputs<Outcome> out) {
         retryNanos = now.nanosAfterMillis(limits.resendMillis());
         if (repairing != null && repairing.lacksSome()) {
@@ -291,7 +303,7 @@ final class ReadMachine implements RequestMachine {
         }
     }
 
-    /// The answers received so far.
+    /// Returns the current round, with the replies received so far.
     ReadRound answers() {
         return answers;
     }

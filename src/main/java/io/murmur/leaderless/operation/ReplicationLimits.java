@@ -1,17 +1,18 @@
 package io.murmur.leaderless.operation;
 
-/// Limits and intervals of a coordinator.
+/// The limits and intervals of a coordinator.
 ///
-/// @param inFlightMax maximum number of requests in flight, 1 to [#IN_FLIGHT_MAX]; more are refused as overload
-/// @param tickMillis interval at which deadlines are checked
-/// @param resendMillis how long to wait for an acknowledgement before a write is sent to a replica again
-/// @param hedgeMillis how long a read waits for its R replicas before it asks the others too
-/// @param unaskedBytesMax objects up to this size are sent by every replica that is asked; of larger ones, all but one
-///     replica send a digest
-/// @param voidAttemptsMax how often a replica that does not answer is told of skipped event counters
-/// @param savedBytesMin a write sends only the change of an object if that saves at least so many bytes
-/// @param readBytesMax total size of the objects larger than `unaskedBytesMax` that reads in flight may hold; a read
-///     that would exceed it fails as overload
+/// @param inFlightMax the maximum number of requests in flight, from 1 to [#IN_FLIGHT_MAX]. Further requests fail as
+///     overloaded
+/// @param tickMillis the interval at which deadlines are checked
+/// @param resendMillis how long a write waits for a replica's acknowledgement before it is resent
+/// @param hedgeMillis how long a read waits for its R replicas before it also asks the other replicas
+/// @param unaskedBytesMax the size up to which every replica in a read sends the whole object. For a larger object,
+///     one replica sends the object and the others send a digest
+/// @param voidAttemptsMax how many times a notice of skipped event counters is sent to a replica that does not reply
+/// @param savedBytesMin the number of bytes that a delta must save for a write to send it instead of the whole object
+/// @param readBytesMax the maximum total size of the objects above `unaskedBytesMax` that all reads in flight may
+///     hold. A read that would exceed the limit fails as overloaded
 public record ReplicationLimits(
         int inFlightMax,
         long tickMillis,
@@ -22,7 +23,7 @@ public record ReplicationLimits(
         int savedBytesMin,
         long readBytesMax) {
 
-    /// The place of a request has 16 bits in its correlation.
+    /// The highest allowed value of `inFlightMax`. A correlation id has 16 bits for the request's index in its table.
     public static final int IN_FLIGHT_MAX = 1 << 16;
 
     public static final ReplicationLimits DEFAULT =

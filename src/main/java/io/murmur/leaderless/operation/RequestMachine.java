@@ -9,16 +9,19 @@ import io.murmur.machine.Outputs;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// One request in flight. It answers exactly once, under its [Ticket], and is then done.
+/// The state machine of one request in flight. [CoordinatorMachine] passes replies and timer ticks to it. A request
+/// delivers its outcome exactly once, through its [Ticket], and is then done.
 sealed interface RequestMachine
         permits WriteMachine, ReadMachine, ScanMachine, GapMachine, ForwardMachine, WaitMachine {
 
+    /// Sends the first messages of the request.
     void begin(Now now, Outputs<Outcome> out);
 
-    /// A reply whose correlation names this request, which is not done.
+    /// Handles a replica's reply to this request. It is not called after the request is done.
     void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out);
 
-    /// Time has passed: ends the request if its deadline has come, or it is in vain.
+    /// Handles a timer tick. Ends the request if its deadline has passed or too few replicas are reachable, and
+    /// otherwise calls [#tick].
     default void advance(Predicate<NodeId> isReachable, Now now, Outputs<Outcome> out) {
         Ticket ticket = ticket();
         if (isDone()) {
@@ -31,30 +34,30 @@ sealed interface RequestMachine
         }
     }
 
-    /// Asks again where answers are late.
+    /// Resends the messages whose replies are overdue.
     void tick(Now now, Outputs<Outcome> out);
 
-    /// Whether it has answered, or another request goes on under its ticket.
+    /// Returns whether this request has delivered its outcome, or another request has taken over its ticket.
     default boolean isDone() {
         Ticket ticket = ticket();
         return ticket != null && ticket.isOver();
     }
 
-    /// Whether too few of the replicas it needs are reachable. Then the request ends at once instead of at its
-    /// deadline.
+    /// Returns whether too few of the required replicas are reachable. The request then ends at once instead of
+    /// waiting for its deadline.
     default boolean isInVain(Predicate<NodeId> isReachable) {
         return false;
     }
 
-    /// Whether this request may be replaced now by one under a later epoch of its partition.
+    /// Returns whether the operation may now move to a later epoch of its partition.
     default boolean mayGoOnAnew() {
         return true;
     }
 
-    /// Another request goes on under its ticket.
+    /// Notifies this request that another request takes over its ticket.
     default void abandon() {}
 
-    /// Answers with what is known by now: usually that the client may try again.
+    /// Ends the request with the best outcome known so far. By default, the client is told to try again.
     default void end(Now now, Outputs<Outcome> out) {
         Ticket ticket = ticket();
         if (ticket != null) {
@@ -62,12 +65,12 @@ sealed interface RequestMachine
         }
     }
 
-    /// Total size of the objects it has received, in bytes. Never falls.
+    /// Returns the total size in bytes of the objects that this request has received. The number never decreases.
     default long heldBytes() {
         return 0;
     }
 
-    /// Who gets the outcome; null if nobody waits for one.
+    /// Returns the ticket through which the outcome is delivered, or null if no client or node waits for an outcome.
     @Nullable
     Ticket ticket();
 }

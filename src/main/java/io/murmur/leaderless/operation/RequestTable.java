@@ -10,10 +10,18 @@ import io.murmur.machine.dialogue.DialogueTable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The requests in flight, found by correlation without hashing. Mutable, owned by one coordinator.
+/// The requests that a coordinator has in flight. Each request has an index in an array, and its correlation id
+/// contains that index. So a reply finds its request without hashing. The table is mutable and belongs to one
+/// coordinator.
 ///
-/// A correlation consists of the asker ([DialogueTable], 12 bits), generation (32 bits), place (16 bits) and phase (4
-/// bits). Each reuse of a place has a new generation, so a late reply never reaches another request.
+/// A correlation id has four parts, from the highest bits to the lowest:
+///
+/// | part | bits | meaning |
+/// |---|---|---|
+/// | requester | 12 | identifies this table ([DialogueTable]) |
+/// | generation | 32 | increases each time the index is reused, so a late reply never reaches another request |
+/// | index | 16 | the position of the request in the array |
+/// | phase | 4 | the phase of the request that sent the message |
 final class RequestTable {
 
     static final int PLACES_MAX = ReplicationLimits.IN_FLIGHT_MAX;
@@ -25,13 +33,17 @@ final class RequestTable {
     private final long asker;
     private final @Nullable RequestMachine[] machines;
     private final int[] generations;
+    /// A stack of the unused indexes.
     private final int[] free;
     private int freeCount;
-    /// All places from this one on are free.
+    /// The index from which all entries of [#machines] are unused.
     private int end;
+    /// The sum of [RequestMachine#heldBytes] over all requests in the table.
     private long heldBytes;
 
-    /// @param asker see [DialogueTable#askerOf]
+    /// Creates an empty table.
+    ///
+    /// @param asker identifies this table in its correlation ids, see [DialogueTable#askerOf]
     RequestTable(int capacity, long asker) {
         Invariant.check(capacity > 0 && capacity <= PLACES_MAX, "a table has 1 to 65536 places");
         this.asker = DialogueTable.prefixOf(asker);
@@ -51,7 +63,7 @@ final class RequestTable {
         return machines.length - freeCount;
     }
 
-    /// The correlation of the next request that is added; its phase bits are zero.
+    /// Returns the correlation id that the next added request will have. Its phase bits are zero.
     long nextCorrelation() {
         int place = free[freeCount - 1];
         return correlation(place);
@@ -67,7 +79,7 @@ final class RequestTable {
         end = Math.max(end, place + 1);
     }
 
-    /// The request to which a reply belongs; null if it has ended.
+    /// Returns the request to which a reply belongs, or null if that request has ended.
     @Nullable
     RequestMachine find(long correlation) {
         int place = (int) (correlation >>> PLACE_SHIFT) & (PLACES_MAX - 1);
@@ -75,10 +87,11 @@ final class RequestTable {
         return place < machines.length && correlation(place) == phaseless ? machines[place] : null;
     }
 
-    /// Passes a reply to its request. A read fails as overloaded if the object in the reply does not fit into memory
-    /// beside those of other requests. Otherwise a few clients that read many large objects at once could exhaust
-    /// the node's memory. Small objects are always accepted, and so are all objects of a request that is the only
-    /// one to hold any.
+    /// Passes a reply to its request, within the memory limit for reads.
+    ///
+    /// A read fails as overloaded if the object in the reply would exceed [ReplicationLimits#readBytesMax]. Otherwise
+    /// a few clients that read many large objects at once could exhaust the node's memory. The limit does not apply
+    /// to small objects, or to a request that is the only one that holds objects.
     void hear(
             RequestMachine machine,
             CoordinatorInput.Replied replied,
@@ -99,7 +112,7 @@ final class RequestTable {
         }
     }
 
-    /// Frees the place of a request that is done.
+    /// Removes a request that is done, and frees its index.
     void remove(long correlation) {
         free((int) (correlation >>> PLACE_SHIFT) & (PLACES_MAX - 1));
     }
@@ -112,7 +125,8 @@ final class RequestTable {
         free[freeCount++] = place;
     }
 
-    /// Passes every request to `visitor`, in the order of their places. Removes those that are done afterwards.
+    /// Passes every request to `visitor`, in the order of their indexes. Removes each request that is done after the
+    /// visit.
     void sweep(Consumer<RequestMachine> visitor) {
         for (int place = 0; place < end; place++) {
             RequestMachine machine = machines[place];

@@ -19,15 +19,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Executes a scan of a partition: counts its keys, or lists a page of them. One replica is enough for a count. A page
-/// is merged from the answers of R replicas. If a replica refuses or does not answer in time, the next one is asked.
+/// Executes a scan of one partition: counts its keys, or lists one page of them. A count needs one replica. A page is
+/// merged from the pages of R replicas. If a replica refuses or does not reply in time, the next replica is asked.
 ///
-/// If the pages differ about some keys ([MergedPage]), the coordinator takes these ([#takeDoubted]) and reads each one
-/// like a client would, with a ticket of [#ticketOf]. Keys that turn out to have no value are left out of the page. The
-/// scan fails if one of the reads fails, or the deadline passes.
+/// The replicas' pages may disagree on some keys ([MergedPage]). The coordinator takes these keys ([#takeDoubted])
+/// and starts an ordinary read for each of them, with a ticket from [#ticketOf]. Keys that turn out to have no value
+/// are left out of the page. The scan fails if one of these reads fails, or if the deadline passes.
 final class ScanMachine implements RequestMachine {
 
-    /// Maximum number of keys read for one page: they are read at the same time, and may be large.
+    /// The maximum number of keys that are read for one page. They are read at the same time, and their values may be
+    /// large.
     static final int DOUBTED_MAX = 64;
 
     private final Target target;
@@ -36,20 +37,22 @@ final class ScanMachine implements RequestMachine {
     private final ReplicationLimits limits;
     private final boolean readsWhatDiffers;
     private final Map<NodeId, ReplicaReply.RowsListed> pages = new TreeMap<>();
+    /// The keys that were read and turned out to have no value.
     private final Set<Key> dead = new TreeSet<>();
     private @Nullable MergedPage merged;
     private List<Key> doubted = List.of();
     private boolean isAbandoned;
+    /// The number of reads of single keys that have not finished.
     private int unread;
     private int next;
     private long retryNanos;
     private long wallMillis;
 
-    /// Parameters of a scan.
+    /// The parameters of a scan.
     ///
-    /// @param operation a list or a count
-    /// @param needed number of replicas that must answer: 1 for a count
-    /// @param preferred the replicas in the order in which they are asked, reachable ones first
+    /// @param operation a [ClientOperation.List] or a [ClientOperation.Count]
+    /// @param needed the number of replicas that must reply, which is 1 for a count
+    /// @param preferred the replicas in the order in which they are asked, with the reachable ones first
     record Look(ClientOperation operation, int needed, List<NodeId> preferred) {}
 
     ScanMachine(Target target, Ticket ticket, Look look, CoordinatorSettings settings) {
@@ -120,14 +123,14 @@ final class ScanMachine implements RequestMachine {
         finishIfRead(page, out);
     }
 
-    /// Returns the keys that must be read, and forgets them.
+    /// Returns the keys that must be read because the replicas disagree on them. Each key is returned only once.
     List<Key> takeDoubted() {
         List<Key> taken = doubted;
         doubted = List.of();
         return taken;
     }
 
-    /// The number of replicas that must answer, also in the reads of single keys.
+    /// Returns the number of replicas that must reply to the scan, and to each read of a single key.
     int needed() {
         return look.needed();
     }
@@ -136,12 +139,12 @@ final class ScanMachine implements RequestMachine {
         return target.correlation();
     }
 
-    /// The ticket for the read of `key`: the outcome comes back to this scan.
+    /// Returns a ticket for the read of `key`, which delivers the outcome of that read to this scan.
     Ticket ticketOf(Key key) {
         return new Ticket(new Ticket.Part(this, key), ticket);
     }
 
-    /// The outcome of the read of a key.
+    /// Handles the outcome of the read of one key.
     void read(Key key, Outcome outcome, Outputs<Outcome> out) {
         MergedPage page = merged;
         if (isDone() || page == null) {

@@ -13,13 +13,14 @@ import io.murmur.machine.trace.OperationTrace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Where the outcome of a request goes, and until when. A request is done when its ticket is answered. Mutable, owned
-/// by the request.
+/// The return address and the deadline of a request. The outcome goes to a client of this node, to the node that
+/// forwarded the operation, or to the scan that needs the read. A request is done once its ticket has delivered an
+/// outcome. A ticket is mutable and belongs to its request.
 final class Ticket {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /// A key that is read because the replicas of a scan differ about it.
+    /// The read of a key on which the replicas of a scan disagree.
     record Part(ScanMachine page, Key key) {}
 
     private final @Nullable NodeId asker;
@@ -31,10 +32,12 @@ final class Ticket {
     private @Nullable ClientOperation operation;
     private @Nullable Target target;
 
-    /// @param asker the node whose coordinator forwarded the operation; null for a client of this node
-    /// @param number the client's ticket, or the asker's correlation
-    /// @param deadlineNanos when nobody waits for the outcome any more, monotonic
-    /// @param trace records where the time of the request goes
+    /// Creates the ticket of a client's operation.
+    ///
+    /// @param asker the node that forwarded the operation, or null if the client is connected to this node
+    /// @param number the number that identifies the client's request, or the correlation id of the forwarding node
+    /// @param deadlineNanos the monotonic time at which the client stops waiting for the outcome
+    /// @param trace records how long each step of the request takes
     Ticket(@Nullable NodeId asker, long number, long deadlineNanos, OperationTrace trace) {
         this.asker = asker;
         this.number = number;
@@ -43,7 +46,7 @@ final class Ticket {
         this.part = null;
     }
 
-    /// For the read of a key for a scan, whose trace it shares.
+    /// Creates the ticket for a read that belongs to a scan. The read shares the deadline and the trace of the scan.
     Ticket(Part part, Ticket scan) {
         this.asker = null;
         this.number = 0;
@@ -52,7 +55,7 @@ final class Ticket {
         this.part = part;
     }
 
-    /// Notes what is asked for, so that it can be submitted again.
+    /// Stores the operation, so that it can be submitted again.
     void isFor(ClientOperation asked) {
         operation = asked;
     }
@@ -61,7 +64,7 @@ final class Ticket {
         return Objects.requireNonNull(operation);
     }
 
-    /// Notes whom its current request asks.
+    /// Stores the replicas to which the current request is sent.
     void goesTo(Target asked) {
         target = asked;
     }
@@ -70,7 +73,7 @@ final class Ticket {
         return Objects.requireNonNull(target);
     }
 
-    /// Whether another node has forwarded the operation.
+    /// Returns whether another node has forwarded the operation to this node.
     boolean isForwarded() {
         return asker != null;
     }
@@ -83,28 +86,29 @@ final class Ticket {
         return trace;
     }
 
-    /// Set if the request reads a key for a scan.
+    /// Returns the scan and the key for which this request reads, or null if the request does not belong to a scan.
     @Nullable
     Part part() {
         return part;
     }
 
-    /// Whether nobody waits any more: it is answered, or the scan that needed it has ended.
+    /// Returns whether the outcome has been delivered, or the scan that needed it has ended.
     boolean isOver() {
         return answered || (part != null && part.page().isDone());
     }
 
-    /// Whether enough time is left to ask another node. A node that is asked too late may execute an operation for
-    /// which nobody waits any more.
+    /// Returns whether there is time left to ask another node. A node that is asked after the deadline could execute
+    /// an operation for which the client has stopped waiting.
     boolean isWorthMore(Now now) {
         return waitsMillis(now) > 0;
     }
 
-    /// Time left until the deadline; 0 if it has passed.
+    /// Returns the milliseconds until the deadline, or 0 if the deadline has passed.
     int waitsMillis(Now now) {
         return Math.clamp((deadlineNanos - now.nanos()) / NANOS_PER_MILLI, 0, Integer.MAX_VALUE);
     }
 
+    /// Delivers the outcome to the scan, the client or the forwarding node.
     void answer(Outcome outcome, Outputs<Outcome> out) {
         answered = true;
         if (part != null) {

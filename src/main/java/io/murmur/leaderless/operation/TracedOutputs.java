@@ -10,19 +10,20 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.trace.OperationTrace;
 import org.jspecify.annotations.Nullable;
 
-/// Passes outputs on, and records each message to another node in the [io.murmur.machine.trace.OperationTrace] of its
-/// operation. Belongs to one coordinator.
+/// Wraps the outputs of a coordinator for latency tracing. It records each request in the
+/// [io.murmur.machine.trace.OperationTrace] of its operation, and passes all outputs on unchanged. Each coordinator
+/// has its own instance.
 public final class TracedOutputs implements Outputs<Outcome> {
 
     private @Nullable Outputs<Outcome> sink;
     private @Nullable OperationTrace trace;
 
-    /// Sets the receiver of all outputs for one step.
+    /// Sets the receiver of the outputs while the coordinator handles one input.
     public void to(Outputs<Outcome> outputs) {
         sink = outputs;
     }
 
-    /// Sets the trace for the following outputs; null if they belong to no operation.
+    /// Sets the trace in which the following outputs are recorded. Null means that they belong to no operation.
     public void note(@Nullable OperationTrace next) {
         trace = next;
     }

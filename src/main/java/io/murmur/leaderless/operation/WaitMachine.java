@@ -12,13 +12,15 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Patience;
 import io.murmur.machine.dialogue.Poll;
 
-/// Counts the replicas of a partition that have durably applied certain events.
+/// Counts the replicas of a partition that have durably applied the given events. This implements `WAIT`.
 ///
-/// Answers when the wanted number of replicas has applied them, or when time is up. Replicas that are behind, silent or
-/// refuse are asked again until then. The first repetition comes soon, since recent writes are still on their way.
+/// The machine replies when the requested number of replicas has applied the events, or when the timeout expires.
+/// Until then, it keeps asking the replicas that are behind, are silent or have refused. The first retry comes soon,
+/// because recent writes are probably still in flight.
 final class WaitMachine implements RequestMachine {
 
-    /// Any key will do: only whether the replica is behind matters, not what it holds.
+    /// The key that the replicas are asked to read. Any key works, because only one fact in the reply matters:
+    /// whether the replica is behind.
     private static final Key ANY_KEY = Key.of("");
 
     private final Ticket ticket;
@@ -60,7 +62,7 @@ final class WaitMachine implements RequestMachine {
         }
     }
 
-    /// Answers with the number of replicas that have applied the events by now.
+    /// Replies with the number of replicas that have applied the events so far.
     @Override
     public void end(Now now, Outputs<Outcome> out) {
         ticket.answer(new Outcome.Counted(poll.agreed()), out);

@@ -37,31 +37,51 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Executes one write; runs on a replica of the key. This class decides which phase of `leaderless.operation.write`
-/// follows. Usually there is one [Replication]: the local replica creates an event, and the write is done when
-/// W replicas have made it durable. In a passive (asynchronous) namespace the local replica is enough. Other
-/// phases, each at most once:
-/// - [CatchUp], if the write's session may have seen more of the key than the local replica.
-/// - [OperationLookup], if the client may have sent the operation before, or another attempt of a forwarded write was
-///   looked up here. The result of an earlier attempt is made durable on W replicas. If there is none, a new event is
-///   created.
-/// - A second [Replication], if replicas held something that a write without context must supersede. The context of the
-///   second event covers it.
-/// - [Learning] and a second [Replication], if replicas knew that the value to change has expired, or knew more of the
-///   changed elements ([Effect]). The local replica merges that and executes the write again, or undoes it if the key
-///   has another type.
-/// - [RefusalCheck], if the local replica refuses because of its state of the key. The write fails if other replicas
-///   agree. If they know more, the local replica merges that ([Correction]) and tries again.
+/// Executes one write, such as a `SET`. [CoordinatorMachine] creates one instance per write, on a node that is a
+/// replica of the key.
 ///
-/// A write that is refused before it has an event fails as "surely not executed" (see [#refusedHere]). If it may have
-/// been executed when the deadline passes or W replicas are out of reach, it fails as "unknown". When the epoch of its
-/// partition changes, a write that has an event goes on with it ([#resume]); any other begins anew.
+/// Most writes have a single phase, [Replication]:
 ///
-/// A forwarded write skips the lookup if that would need all replicas. The replica that creates the event then refuses
-/// an id that a retry has looked up there. It handles both attempts in sequence, so the later one always detects the
-/// earlier one. It keeps these ids only in memory: messages forwarded to an earlier process are dropped, and later
-/// retries ask the new process. Forwarded messages are numbered, and duplicates are dropped. A coordinator that no
-/// longer remembers these numbers looks up the id of every forwarded write.
+/// 1. The local replica creates an *event*, which is the record of the write, and makes it durable.
+/// 2. This machine sends the event to the other replicas.
+/// 3. The client gets its reply when W replicas have made the event durable.
+///
+/// In a `passive` (asynchronous) namespace, the local replica alone is enough.
+///
+/// ## Additional phases
+///
+/// Special cases add phases from `leaderless.operation.write`, each at most once. This class chooses the next phase.
+///
+/// - **The session may be ahead of the local replica.** [CatchUp] first brings the local replica up to date.
+/// - **The write may be a retry.** [OperationLookup] asks the replicas for an earlier attempt. If there was one, its
+///   result is made durable on W replicas. Otherwise a new event is created. A forwarded write is also looked up if
+///   another attempt of it was looked up on this node.
+/// - **Other replicas hold values that the local replica did not know.** A write without a causal context must
+///   supersede them. A second [Replication] creates an event whose context covers those values.
+/// - **Other replicas know that the value has expired, or know more about the changed elements** ([Effect]). In
+///   [Learning], the local replica merges their state. A second [Replication] then executes the write again, or
+///   reverts it if the key has another type.
+/// - **The local replica refuses because of the key's contents.** [RefusalCheck] asks other replicas. If they agree,
+///   the write fails. If they know more, the local replica merges their state ([Correction]) and tries again.
+///
+/// ## Failures
+///
+/// A write that is refused before it has an event fails as "not executed", or is forwarded (see [#refusedHere]). A
+/// write that may have been executed fails as "outcome unknown" when its deadline passes or fewer than W replicas are
+/// reachable. When the epoch of the partition changes, a write that has an event continues with that event
+/// ([#resume]). Any other write starts again.
+///
+/// ## Forwarded writes
+///
+/// A forwarded write may arrive after the client has retried it on another node, so it normally needs a lookup. The
+/// lookup is skipped if it would need all replicas. That is safe for these reasons:
+///
+/// - The replica that creates the event refuses an operation id that a retry has looked up there. This replica
+///   handles both attempts in sequence, so the later attempt always detects the earlier one.
+/// - The replica can keep these ids in memory only. After a restart, messages that were forwarded to the old process
+///   are dropped, and later retries ask the new process.
+/// - Forwarded messages are numbered, and duplicates are dropped. A coordinator that has forgotten some of these
+///   numbers looks up every forwarded write.
 final class WriteMachine implements RequestMachine {
 
     private final Ticket ticket;
@@ -76,20 +96,23 @@ final class WriteMachine implements RequestMachine {
     private Level level;
     private WritePhase phase;
 
-    /// What the local replica is asked to create; null once it has answered.
+    /// The pending request to the local replica to create an event, or null once the replica has replied.
     private ReplicaRequest.@Nullable CreateEvent creating;
 
-    /// The same if it was refused because of its epoch.
+    /// The request to create an event that the local replica refused because of its epoch. [#resume] sends it again.
     private ReplicaRequest.@Nullable CreateEvent outdated;
 
-    /// The last event that was created, or is to be.
+    /// The replication of the latest event. The local replica may not have created that event yet.
     private Replication event;
-    /// What replicas know of the key beyond the event, merged.
+    /// The merged state of the key that the replicas have reported in addition to the event.
     private StoredObject beyond = StoredObject.ABSENT;
+    /// The kind of attempt under which the first event is created.
     private Attempt first;
+    /// Whether the second event must revert the first, because the key has another type.
     private boolean takesBack;
     private boolean hasChecked;
     private @Nullable Failure refusedHere;
+    /// The events of the partition that the write's session has seen. Empty without a session.
     private VersionVector seen = VersionVector.EMPTY;
     private long resendNanos;
     private long patienceMillis;
@@ -120,6 +143,8 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
+    /// Starts the write itself: looks up an earlier attempt if the write may be a retry, and otherwise creates the
+    /// event.
     private void execute(Now now, Outputs<Outcome> out) {
         patienceMillis = patienceOfWrites.getAsLong();
         if (put.tries() == AttemptCount.AGAIN) {
@@ -148,6 +173,7 @@ final class WriteMachine implements RequestMachine {
         create(new Replication(Replication.FIRST, target, needed()), put.mutation(), put.past(), now, out);
     }
 
+    /// Asks the local replica to create the event that `next` will replicate.
     private void create(Replication next, Mutation mutation, @Nullable CausalPast past, Now now, Outputs<Outcome> out) {
         event = next;
         phase = next;
@@ -158,23 +184,24 @@ final class WriteMachine implements RequestMachine {
         out.send(target.self(), creating, ticket.waitsMillis(now));
     }
 
-    /// Number of replicas that must have made an event durable.
+    /// Returns the number of replicas that must make an event durable. This is W, unless a test has switched the
+    /// safeguard off.
     private int needed() {
         return safeguards.has(Safeguard.ANSWER_AFTER_W) ? level.writeQuorum() : Math.max(1, level.writeQuorum() - 1);
     }
 
-    /// It waits for the local replica, which may have created an event under the old epoch.
+    /// Returns false while this write waits for the local replica, which may have created an event in the old epoch.
     @Override
     public boolean mayGoOnAnew() {
         return creating == null;
     }
 
-    /// Whether the write has left something at a replica.
+    /// Returns whether this write has created an event, or has found the event of an earlier attempt.
     boolean hasEvent() {
         return event.isCreated() || event.number() != Replication.FIRST;
     }
 
-    /// Goes on under another epoch; for a write that [#hasEvent].
+    /// Continues the write in another epoch. Call this only if [#hasEvent] is true.
     void resume(Target next, Level nextLevel, Now now, Outputs<Outcome> out) {
         target = next;
         level = nextLevel;
@@ -196,7 +223,7 @@ final class WriteMachine implements RequestMachine {
         ReplicaRequest.CreateEvent asked = creating;
         creating = null;
         if (reply instanceof ReplicaReply.StaleEpoch) {
-            // One of the two nodes is about to learn the next epoch.
+            // This node or the replica is about to learn the next epoch, so resend at the next tick.
             outdated = asked == null ? outdated : asked;
             resendNanos = now.nanos();
             return;
@@ -216,8 +243,8 @@ final class WriteMachine implements RequestMachine {
             case OperationLookup lookup -> lookedUp(lookup, from, reply, now, out);
             case Replication _ when isRefused -> refused(from, refusal, now, out);
             case Replication _ -> replicated(from, reply, now, out);
-            // The local replica has purged this. It accepts it once anti-entropy has found the difference;
-            // until then it is asked again.
+            // The local replica has purged part of the object. It accepts the object after anti-entropy has found the
+            // difference. Until then, the request is resent.
             case Learning _ when refusal == Refusal.SEEN_BEFORE -> {}
             case Learning _ when isRefused -> ticket.fail(Failure.UNKNOWN, out);
             case Learning _ -> createAgain(now, out);
@@ -231,6 +258,8 @@ final class WriteMachine implements RequestMachine {
         return refusal == null ? Failure.TRY_AGAIN : Failure.ofCreate(refusal);
     }
 
+    /// Handles a reply to the lookup. When the lookup is complete, replicates the result of the earlier attempt, or
+    /// creates the first event if there was no such attempt.
     private void lookedUp(OperationLookup lookup, NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         if (!(reply instanceof ReplicaReply.Recalled recalled) || !lookup.hear(from, recalled)) {
             return;
@@ -249,11 +278,15 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
+    /// Returns a request that sends the whole object to a replica, as opposed to a delta.
     private ReplicaRequest.Merge whole(StoredObject object, List<Dot> applied) {
         return new ReplicaRequest.Merge(target.routing(event.number()), put.key(), object, applied);
     }
 
-    /// @param before the context of the key at the local replica before the event; empty if it is not known
+    /// Starts to replicate an event that exists at the local replica. Does nothing if the replication has already
+    /// started.
+    ///
+    /// @param before the context of the key at the local replica before the event, or empty if it is not known
     private void replicate(ReplicaRequest.Merge whole, VersionVector before, Now now, Outputs<Outcome> out) {
         if (!event.isCreated()) {
             event.created(whole);
@@ -264,6 +297,8 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
+    /// Handles a successful reply during replication: the local replica has created the event or remembers it from an
+    /// earlier attempt, or a replica has stored it.
     private void replicated(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         if (reply instanceof ReplicaReply.EventCreated created) {
             answer.created(created);
@@ -291,14 +326,18 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
-    /// An overloaded replica does not count as refusing: it is asked again, like one that did not answer.
+    /// Counts a replica's refusal, and fails the write if too few replicas remain. An overloaded replica does not
+    /// count as refusing. It is asked again, like a replica that did not reply.
     private void refuse(NodeId from, Failure failure, Outputs<Outcome> out) {
         if (failure != Failure.OVERLOADED && event.refuse(from)) {
             ticket.fail(Failure.UNKNOWN, out);
         }
     }
 
-    /// @param more what the replica knows beyond the event
+    /// Counts a replica's acknowledgement. With W acknowledgements, the write replies to the client or starts a
+    /// second round.
+    ///
+    /// @param more the state of the key that the replica holds in addition to the event
     private void count(NodeId from, StoredObject more, Now now, Outputs<Outcome> out) {
         if (!event.store(from)) {
             return;
@@ -312,6 +351,8 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
+    /// Completes a `SET`, `DEL` or `EXPIRE` that W replicas have stored. Starts a second round instead if a write
+    /// without a causal context must still supersede other values.
     private void settleWholeKey(Now now, Outputs<Outcome> out) {
         PreviousAttempt earlier = event.isRepeated() ? new PreviousAttempt(put.operation(), event.object()) : null;
         boolean others = beyond.isKnown() || (earlier != null && earlier.isOneOfSeveral());
@@ -328,6 +369,8 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
+    /// Completes a change of a counter, a collection or a HyperLogLog that W replicas have stored. Starts a second
+    /// round instead if the change must be executed again or reverted.
     private void settleTypeChange(Effect effect, Now now, Outputs<Outcome> out) {
         boolean isFirst = event.number() == Replication.FIRST;
         answer.count(effect, level.conflict(), isFirst);
@@ -356,8 +399,10 @@ final class WriteMachine implements RequestMachine {
         create(new Replication(Replication.SECOND, target, needed()), again, null, now, out);
     }
 
-    /// Supersedes what other replicas hold. If the reply depends on the order of writes, the local replica
-    /// merges that first: it counts deleted values, and reports each to one delete only.
+    /// Creates a second event that supersedes the values that only other replicas hold.
+    ///
+    /// If the reply depends on the order of writes, as for `DEL`, the local replica merges those values first. That
+    /// replica counts the deleted values, and so reports each of them to only one delete.
     private void supersede(Now now, Outputs<Outcome> out) {
         if (put.isAnsweredInTurn() && beyond.isAlive() && safeguards.has(Safeguard.ANSWER_IN_TURN)) {
             out.send(target.self(), whole(beyond, List.of()));
@@ -367,7 +412,7 @@ final class WriteMachine implements RequestMachine {
         if (safeguards.has(Safeguard.SUPERSEDE_UNDER_NEW_DOT)) {
             create(new Replication(Replication.SECOND, target, needed()), put.mutation(), past, now, out);
         } else {
-            // Only in tests, which switch this safeguard off.
+            // This branch runs only in tests that switch the safeguard off.
             List<Dot> applied = event.applied();
             event = new Replication(Replication.SECOND, target, needed());
             StoredObject widened = StoredObject.of(past.context(), object.siblings(), past.totals());
@@ -377,6 +422,8 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
+    /// Handles the local replica's refusal to create an event. A refused second event leaves the outcome unknown,
+    /// because the first event exists.
     private void refusedToCreate(Failure failure, Now now, Outputs<Outcome> out) {
         if (event.number() != Replication.FIRST) {
             ticket.fail(Failure.UNKNOWN, out);
@@ -403,22 +450,24 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
-    /// Why the local replica created no event, if another replica may. Then this machine is done without having
-    /// answered, so that the write can be forwarded. Null otherwise.
+    /// Returns why the local replica refused to create the event, if another replica may succeed. Otherwise returns
+    /// null. After such a refusal, this machine is done but has not replied to the client, so the coordinator can
+    /// forward the write.
     @Nullable
     Failure refusedHere() {
         return refusedHere;
     }
 
-    /// Sets what the write's session has seen of the partition.
+    /// Sets the session and the resend timeout of this write. Call this before [#begin].
     ///
-    /// @param patience how long to wait for a replica before the write is sent to it again, milliseconds
+    /// @param session the events of the partition that the write's session has seen
+    /// @param patience supplies the milliseconds to wait for a replica before the write is resent
     void follow(VersionVector session, LongSupplier patience) {
         seen = session;
         patienceOfWrites = patience;
     }
 
-    /// The operation to forward, with its session if it has one.
+    /// Returns the operation to forward, including its session if it has one.
     ClientOperation.OfKey operation() {
         return seen.isEmpty() ? put : new ClientOperation.InSession(put, seen);
     }

@@ -1,12 +1,12 @@
 package io.murmur.leaderless.operation.message;
 
-/// Whether a write may be sent more than once. If an earlier attempt may exist, replicas are asked for it before the
-/// write is executed.
+/// Says whether a client may send a write more than once. If an earlier attempt may exist, the coordinator asks the
+/// replicas for it before executing the write.
 public enum AttemptCount {
-    /// Once only: nobody keeps the operation id for a retry.
+    /// The write is sent only once. The client does not keep an operation id for a retry.
     ONLY,
-    /// The first attempt; retries may follow.
+    /// This is the first attempt, and retries may follow.
     FIRST,
-    /// Possibly a retry.
+    /// This attempt may be a retry.
     AGAIN
 }

@@ -5,21 +5,22 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Message;
 import io.murmur.machine.Value;
 
-/// What goes between the brokers of two nodes for publish and subscribe: a segment of the sender's stream, and
-/// how far the sender has come in the stream of the receiver.
+/// A message between the publish/subscribe brokers of two nodes. It carries one segment of the sender's stream, and
+/// acknowledges the stream in the opposite direction.
 ///
-/// @param boot of the sender's process
-/// @param stream rises with each stream from that process to the receiver; 0 if there is no segment
-/// @param sequence number of the segment in its stream, from 0
-/// @param wantsReceipt whether the receiver must answer
+/// @param boot identifies the sender's process
+/// @param stream the number of the stream, which increases with each stream from that process to the receiver. It is
+///     0 if the frame has no segment
+/// @param sequence the number of the segment in its stream, starting at 0
+/// @param wantsReceipt whether the receiver must reply with a receipt
 public record BrokerFrame(long boot, long stream, long sequence, Value segment, boolean wantsReceipt, Receipt receipt)
         implements Message {
 
-    /// Progress in a stream.
+    /// Reports how much of a stream a node has received.
     ///
-    /// @param boot of the process that sends the stream
-    /// @param segments how many have arrived without a gap
-    /// @param updates how many have taken effect
+    /// @param boot identifies the process that sends the stream
+    /// @param segments the number of segments that have arrived without a gap
+    /// @param updates the number of updates that have taken effect
     public record Receipt(long boot, long stream, long segments, long updates) {}
 
     public void writeTo(BytesWriter out) {

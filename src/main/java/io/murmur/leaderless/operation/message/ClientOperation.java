@@ -9,51 +9,51 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import org.jspecify.annotations.Nullable;
 
-/// An operation that a client requests.
+/// An operation that a client submits to a coordinator.
 public sealed interface ClientOperation extends Message {
 
-    /// Whether it may change something.
+    /// Returns whether the operation may change data.
     default boolean isWrite() {
         return false;
     }
 
-    /// Operations on one key, which determines the replicas that may coordinate them.
+    /// An operation on one key. The key determines which nodes may coordinate the operation.
     sealed interface OfKey extends ClientOperation {
         Key key();
 
-        /// The write quorum W of this request; 0 for that of the namespace.
+        /// Returns the write quorum W of this operation, or 0 to use the namespace's W.
         default int writeQuorum() {
             return 0;
         }
 
-        /// The read quorum R of this request; 0 for that of the namespace.
+        /// Returns the read quorum R of this operation, or 0 to use the namespace's R.
         default int readQuorum() {
             return 0;
         }
 
-        /// Whether the reply depends on earlier writes of the key ([Mutation#isAnsweredInTurn]).
+        /// Returns whether the reply depends on the order of the writes to the key ([Mutation#isAnsweredInTurn]).
         default boolean isAnsweredInTurn() {
             return false;
         }
 
-        /// The same operation after it was forwarded, when it may arrive late.
+        /// Returns this operation as it must be executed after forwarding, which may have delayed it.
         default OfKey delayed() {
             return this;
         }
     }
 
-    /// Read a key.
+    /// Reads a key.
     ///
-    /// @param readQuorum R for this request; 0 for that of the namespace
+    /// @param readQuorum the read quorum R, or 0 to use the namespace's R
     record Get(Key key, int readQuorum) implements OfKey {}
 
-    /// Change a key.
+    /// Changes a key.
     ///
-    /// @param past the events that the client has seen; null for a plain write, which supersedes all that were
-    ///     acknowledged before
-    /// @param tries whether this may be a retry, or retries may follow. Increments and changes of elements are sent
-    ///     only once, since each coordinator would execute them
-    /// @param writeQuorum W for this request; 0 for that of the namespace
+    /// @param past the events that the client has seen. Null for a plain write, which supersedes all writes that were
+    ///     acknowledged before it
+    /// @param tries whether this attempt may be a retry, or may be followed by retries. Increments and changes of
+    ///     elements are sent only once, because each coordinator that received them would execute them
+    /// @param writeQuorum the write quorum W, or 0 to use the namespace's W
     record Put(
             Key key,
             Mutation mutation,
@@ -74,13 +74,15 @@ public sealed interface ClientOperation extends Message {
             return true;
         }
 
-        /// A client that sends a causal context or an operation id gets a causal context as reply, not a number.
+        /// Returns false if the client has sent a causal context or an operation id. The reply to such a write is a
+        /// causal context, not a number that depends on the order.
         @Override
         public boolean isAnsweredInTurn() {
             return past == null && tries == AttemptCount.ONLY && mutation.isAnsweredInTurn();
         }
 
-        /// If retries are possible, one may have been executed before a forwarded write arrives.
+        /// Marks the write as a possible retry, unless it is sent only once. A retry may have been executed before
+        /// the forwarded write arrived.
         @Override
         public Put delayed() {
             AttemptCount now = tries == AttemptCount.ONLY ? AttemptCount.ONLY : AttemptCount.AGAIN;
@@ -88,10 +90,10 @@ public sealed interface ClientOperation extends Message {
         }
     }
 
-    /// An operation of a causal session. A read returns nothing older than the session has seen of the partition, and
-    /// a write supersedes what it has seen of the key.
+    /// An operation in a causal session. A read returns nothing older than the events of the partition that the
+    /// session has seen. A write supersedes all values of the key that the session has seen.
     ///
-    /// @param seen the last event seen of each actor
+    /// @param seen the last event of each writer that the session has seen
     record InSession(OfKey operation, VersionVector seen) implements OfKey {
 
         public InSession {
@@ -129,13 +131,13 @@ public sealed interface ClientOperation extends Message {
         }
     }
 
-    /// List keys of a partition that have a visible value, sorted by hash (unsigned) from `fromHash` on. R replicas
-    /// are asked, and their answers merged.
+    /// Lists the keys of a partition that have a visible value. The keys are sorted by their unsigned hash, starting
+    /// at `fromHash`. The coordinator asks R replicas and merges their replies.
     ///
-    /// @param limit maximum number of keys that each replica lists; the merged list may be longer
-    /// @param database whose keys are listed
-    /// @param readQuorum if not 0, so many replicas are asked, and only leaderless keys are listed. It
-    ///     does not leave the node
+    /// @param limit the maximum number of keys that each replica lists. The merged list may be longer
+    /// @param database the database whose keys are listed
+    /// @param readQuorum if not 0, the number of replicas to ask. Only leaderless keys are then listed. This field is
+    ///     not sent to other nodes
     record List(int partition, long fromHash, int limit, int database, int readQuorum) implements ClientOperation {
 
         public List(int partition, long fromHash, int limit, int database) {
@@ -143,20 +145,21 @@ public sealed interface ClientOperation extends Message {
         }
     }
 
-    /// Count the keys of a partition that have a visible value.
+    /// Counts the keys of a partition that have a visible value.
     ///
-    /// @param mayEstimate whether keys with a leader need not all be read. It does not leave the node
-    /// @param databases the set of databases whose counts are needed. It does not leave the node either
+    /// @param mayEstimate whether the number of `raft` keys may be estimated instead of reading them all. This field
+    ///     is not sent to other nodes
+    /// @param databases a bit set of the databases whose counts are needed. This field is not sent to other nodes
     record Count(int partition, boolean mayEstimate, int databases) implements ClientOperation {
         public Count(int partition) {
             this(partition, false, Key.ALL_DATABASES);
         }
     }
 
-    /// Count the replicas of a partition that durably hold these events (`WAIT`).
+    /// Counts the replicas of a partition that durably hold the given events. This implements `WAIT`.
     ///
-    /// @param events the last event of each actor
-    /// @param replicas reply as soon as this many hold them, or all do
-    /// @param waitMillis reply after this time at the latest
+    /// @param events the last event of each writer that a replica must hold
+    /// @param replicas the number of replicas to wait for. The wait also ends when all replicas hold the events
+    /// @param waitMillis the maximum time to wait
     record Confirm(int partition, VersionVector events, int replicas, int waitMillis) implements ClientOperation {}
 }

@@ -5,12 +5,13 @@ import io.murmur.machine.NodeId;
 
 /// A message with its sender and its receiver.
 ///
-/// @param target the receiving node, in the incarnation that the sender knows
+/// @param target the receiving process, as the sender knows it
 public record Envelope(Peer sender, Peer target, Message message) {
 
-    /// A process of a node.
+    /// Identifies one process of a node.
     ///
-    /// @param incarnation as in [io.murmur.leaderless.version.ActorId]
-    /// @param boot random for each start of the process
+    /// @param incarnation identifies the history of the node's data directory, see
+    ///     [io.murmur.leaderless.version.ActorId]
+    /// @param boot a random number that changes with each start of the process
     public record Peer(NodeId node, long incarnation, long boot) {}
 }

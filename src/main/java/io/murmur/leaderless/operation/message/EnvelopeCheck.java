@@ -4,11 +4,12 @@ import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 
-/// Checks that a message is addressed to this process: to this node, in this incarnation and boot. All other messages
-/// are dropped and counted.
+/// Checks that a message is addressed to this process, which means that the node id, the incarnation and the boot
+/// number all match. The node drops and counts all other messages.
 ///
-/// A reply to a request of an earlier boot must not be matched with a request of this one. A write meant for the data
-/// of an earlier incarnation must not be acknowledged by this one.
+/// The check prevents two errors. A reply to a process that ran before a restart could be matched with a request of
+/// this process. And this incarnation could acknowledge a write that was meant for the data of an earlier
+/// incarnation.
 public final class EnvelopeCheck {
 
     private final Peer self;
@@ -23,7 +24,8 @@ public final class EnvelopeCheck {
         return accepts(envelope.target());
     }
 
-    /// Checks the target of a frame, which all its messages share.
+    /// Returns whether `target` is this process. All messages of a frame have the same target, so one check covers
+    /// them all.
     public boolean accepts(Peer target) {
         return !checks || self.equals(target);
     }

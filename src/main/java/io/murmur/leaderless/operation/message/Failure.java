@@ -2,17 +2,18 @@ package io.murmur.leaderless.operation.message;
 
 import io.murmur.leaderless.value.change.Refusal;
 
-/// Why an operation failed. All but [#UNKNOWN] mean that it was surely not executed.
+/// The reason why an operation failed. Every reason except [#UNKNOWN] guarantees that the operation was not executed.
 public enum Failure {
     /// This node has too many operations in flight.
     OVERLOADED,
     /// Fewer replicas are reachable than the quorum requires. Nothing was sent.
     TOO_FEW_OWNERS,
-    /// A read did not get enough answers in time, or the partition map has just changed.
+    /// A read did not get enough replies in time, or the partition map has just changed.
     TRY_AGAIN,
     /// The write may or may not have been executed. A retry with the same operation id is safe.
     UNKNOWN,
-    /// The key would have too many siblings. Read it, and write with the causal context of that read.
+    /// The key would have too many siblings. The client should read the key, and write with the causal context of
+    /// that read.
     TOO_MANY_SIBLINGS,
     /// The disk is full.
     DISK_FULL,
@@ -20,21 +21,22 @@ public enum Failure {
     CLOCK_AHEAD,
     /// The causal context does not belong to this key, or to this cluster.
     FOREIGN_CONTEXT,
-    /// The stored object is damaged at the coordinator.
+    /// The object that is stored on the coordinator's node is corrupt.
     ROTTEN,
-    /// The key has no value at the coordinator to which an expiry could apply.
+    /// An expiry was requested, but the key has no value on the coordinator's node.
     NO_SUCH_KEY,
-    /// The value at the coordinator is not a number.
+    /// An increment was requested, but the value on the coordinator's node is not a number.
     NOT_A_NUMBER,
-    /// The sum does not fit into 64 bits.
+    /// The result of an increment does not fit into 64 bits.
     OUT_OF_RANGE,
-    /// The key has another type. If that was found out only after elements were written, they were removed again.
+    /// The key has another type. If the coordinator detected this only after elements were written, it has removed
+    /// those elements again.
     WRONG_TYPE,
     /// The collection would have too many elements.
     TOO_MANY_ELEMENTS;
 
-    /// Whether the cause is specific to one node, so that another replica may succeed. This excludes overload: further
-    /// attempts would increase it.
+    /// Returns whether the cause is specific to one node, so that another replica may succeed. Overload does not
+    /// count, because further attempts would make it worse.
     public boolean isOfOneNode() {
         return switch (this) {
             case TOO_FEW_OWNERS, TRY_AGAIN, DISK_FULL, CLOCK_AHEAD, ROTTEN -> true;
@@ -50,7 +52,8 @@ public enum Failure {
         };
     }
 
-    /// Whether the failure depends on the coordinator's state of the key, so that other replicas may disagree.
+    /// Returns whether the failure depends on the contents of the key on the coordinator's node. Other replicas may
+    /// have other contents, and so may disagree.
     public boolean isOfWhatIsShown() {
         return switch (this) {
             case NO_SUCH_KEY, NOT_A_NUMBER, OUT_OF_RANGE, WRONG_TYPE, TOO_MANY_ELEMENTS -> true;
@@ -66,7 +69,7 @@ public enum Failure {
         };
     }
 
-    /// The failure for a write that the coordinator's own replica refused.
+    /// Returns the failure for a write whose event the local replica refused to create.
     public static Failure ofCreate(Refusal refusal) {
         return switch (refusal) {
             case OVERLOADED -> OVERLOADED;

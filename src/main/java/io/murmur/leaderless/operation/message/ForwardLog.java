@@ -4,24 +4,29 @@ import io.murmur.leaderless.operation.message.PeerMessage.Serial;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Detects duplicates of forwarded operations. A duplicate must not be taken for a retry: the original could be
-/// executed, the duplicate be refused, and the refusal ("surely not executed") reach the sender first. Mutable, owned
-/// by one coordinator. Needs about 8 KiB for each coordinator that forwards operations.
+/// Detects duplicates among the operations that other nodes forward to this coordinator.
+///
+/// A duplicate must be dropped, not treated as a retry. Otherwise the original could be executed and the duplicate
+/// refused, and the reply "not executed" could reach the sender first.
+///
+/// Each sending coordinator numbers its messages in a *stream*. The log needs about 8 KiB per stream. It is mutable
+/// and belongs to one coordinator.
 public final class ForwardLog {
 
-    /// Messages whose number is this far behind the highest of their stream count as duplicates. No coordinator has
-    /// more operations in flight.
+    /// The number of recent messages that are tracked per stream. Older messages count as duplicates. No coordinator
+    /// has more operations in flight than this.
     static final int WINDOW = 1 << 16;
 
-    /// Maximum number of streams. Beyond it, the least recently used one is forgotten: usually that of a process that
-    /// has ended.
+    /// The maximum number of streams. Beyond this limit, the least recently used stream is forgotten. It usually
+    /// belongs to a process that has ended.
     static final int STREAMS_MAX = 256;
 
-    /// In order of their last use, oldest first.
+    /// The window of each stream, with the least recently used stream first.
     private final Map<Long, Window> streams = new LinkedHashMap<>(16, 0.75f, true);
 
     private boolean forgetful;
 
+    /// A sliding window over one stream, with one bit for each message number that has been received.
     private static final class Window {
         private final long[] seen = new long[WINDOW / Long.SIZE];
         private long highest = -1;
@@ -41,7 +46,8 @@ public final class ForwardLog {
             return (seen[word(number)] & (1L << number)) != 0;
         }
 
-        /// Clears the bits of new numbers, which may still be set for numbers one window earlier.
+        /// Clears the bits of the numbers that enter the window. They may still be set for the numbers one window
+        /// earlier.
         private void forget(long from, long to) {
             for (long number = Math.max(from, to - WINDOW + 1); number <= to; number++) {
                 seen[word(number)] &= ~(1L << number);
@@ -53,14 +59,14 @@ public final class ForwardLog {
         }
     }
 
-    /// Whether a stream was forgotten, so that a duplicate may look like an original.
+    /// Returns whether a stream has been forgotten. After that, a duplicate may look like an original.
     public boolean hasForgotten() {
         return forgetful;
     }
 
     /// Records a message.
     ///
-    /// @return false if it is a duplicate
+    /// @return false if the message is a duplicate
     public boolean add(Serial serial) {
         Window window = streams.get(serial.stream());
         if (window == null) {

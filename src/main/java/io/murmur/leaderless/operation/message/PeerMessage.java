@@ -4,13 +4,13 @@ import io.murmur.machine.Message;
 import io.murmur.machine.trace.Span;
 import java.util.List;
 
-/// Messages between coordinators of different nodes.
+/// A message between the coordinators of two nodes.
 public sealed interface PeerMessage extends Message {
 
-    /// Execute an operation for the sender, which cannot do it itself.
+    /// Asks the receiver to execute an operation on behalf of the sender.
     ///
-    /// @param serial identifies the message, so that a duplicate is recognised
-    /// @param timeoutMillis how long the sender waits, as a duration
+    /// @param serial identifies the message, so that the receiver can detect a duplicate
+    /// @param timeoutMillis how long the sender waits for the result
     /// @param isDetailed whether the reply should contain a latency breakdown
     record Forward(long correlation, Serial serial, ClientOperation operation, long timeoutMillis, boolean isDetailed)
             implements PeerMessage {
@@ -19,7 +19,8 @@ public sealed interface PeerMessage extends Message {
             this(correlation, serial, operation, timeoutMillis, false);
         }
 
-        /// The same message for another replica, with a shorter timeout.
+        /// Returns a copy of this message with the given timeout. Each further replica that is asked has less time
+        /// left.
         public Forward within(long millis) {
             return new Forward(correlation, serial, operation, millis, isDetailed);
         }
@@ -27,15 +28,16 @@ public sealed interface PeerMessage extends Message {
 
     /// Identifies a forwarded operation.
     ///
-    /// @param stream random for each start of the sending coordinator
-    /// @param number counts from 0
+    /// @param stream a random number that changes with each start of the sending coordinator
+    /// @param number the position of the message in the stream, starting at 0
     record Serial(long stream, long number) {}
 
     /// The result of a [Forward].
     ///
-    /// @param path the spans of the operation at the executing node and beyond
-    /// @param isDetailed whether the spans are sent; otherwise only their sum is, in the timing of the frame
-    /// @param endedNanos when the last span ends, in monotonic time of the executing node; not sent
+    /// @param path the trace spans of the operation on the executing node and on the replicas that it asked
+    /// @param isDetailed whether the spans are sent. Otherwise only their sum is sent, as part of the frame's timing
+    /// @param endedNanos when the last span ends, on the monotonic clock of the executing node. This field is not
+    ///     sent
     record Forwarded(long correlation, Outcome outcome, List<Span> path, boolean isDetailed, long endedNanos)
             implements PeerMessage {
 
@@ -43,7 +45,7 @@ public sealed interface PeerMessage extends Message {
             path = List.copyOf(path);
         }
 
-        /// For an operation that took no time.
+        /// Creates a result without timing information.
         public Forwarded(long correlation, Outcome outcome) {
             this(correlation, outcome, List.of(), false, 0);
         }

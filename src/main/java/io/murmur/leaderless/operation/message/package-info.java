@@ -1,5 +1,6 @@
-/// Operations of clients with their outcomes, and the messages between coordinators. Also the checks that drop
-/// messages for another process, and duplicates.
+/// The operations of clients ([ClientOperation]), their results ([Outcome]), and the messages between coordinators
+/// ([PeerMessage]). [EnvelopeCheck] detects messages that are addressed to another process, and [ForwardLog] detects
+/// duplicates of forwarded operations.
 @NullMarked
 package io.murmur.leaderless.operation.message;
 

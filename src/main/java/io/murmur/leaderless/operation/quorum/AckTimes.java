@@ -1,37 +1,40 @@
 package io.murmur.leaderless.operation.quorum;
 
-/// Estimates how long writes take until enough replicas have them. From that follows how long to wait before a write
-/// is sent again: the mean plus four deviations (RFC 6298, section 2). If large values or many clients keep replicas
-/// busy, sending the same data again sooner would only add to the load.
+/// Computes the timeout after which a write is resent, from the time that recent writes needed to reach their quorum.
+/// The timeout is the mean plus four deviations, as in TCP (RFC 6298, section 2). When large values or many clients
+/// keep the replicas busy, resending sooner would only add to the load.
 ///
-/// Unlike in the RFC, writes that were sent again count, too; otherwise the estimate would not rise when all writes
-/// are slow. Mutable, owned by one coordinator.
+/// Unlike in the RFC, writes that were resent also count. Otherwise the estimate would not rise when all writes are
+/// slow. An instance is mutable and belongs to one coordinator.
 public final class AckTimes {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int DEVIATIONS = 4;
     private static final double MEAN_WEIGHT = 1.0 / 8;
     private static final double DEVIATION_WEIGHT = 1.0 / 4;
-    /// Maximum wait as a multiple of the minimum: also under load a frame may have been lost.
+    /// The maximum timeout, as a multiple of the minimum. The timeout needs a limit, because frames can be lost under
+    /// load too.
     private static final int TIMES_MAX = 8;
 
     private final long leastMillis;
     private double meanNanos;
     private double deviationNanos;
 
-    /// @param leastMillis minimum wait
+    /// Creates an estimate without samples.
+    ///
+    /// @param leastMillis the minimum timeout
     public AckTimes(long leastMillis) {
         this.leastMillis = leastMillis;
     }
 
-    /// Adds the duration of a write.
+    /// Adds the duration of one write to the estimate.
     public void note(long nanos) {
         double error = nanos - meanNanos;
         deviationNanos += DEVIATION_WEIGHT * (Math.abs(error) - deviationNanos);
         meanNanos += MEAN_WEIGHT * error;
     }
 
-    /// How long to wait before a write is sent again.
+    /// Returns how long to wait for a replica before a write is resent.
     public long patienceMillis() {
         long millis = (long) (meanNanos + DEVIATIONS * deviationNanos) / NANOS_PER_MILLI;
         return Math.clamp(millis, leastMillis, TIMES_MAX * leastMillis);

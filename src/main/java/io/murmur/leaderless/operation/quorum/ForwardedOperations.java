@@ -9,7 +9,8 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
 
-/// The operations that a coordinator forwards to others, and those forwarded to it. Mutable, owned by the coordinator.
+/// The forwarding rules of a coordinator. This class decides which operations to forward, numbers the outgoing
+/// messages, and detects duplicates among the incoming messages. It is mutable and belongs to one coordinator.
 public final class ForwardedOperations {
 
     private final Safeguards safeguards;
@@ -17,37 +18,42 @@ public final class ForwardedOperations {
     private final long stream;
     private long sent;
 
-    /// Creates an empty log.
+    /// Creates an instance that has not sent or received anything.
     ///
-    /// @param stream random per start of the coordinator
+    /// @param stream a random number that changes with each start of the coordinator
     public ForwardedOperations(Safeguards safeguards, long stream) {
         this.safeguards = safeguards;
         this.stream = stream;
     }
 
-    /// The nodes that should execute an operation although this node could. If the reply depends on earlier
-    /// writes, all nodes send the writes of a key to the same replica. A replica that is about to leave passes on
-    /// all writes, since it could not finish them afterwards. Otherwise empty.
+    /// Returns the nodes that should execute an operation in preference to this node. The list is empty except in two
+    /// cases:
+    ///
+    /// - The reply depends on the order of writes. All nodes then send the writes of a key to the same replica.
+    /// - This node's replica is about to leave the partition. It forwards all writes, because it could not finish
+    ///   them after it has left.
     public List<NodeId> before(Target target, ClientOperation.OfKey operation, Targets targets) {
         boolean isInTurn = operation.isAnsweredInTurn() && safeguards.has(Safeguard.ANSWER_IN_TURN);
         return isInTurn || (operation.isWrite() && target.isLeaving()) ? targets.reachableBefore(target) : List.of();
     }
 
-    /// The message that forwards the next operation.
+    /// Returns a message with the next serial number that forwards `operation`.
     public PeerMessage.Forward next(long correlation, ClientOperation operation, boolean isDetailed) {
         return new PeerMessage.Forward(correlation, new PeerMessage.Serial(stream, sent++), operation, 0, isDetailed);
     }
 
     /// Records a received message.
     ///
-    /// @return false if it is a duplicate
+    /// @return false if the message is a duplicate
     public boolean receive(PeerMessage.Forward forward) {
         return received.add(forward.serial());
     }
 
-    /// The operation to execute for a forwarded message. A forwarded write may arrive after the client has retried it
-    /// elsewhere. So if retries are possible, it is treated like a retry: replicas are asked for earlier attempts
-    /// first. This is not needed if this node learns of every retry.
+    /// Returns the operation to execute for a forwarded message.
+    ///
+    /// A forwarded write may arrive after the client has retried it on another node. So if retries are possible, the
+    /// write is treated like a retry, and the replicas are first asked for earlier attempts. This is unnecessary if
+    /// this node's replica learns of every retry.
     public ClientOperation operationOf(PeerMessage.Forward forward, Targets targets) {
         return forward.operation() instanceof ClientOperation.OfKey ofKey
                         && (!hearsOfTries(ofKey, targets.namespaces().of(ofKey.key()))
@@ -56,8 +62,9 @@ public final class ForwardedOperations {
                 : forward.operation();
     }
 
-    /// Whether every other attempt of a write asks this node's replica before it is executed. Duplicates of this
-    /// message are not other attempts; once the log may have forgotten some, this is not certain any more.
+    /// Returns whether every other attempt of a write is looked up at this node's replica before it is executed. A
+    /// duplicate of the forwarded message is not looked up. So the result is false once the log may fail to detect
+    /// duplicates.
     private boolean hearsOfTries(ClientOperation.OfKey operation, Namespace namespace) {
         int writeQuorum = operation.writeQuorum() > 0 ? operation.writeQuorum() : namespace.writeQuorum();
         return namespace.asksAllOfTries() && namespace.asksAllOfTries(writeQuorum) && !received.hasForgotten();

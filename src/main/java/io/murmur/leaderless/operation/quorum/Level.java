@@ -5,32 +5,33 @@ import io.murmur.machine.dialogue.Quorums;
 
 /// The consistency level of a request.
 ///
-/// @param readQuorum R
-/// @param writeQuorum W
-/// @param conflict what readers see of concurrent writes
-/// @param pushes whether a write is sent to the other replicas, instead of being fetched by them
+/// @param readQuorum R, the number of replicas that a read asks
+/// @param writeQuorum W, the number of replicas that must make a write durable
+/// @param conflict decides which of several concurrent writes readers see
+/// @param pushes true if the coordinator sends a write to the other replicas, false if they fetch it later
 public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, boolean pushes) {
 
-    /// A level at which readers see all concurrent writes, and writes are sent to all replicas.
+    /// Creates a level at which readers see all concurrent writes, and writes are sent to all replicas.
     public Level(int readQuorum, int writeQuorum) {
         this(readQuorum, writeQuorum, ConflictRule.SIBLINGS, true);
     }
 
-    /// How many replicas must hold the result of a read before it is returned. Then no later read from a majority
-    /// returns an older state, even if it asks fewer replicas than this one. Reads from less than a majority have
-    /// no such guarantee.
+    /// Returns how many replicas must hold the result of a read before the client gets it. With that number, no later
+    /// read from a majority returns an older state, even if it asks fewer replicas than this read. Reads from less
+    /// than a majority have no such guarantee.
     ///
-    /// @param replicas N
+    /// @param replicas N, the number of replicas
     public int holders(int replicas) {
         int majority = Quorums.majorityOf(replicas);
         int meetsMajorities = readQuorum >= majority ? Quorums.meeting(replicas, majority) : 1;
         return Math.min(replicas, Math.max(writeQuorum, meetsMajorities));
     }
 
-    /// How many replicas to ask so that at least one of them knows of a given write. This holds for writes that were
-    /// acknowledged, and for those seen by a reader that asked a majority or the usual read quorum.
+    /// Returns how many replicas must be asked so that at least one of them knows of a given write. This holds for a
+    /// write that was acknowledged. It also holds for a write that was seen by a read from a majority or from the
+    /// usual read quorum.
     ///
-    /// @param replicas N
+    /// @param replicas N, the number of replicas
     public int witnesses(int replicas) {
         return Quorums.meeting(replicas, Math.min(Math.min(readQuorum, Quorums.majorityOf(replicas)), writeQuorum));
     }

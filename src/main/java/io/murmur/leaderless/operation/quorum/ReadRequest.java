@@ -6,11 +6,11 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// Parameters of a read.
+/// The parameters of a read.
 ///
-/// @param repair how replicas are repaired that are behind
-/// @param preferred the replicas in the order in which they are asked, reachable ones first
-/// @param allReachable whether all of them are reachable
-/// @param seen the events of the partition that the session has seen; empty if there is none
+/// @param repair how the read repairs replicas that are out of date
+/// @param preferred the replicas in the order in which they are asked, with the reachable ones first
+/// @param allReachable whether all replicas are reachable
+/// @param seen the events of the partition that the session has seen, or empty without a session
 public record ReadRequest(
         Key key, Level level, ReadRepair repair, List<NodeId> preferred, boolean allReachable, VersionVector seen) {}

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// One round of questions of a read: the replicas it has asked, their answers, and the merged object. Only one answer
-/// of each replica counts.
+/// One round of requests of a read. It tracks which replicas were asked, collects their replies, and merges their
+/// objects. Only one reply of each replica counts.
 ///
-/// Only the first replica sends a large object at once. The others send digests, and the object only if it differs.
-/// Mutable, owned by one read.
+/// If the object is large, only the first replica sends it. The other replicas send a digest, and are asked for their
+/// object only if the digest differs. A round is mutable and belongs to one read.
 public final class ReadRound {
 
     private final int number;
@@ -30,14 +30,15 @@ public final class ReadRound {
     private final ObjectMerge merge;
     private final Map<NodeId, StoredObject> objects = new TreeMap<>();
     private final Map<NodeId, ObjectDigest> digests = new TreeMap<>();
+    /// The replicas that have not applied all events that the session has seen.
     private final Set<NodeId> behind = new TreeSet<>();
     private StoredObject merged = StoredObject.ABSENT;
     private int asked;
 
-    /// Nobody was asked yet.
+    /// Creates a round in which no replica has been asked yet.
     ///
-    /// @param number of this round in the read's correlations
-    /// @param unaskedBytesMax objects up to this size are sent by every replica
+    /// @param number the phase number of this round in the read's correlation ids
+    /// @param unaskedBytesMax the size up to which every replica sends the whole object
     public ReadRound(int number, Target target, ReadRequest request, int unaskedBytesMax, ObjectMerge merge) {
         this.number = number;
         this.target = target;
@@ -50,12 +51,13 @@ public final class ReadRound {
         return number;
     }
 
-    /// Number of replicas that were asked.
+    /// Returns the number of replicas that have been asked.
     public int asked() {
         return asked;
     }
 
-    /// Asks replicas until they are the quorum of the read.
+    /// Asks enough replicas to form the read quorum. While a replica moves, they must be a quorum of both the old and
+    /// the new list of replicas.
     public void askQuorum(int waitsMillis, Outputs<?> out) {
         int quorum = request.level().readQuorum();
         askUpTo(quorum, waitsMillis, out);
@@ -66,14 +68,14 @@ public final class ReadRound {
         }
     }
 
-    /// Asks further replicas until `count` were asked.
+    /// Asks further replicas until `count` replicas have been asked.
     public void askUpTo(int count, int waitsMillis, Outputs<?> out) {
         for (; asked < count && asked < request.preferred().size(); asked++) {
             ask(request.preferred().get(asked), asked == 0, waitsMillis, out);
         }
     }
 
-    /// Asks all replicas that have not answered, or were behind.
+    /// Asks all replicas that have not sent their object, or that were behind the session.
     public void askSilent(int waitsMillis, Outputs<?> out) {
         asked = request.preferred().size();
         for (NodeId replica : request.preferred()) {
@@ -85,7 +87,7 @@ public final class ReadRound {
 
     /// Asks one replica.
     ///
-    /// @param isWhole whether the object is wanted however large it is
+    /// @param isWhole whether the replica must send the object even if it is large
     public void ask(NodeId replica, boolean isWhole, int waitsMillis, Outputs<?> out) {
         Routing routing = target.routing(number);
         int fullBytesMax = isWhole ? Integer.MAX_VALUE : unaskedBytesMax;
@@ -95,9 +97,9 @@ public final class ReadRound {
         out.send(replica, question, waitsMillis);
     }
 
-    /// Adds an object.
+    /// Records the object that a replica has sent.
     ///
-    /// @param isBehind whether the replica has not applied all events that the session has seen
+    /// @param isBehind true if the replica has not applied all events that the session has seen
     public void show(NodeId from, StoredObject object, boolean isBehind) {
         digests.remove(from);
         objects.put(from, object);
@@ -108,9 +110,9 @@ public final class ReadRound {
         }
     }
 
-    /// Adds a digest.
+    /// Records the digest that a replica has sent.
     ///
-    /// @return false if the replica's object arrived first, and makes the digest redundant
+    /// @return false if the digest is redundant, because the replica's object has already arrived
     public boolean tell(NodeId from, ObjectDigest digest) {
         if (objects.containsKey(from) && !behind.remove(from)) {
             return false;
@@ -120,12 +122,12 @@ public final class ReadRound {
         return true;
     }
 
-    /// Number of replicas that answered.
+    /// Returns the number of replicas that have replied.
     public int count() {
         return objects.size() + digests.size();
     }
 
-    /// The largest quorum among the replicas that have answered.
+    /// Returns the size of the largest quorum among the replicas that have replied.
     public int quorum() {
         return target.voters().isJoint() ? target.voters().count(this::hasAnswered) : count();
     }
@@ -134,42 +136,42 @@ public final class ReadRound {
         return isObjectOf(replica) || digests.containsKey(replica);
     }
 
-    /// The largest quorum among the replicas that hold the merged object.
+    /// Returns the size of the largest quorum among the replicas that hold the merged object.
     public int quorumOfHolders() {
         return target.voters().count(this::isHeldBy);
     }
 
-    /// Whether as many replicas as the read needs have answered or are reachable.
+    /// Returns whether the replicas that have replied or are reachable can still form the read quorum.
     public boolean canReachQuorum(Predicate<NodeId> isReachable) {
         int may = target.voters().count(replica -> hasAnswered(replica) || isReachable.test(replica));
         return may >= request.level().readQuorum();
     }
 
-    /// The replicas that answered.
+    /// Returns the replicas that have replied.
     List<NodeId> replicas() {
         List<NodeId> replicas = new ArrayList<>(objects.keySet());
         replicas.addAll(digests.keySet());
         return replicas;
     }
 
-    /// Whether none of the replicas that answered has applied all events that the session has seen.
+    /// Returns whether every replica that has replied lacks some of the events that the session has seen.
     public boolean areAllBehind() {
         return behind.size() == count();
     }
 
-    /// Whether the object of this replica is known.
+    /// Returns whether the replica has sent its whole object.
     public boolean isObjectOf(NodeId replica) {
         return objects.containsKey(replica);
     }
 
-    /// All objects received.
+    /// Returns all objects received in this round.
     public List<StoredObject> objects() {
         return List.copyOf(objects.values());
     }
 
-    /// Merges all objects.
+    /// Merges all objects received in this round.
     ///
-    /// @return replicas whose digest differs from the merged object: their objects are needed, too
+    /// @return the replicas whose digest differs from the merged object. The read must also fetch their objects
     public List<NodeId> merge() {
         merged = StoredObject.ABSENT;
         for (StoredObject object : objects.values()) {
@@ -187,32 +189,34 @@ public final class ReadRound {
         return unlike;
     }
 
-    /// The result of the last [#merge].
+    /// Returns the result of the last call of [#merge].
     public StoredObject merged() {
         return merged;
     }
 
-    /// Whether this replica holds the merged object.
+    /// Returns whether the replica holds the merged object.
     public boolean isHeldBy(NodeId replica) {
         StoredObject object = objects.get(replica);
         return digests.containsKey(replica) || (object != null && object.equals(merged));
     }
 
-    /// Number of replicas that hold the merged object.
+    /// Returns the number of replicas that hold the merged object.
     public int holders() {
         return digests.size()
                 + (int) objects.values().stream().filter(merged::equals).count();
     }
 
-    /// Whether the merged object lacks a value of `known` because it was superseded.
+    /// Returns whether the merged object contains a value that was already superseded in `known`. That is a value
+    /// that the context of `known` covers, but that `known` does not hold.
     public boolean supersedes(StoredObject known) {
         return merged.siblings().stream()
                 .anyMatch(sibling ->
                         sibling.isValue() && known.context().covers(sibling.dot()) && !known.holds(sibling.dot()));
     }
 
-    /// Whether this replica may have purged a delete that superseded a value of the merged object. That is not the
-    /// case if it holds an event that the replicas with the value had seen: then it is only behind.
+    /// Returns whether the replica may have purged a delete that superseded a value of the merged object. The replica
+    /// cannot have done so if it still holds an event that the replicas with the value had seen. In that case it is
+    /// only behind.
     public boolean mayHavePurged(NodeId replica) {
         StoredObject answer = objects.get(replica);
         return answer != null

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// One round of read repair: sends the merged object of a read to replicas that do not hold it, before the read returns
-/// it. Mutable, owned by one read.
+/// One round of read repair. It sends the merged object of a read to the replicas that do not hold it, before the
+/// read returns the object. A round is mutable and belongs to one read.
 public final class RepairRound {
 
     private final Target target;
@@ -18,16 +18,17 @@ public final class RepairRound {
     private final ReplicaRequest.Merge merge;
     private final int needed;
     private final Tally holders;
+    /// The replicas that refused the merged object because they have purged it.
     private final Tally gone;
-    /// Replicas that may have purged a value of the merged object, and have not accepted it yet.
+    /// The replicas that may have purged a value of the merged object, and have not accepted the object yet.
     private final Set<NodeId> lacking = new TreeSet<>();
     private boolean needsAll;
 
-    /// Creates a round; nothing is sent yet.
+    /// Creates a round. Nothing is sent until [#send] is called.
     ///
-    /// @param answers of the replicas, merged
-    /// @param needed number of replicas that must hold the merged object
-    /// @param isLacking whether a replica may have purged a value of the merged object
+    /// @param answers the replies of the replicas, already merged
+    /// @param needed the number of replicas that must hold the merged object
+    /// @param isLacking tells whether a replica may have purged a value of the merged object
     public RepairRound(
             Target target, ReplicaRequest.Merge merge, ReadRound answers, int needed, Predicate<NodeId> isLacking) {
         this.target = target;
@@ -45,8 +46,8 @@ public final class RepairRound {
         }
     }
 
-    /// Sends the merged object to replicas that answered with another one. If these are too few, also to those that
-    /// have not answered.
+    /// Sends the merged object to the replicas that replied with a different object. If too few replicas have
+    /// replied, also sends it to the remaining replicas.
     public void send(Outputs<?> out) {
         boolean needsOthers = needsAll || answers.quorum() < needed;
         for (NodeId replica : target.replicas()) {
@@ -66,11 +67,11 @@ public final class RepairRound {
         return needsAll;
     }
 
-    /// Counts a replica that now holds the merged object.
+    /// Records that a replica has stored the merged object.
     ///
-    /// @param beyond what the replica knows beyond the merged object
-    /// @return false if the replica may have purged a value, and knows more than the merged object: the value may
-    ///     be superseded
+    /// @param beyond the state of the key that the replica holds in addition to the merged object
+    /// @return false if the replica may have purged a value and also holds additional state. The value may then be
+    ///     superseded
     public boolean store(NodeId replica, StoredObject beyond) {
         boolean isNew = holders.add(replica);
         if (isNew && beyond.isKnown() && lacking.contains(replica)) {
@@ -80,29 +81,31 @@ public final class RepairRound {
         return true;
     }
 
-    /// Counts a replica that has purged the object.
+    /// Records that a replica has purged the object.
     ///
-    /// @return whether too few replicas are left that could hold it: then it was deleted and purged meanwhile
+    /// @return whether too few replicas remain that could hold the object. That means that it has been deleted and
+    ///     purged since it was read
     public boolean isGone(NodeId refusing) {
         gone.add(refusing);
         return gone.quorumOfOthers() < needed;
     }
 
-    /// Whether the round cannot succeed if this replica refuses, however many others accept.
+    /// Returns whether the round needs this particular replica to accept the object, however many others accept it.
     public boolean isLacking(NodeId replica) {
         return lacking.contains(replica);
     }
 
+    /// Returns whether the round still waits for a replica that may have purged a value.
     public boolean lacksSome() {
         return !lacking.isEmpty();
     }
 
-    /// Whether enough replicas hold the merged object.
+    /// Returns whether enough replicas hold the merged object.
     public boolean isHeld() {
         return lacking.isEmpty() && holders.quorum() >= needed;
     }
 
-    /// Whether enough replicas hold the merged object or are reachable.
+    /// Returns whether enough replicas hold the merged object or are reachable.
     public boolean canBeHeld(Predicate<NodeId> isReachable) {
         return holders.canReach(needed, isReachable);
     }

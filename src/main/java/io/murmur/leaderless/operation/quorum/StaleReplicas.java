@@ -7,19 +7,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Detects replicas that are often behind, such as one that was down and still fetches what it has missed. Reads ask
-/// them last: each read that includes one has to ask a further replica, and to repair it. A replica also appears
-/// behind while a write is on its way to it, but not often enough to count.
+/// Detects replicas that are often out of date, such as a replica that was down and is still catching up. Reads ask
+/// these replicas last, because a read that includes one must ask a further replica and then repair the stale one. A
+/// replica also looks out of date while a write to it is in flight, but that is too rare to count.
 ///
-/// Costs nothing while replicas agree. Mutable, owned by one coordinator.
+/// The detection costs nothing while the replicas agree. An instance is mutable and belongs to one coordinator.
 public final class StaleReplicas {
 
-    /// Weight of the latest read in the moving average.
+    /// The weight of the latest read in the moving average.
     private static final double WEIGHT = 1.0 / 8;
 
+    /// The share of outdated replies from which a replica counts as stale.
     private static final double OFTEN = 1.0 / 4;
-    /// A replica that is asked last gives no answers, and so cannot improve its average. After this time it gets
-    /// another chance.
+    /// How long a replica counts as stale. A replica that is last in the order is rarely asked, so it cannot improve
+    /// its average. After this time it gets another chance.
     private static final int REST_MILLIS = 1_000;
 
     private record Lag(double share, long untilNanos) {
@@ -30,7 +31,7 @@ public final class StaleReplicas {
 
     private final Map<NodeId, Lag> lags = new TreeMap<>();
 
-    /// Adds the answers of a read.
+    /// Updates the average of each replica that replied to a read.
     public void note(ReadRound answers, Now now) {
         if (!lags.isEmpty() || answers.holders() < answers.count()) {
             answers.replicas().forEach(replica -> note(replica, !answers.isHeldBy(replica), now));
@@ -39,7 +40,8 @@ public final class StaleReplicas {
 
     private void note(NodeId replica, boolean isBehind, Now now) {
         Lag before = lags.getOrDefault(replica, new Lag(0, 0));
-        // After that time, a single answer decides.
+        // Once the penalty has expired, the average is capped at the threshold. A single reply then decides whether
+        // the replica is still stale.
         double known = before.isOften(now) ? before.share() : Math.min(before.share(), OFTEN);
         double share = known + WEIGHT * ((isBehind ? 1 : 0) - known);
         if (share < WEIGHT / 2) {
@@ -49,7 +51,7 @@ public final class StaleReplicas {
         }
     }
 
-    /// Moves replicas that are often behind to the end of the list.
+    /// Returns the replicas in the same order, but with the stale ones at the end.
     public List<NodeId> last(List<NodeId> replicas, Now now) {
         if (lags.isEmpty()) {
             return replicas;

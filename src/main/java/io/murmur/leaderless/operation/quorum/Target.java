@@ -5,13 +5,16 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.dialogue.Voters;
 import java.util.List;
 
-/// The nodes to which a request is sent.
+/// The nodes to which a request is sent, with the partition, epoch and correlation id that its messages carry.
 ///
 /// @param self this node
-/// @param voters the partition's replicas, preferred first; in a sloppy namespace, fallback nodes may replace some
-/// @param fallbacks those fallback nodes
-/// @param awaitsRows whether a former replica has still to hand over its rows, which may have unacknowledged writes
-/// @param correlation identifies the request; its lowest [#PHASE_BITS] bits are zero and count the request's phases
+/// @param voters the replicas of the partition, in order of preference. With a sloppy quorum, fallback nodes may
+///     replace some replicas
+/// @param fallbacks the fallback nodes among `voters`
+/// @param awaitsRows whether a former replica has not yet handed over its rows, which may contain unacknowledged
+///     writes
+/// @param correlation the id that matches replies with the request. Its lowest [#PHASE_BITS] bits are zero. Each
+///     message puts the number of its phase there
 public record Target(
         NodeId self,
         int partition,
@@ -21,30 +24,32 @@ public record Target(
         boolean awaitsRows,
         long correlation) {
 
-    /// A request has at most 16 phases.
+    /// The number of bits for the phase in a correlation id. A request therefore has at most 16 phases.
     public static final int PHASE_BITS = 4;
 
-    /// All nodes that are asked.
+    /// Returns all nodes to which the request may be sent.
     public List<NodeId> replicas() {
         return voters.nodes();
     }
 
-    /// Whether a node may hold what the replicas have purged: a fallback node, or one that is about to join them.
+    /// Returns whether a node may still hold data that the replicas have purged. This applies to a fallback node, and
+    /// to a node that is about to become a replica.
     public boolean mayHoldPurged(NodeId node) {
         return fallbacks.contains(node) || node.equals(voters.joining());
     }
 
-    /// Whether this node is about to give up its replica.
+    /// Returns whether this node is about to stop being a replica of the partition.
     public boolean isLeaving() {
         return self.equals(voters.leaving());
     }
 
-    /// The routing data for messages of one phase.
+    /// Returns the routing data for the messages of one phase.
     public Routing routing(int phase) {
         return new Routing(correlation | phase, partition, epoch);
     }
 
-    /// Whether a reply belongs to `phase`. Late replies to an earlier phase must not count in this one.
+    /// Returns whether a reply belongs to `phase`. Late replies to an earlier phase must not count in the current
+    /// phase.
     public boolean isOf(long replyCorrelation, int phase) {
         return replyCorrelation == (correlation | phase);
     }

@@ -12,15 +12,16 @@ import io.murmur.machine.dialogue.Voters;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Selects the replicas for an operation and the quorum it needs, given the current state of the cluster.
+/// Selects the replicas and the quorum for an operation, based on one state of the cluster.
 public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguards safeguards) {
 
-    /// The replicas of a partition that have all its data.
+    /// Returns the replicas that hold all data of the partition. A node that is still joining is left out.
     public Target ofWhole(int partition, long correlation) {
         return targetOf(partition, Voters.of(cluster.replicasOf(partition).nodes()), List.of(), correlation);
     }
 
-    /// The nodes of a partition whose answers make a quorum: in the joint stage of a move, those of both lists.
+    /// Returns the nodes whose replies count towards a quorum of the partition. In the joint stage of a move, these
+    /// are the nodes of both the old and the new list of replicas.
     public Target of(int partition, long correlation) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
         if (!replicas.isIn(Move.Stage.JOINT) || !safeguards.has(Safeguard.ASK_BOTH_LISTS)) {
@@ -34,7 +35,8 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
         return targetOf(partition, new Voters(both, joining, replicas.leaving()), List.of(), correlation);
     }
 
-    /// The replicas of a key. In a sloppy namespace, other nodes take the place of unreachable ones.
+    /// Returns the replicas of the operation's key. If the namespace has sloppy quorums and too few replicas are
+    /// reachable, fallback nodes replace unreachable replicas.
     public Target of(ClientOperation.OfKey operation, long correlation) {
         int partition = cluster.partitionOf(operation.key());
         Target strict = of(partition, correlation);
@@ -57,27 +59,27 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
                 cluster.self(), partition, cluster.epochOf(partition), voters, fallbacks, awaitsRows, correlation);
     }
 
-    /// Whether the partition of a target has another epoch by now.
+    /// Returns whether the epoch of the target's partition has changed since the target was created.
     public boolean isOutdated(Target target) {
         return cluster.epochOf(target.partition()) != target.epoch();
     }
 
-    /// Whether nodes may disagree about the replicas of a target, because one of them moves or has just moved.
+    /// Returns whether nodes may disagree about the target's replicas, because a replica is moving or has just moved.
     public boolean isMoving(Target target) {
         return isOutdated(target) || cluster.replicasOf(target.partition()).move() != null;
     }
 
-    /// The write quorum W of an operation.
+    /// Returns the write quorum W of an operation.
     public int writeQuorum(ClientOperation.OfKey operation, Target target) {
         return level(operation.writeQuorum(), namespaces.of(operation.key()).writeQuorum(), target);
     }
 
-    /// The read quorum R of an operation; for a write that of its namespace.
+    /// Returns the read quorum R of an operation. For a write, this is the R of its namespace.
     public int readQuorum(ClientOperation.OfKey operation, Target target) {
         return level(operation.readQuorum(), namespaces.of(operation.key()).readQuorum(), target);
     }
 
-    /// The greatest read quorum of any namespace.
+    /// Returns the greatest read quorum of any namespace.
     public int readQuorumMax(Target target) {
         return level(0, namespaces.current().readQuorumMax(), target);
     }
@@ -86,32 +88,33 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
         return Math.min(wanted > 0 ? wanted : usual, target.voters().size());
     }
 
-    /// Whether the reachable nodes of the target are a quorum of `needed`.
+    /// Returns whether the reachable nodes of the target form a quorum of size `needed`.
     public boolean canReach(int needed, Target target) {
         return target.voters().count(cluster::isReachable) >= needed;
     }
 
-    /// Whether this node may coordinate the operation. It forwards the operation if it is no replica, or its replica
-    /// does not answer: it has lost data, or the start of the node is not confirmed yet.
+    /// Returns whether this node may coordinate the operation. It may not if it is not a replica, or if its replica
+    /// does not serve requests. A replica does not serve requests after it has lost data, or before the start of its
+    /// node is confirmed.
     public boolean isDoneHere(Target target) {
         NodeId self = cluster.self();
         return target.replicas().contains(self) && !self.equals(target.voters().joining()) && cluster.isReachable(self);
     }
 
-    /// The target's nodes in order of preference: this node, reachable ones, the rest.
+    /// Returns the target's nodes in order of preference: this node, then the reachable nodes, then the rest.
     public List<NodeId> inOrder(Target target) {
         return cluster.reachableFirst(target.replicas());
     }
 
-    /// The other nodes that are reachable, in the order of [#inTurn].
+    /// Returns the reachable nodes of the target except this node, in the order of [#inTurn].
     public List<NodeId> reachableOthers(Target target) {
         List<NodeId> others = inTurn(target);
         others.remove(cluster.self());
         return others;
     }
 
-    /// The reachable nodes that should execute a write instead of this one, if its reply depends on the order of
-    /// writes. Empty if this node is the one.
+    /// Returns the reachable nodes that precede this node in the order of [#inTurn]. They should execute a write
+    /// whose reply depends on the order of writes. The list is empty if this node comes first.
     public List<NodeId> reachableBefore(Target target) {
         if (cluster.firstContactOf(target.partition()).equals(cluster.self())) {
             return List.of();
@@ -120,8 +123,8 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
         return all.subList(0, Math.max(0, all.indexOf(cluster.self())));
     }
 
-    /// The reachable nodes in the order in which clients are sent to them, those outside the replica set last. Nodes
-    /// that see the same nodes as reachable agree on the first one.
+    /// Returns the reachable nodes in the order in which clients are directed to them, with fallback nodes last.
+    /// Nodes that agree on which nodes are reachable also agree on the first node.
     private List<NodeId> inTurn(Target target) {
         List<NodeId> turn = new ArrayList<>(target.replicas().size());
         turn.add(cluster.firstContactOf(target.partition()));

@@ -14,29 +14,31 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Tally;
 import java.util.List;
 
-/// Lets the local replica catch up with what the session of a write has seen of the key. A write without context
-/// supersedes what the local replica holds, so that must include what the session has seen (monotonic writes, writes
-/// follow reads).
+/// The phase of a write in which the local replica catches up with the write's session. A write without a causal
+/// context supersedes the values that the local replica holds. These must include all values of the key that the
+/// session has seen. This provides the session guarantees *monotonic writes* and *writes follow reads*.
 ///
-/// 1. Ask the local replica. If it has applied everything, the write may start.
-/// 2. Otherwise ask all replicas, until one has applied everything or all have answered. What all of them lack is held
-///    by no replica any more, unless a former one has yet to hand it over.
-/// 3. Merge their objects into the local replica. The write may start when that is durable.
+/// 1. Ask the local replica. If it has applied all events that the session has seen, the write may start.
+/// 2. Otherwise ask all replicas, until one of them has applied all those events or all have replied. An event that
+///    all of them lack is not held by any replica, unless a former replica has not handed it over yet.
+/// 3. Merge their objects into the local replica. The write may start when the merge is durable.
 ///
-/// If the local replica refuses the merge because it has purged part of it, step 2 is repeated until anti-entropy has
-/// settled the difference (found by simulation). Mutable.
+/// The local replica may refuse the merge because it has purged part of the object. Step 2 is then repeated until
+/// anti-entropy has resolved the difference (found by simulation). This class is mutable.
 public final class CatchUp implements WritePhase {
 
     private static final int ASKING = 6;
     private static final int MERGING = 7;
 
-    /// What follows from a reply.
+    /// The state of the catch-up after a reply.
     public enum Progress {
+        /// More replies are needed.
         WAITING,
-        /// There are new requests to [#send].
+        /// New requests are ready, so [#send] must be called.
         NEXT_ROUND,
+        /// The local replica is up to date, and the write may start.
         CAUGHT_UP,
-        /// The local replica refuses.
+        /// The local replica has refused a request.
         REFUSED
     }
 
@@ -49,7 +51,9 @@ public final class CatchUp implements WritePhase {
     private int number = ASKING;
     private boolean asksAll;
 
-    /// @param seen what the session has seen of the partition
+    /// Creates the phase.
+    ///
+    /// @param seen the events of the partition that the session has seen
     public CatchUp(Target target, Key key, VersionVector seen, ObjectMerge merge) {
         this.target = target;
         this.key = key;
@@ -63,7 +67,8 @@ public final class CatchUp implements WritePhase {
         return number;
     }
 
-    /// Also asks replicas that answered that they are behind.
+    /// Sends the requests of the current step. Unlike other phases, it also asks replicas that have already replied
+    /// that they are behind.
     @Override
     public void send(int waitsMillis, Now now, Outputs<?> out) {
         if (number == MERGING) {
@@ -78,12 +83,13 @@ public final class CatchUp implements WritePhase {
         }
     }
 
-    /// The limit is 0 for the local replica: if it has applied everything, its object is not needed.
+    /// Asks a replica whether it has applied the session's events. The local replica gets a size limit of 0, because
+    /// its object is not needed if it is up to date.
     private void ask(NodeId replica, int fullBytesMax, int waitsMillis, Outputs<?> out) {
         out.send(replica, new ReplicaRequest.ReadAfter(target.routing(ASKING), key, fullBytesMax, seen), waitsMillis);
     }
 
-    /// Adds the answer of a replica.
+    /// Handles the reply of a replica.
     public Progress hear(NodeId from, ReplicaReply reply, int waitsMillis, Outputs<?> out) {
         boolean isHere = from.equals(target.self());
         return switch (reply) {
@@ -116,8 +122,9 @@ public final class CatchUp implements WritePhase {
         return isNext ? Progress.NEXT_ROUND : Progress.WAITING;
     }
 
-    /// The local replica has purged part of what it should merge. Asks it at once: it may have applied everything
-    /// before. The others follow at the next repetition.
+    /// Starts over after the local replica has refused the merge because of a purge. The local replica is asked at
+    /// once, because it may have applied all events before the purge. The other replicas are asked at the next
+    /// resend.
     private void askAgain(int waitsMillis, Outputs<?> out) {
         number = ASKING;
         merged = StoredObject.ABSENT;

@@ -9,10 +9,11 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import java.util.List;
 
-/// Sends the local replica what it did not know when it refused the write.
+/// The phase of a write that follows a [RefusalCheck] if the local replica was out of date. It sends the missing
+/// state to the local replica, so that the write can be tried again.
 ///
-/// @param news the merged object of other replicas
-/// @param refusal why the local replica refused
+/// @param news the merged object of the replicas that were asked
+/// @param refusal the reason why the local replica refused the write
 public record Correction(Target target, Key key, StoredObject news, Failure refusal) implements WritePhase {
 
     public static final int NUMBER = 5;

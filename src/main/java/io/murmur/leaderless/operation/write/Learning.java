@@ -8,9 +8,10 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import java.util.List;
 
-/// Sends the local replica what other replicas know of the key, before it executes the write again.
+/// The phase of a write in which the local replica merges the state that other replicas have reported. Afterwards the
+/// local replica executes the write again.
 ///
-/// @param news what the other replicas know
+/// @param news the state of the key that the other replicas have reported
 public record Learning(Target target, Key key, StoredObject news) implements WritePhase {
 
     public static final int NUMBER = 3;

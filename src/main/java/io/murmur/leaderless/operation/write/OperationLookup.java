@@ -18,7 +18,8 @@ import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.Tally;
 import io.murmur.machine.dialogue.Voters;
 
-/// Asks replicas whether they remember a write that may have been sent before. Mutable.
+/// The phase of a write that detects a retry. It asks the replicas whether they remember the write's operation id.
+/// This class is mutable.
 public final class OperationLookup implements WritePhase {
 
     private final ReplicaRequest question;
@@ -26,14 +27,15 @@ public final class OperationLookup implements WritePhase {
     private final int needed;
     private final ObjectMerge merge;
     private final Poll poll;
-    /// Replicas that answered, but may have forgotten the operation.
+    /// The replicas that have replied, but may have forgotten the operation.
     private final Tally unsure;
     private final boolean countsWhoRemembers;
     private StoredObject merged = StoredObject.ABSENT;
     private boolean seen;
 
-    /// Asks enough replicas that one must know of the operation. That can be more than this operation's own quorum,
-    /// since a reader that saw it may have asked fewer replicas (found by simulation).
+    /// Creates a lookup that waits for enough replicas that at least one of them must know of an earlier attempt.
+    /// That number can exceed the write's own quorum, because a read that saw the attempt may have asked fewer
+    /// replicas (found by simulation).
     public OperationLookup(Target target, ClientOperation.Put put, Level level, Safeguards safeguards) {
         this.question = new ReplicaRequest.Recall(target.routing(number()), put.key(), put.operation());
         this.voters = target.voters();
@@ -54,9 +56,9 @@ public final class OperationLookup implements WritePhase {
         poll.ask(question, waitsMillis, now, out);
     }
 
-    /// Adds the answer of a replica.
+    /// Handles the reply of a replica.
     ///
-    /// @return whether enough replicas have answered
+    /// @return whether enough replicas have replied
     public boolean hear(NodeId replica, ReplicaReply.Recalled reply) {
         if (poll.agree(replica)) {
             merged = merge.merge(merged, reply.object());
@@ -68,9 +70,11 @@ public final class OperationLookup implements WritePhase {
         return isComplete();
     }
 
-    /// Replicas that may have forgotten the operation do not count, but the answers of others still do. Otherwise a
-    /// single node could block retries for an hour: one that lost its data while its clock was ahead (found by
-    /// simulation).
+    /// Returns whether the replies decide the lookup.
+    ///
+    /// A replica that may have forgotten the operation does not count, but the other replicas can still decide.
+    /// Otherwise a single node could block retries for an hour, if it lost its data while its clock was ahead (found
+    /// by simulation).
     private boolean isComplete() {
         return seen ? poll.agreed() >= needed : isNew() || mayBeForgotten();
     }
@@ -83,12 +87,12 @@ public final class OperationLookup implements WritePhase {
         return unsure.quorumOfOthers() < needed;
     }
 
-    /// Whether the operation was executed, was not, or may have been.
+    /// Returns whether the operation was executed, was not executed, or may have been executed.
     public Memory memory() {
         return seen ? Memory.SEEN : isNew() ? Memory.NEVER : Memory.FORGOTTEN;
     }
 
-    /// The merged object of the replicas that answered.
+    /// Returns the merged object of the replicas that have replied.
     public StoredObject object() {
         return merged;
     }

@@ -4,14 +4,14 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 
-/// What an earlier attempt of a write has left at the replicas that remember it. That attempt may have stopped
-/// before it superseded concurrent writes.
+/// The state of a key at the replicas that remember an earlier attempt of a write. That attempt may have stopped
+/// before its second round, which supersedes the other values of the key.
 public record PreviousAttempt(OperationId operation, StoredObject object) {
 
-    /// Whether the write stands beside siblings that it should have superseded.
+    /// Returns whether the object still has siblings that the write should have superseded.
     ///
-    /// An expiry does not count if it applies to a value of the key. If that value is gone, the expiry was set
-    /// before this operation, or for something that this operation has superseded.
+    /// An expiry does not count if it applies to a value that the key still holds. If that value is gone, the expiry
+    /// was set before this operation, or for a value that this operation has superseded.
     public boolean isOneOfSeveral() {
         return object.siblings().stream().filter(sibling -> !sibling.isExpiry()).count() > 1
                 || (isAlive() && object.siblings().stream().anyMatch(this::isLeftOver));
@@ -23,10 +23,11 @@ public record PreviousAttempt(OperationId operation, StoredObject object) {
                 && object.siblings().stream().noneMatch(other -> sibling.isAbout(other.dot()));
     }
 
-    /// Whether the superseding event may be created now. That is safe only while the write's own event is alive. If
-    /// another event has superseded it, and that event has siblings, nobody can tell whether the write should have
-    /// superseded one of them. A new event might then hide a later write. The same holds for elements and
-    /// increments that were added since.
+    /// Returns whether the retry may create the superseding event that the earlier attempt did not create.
+    ///
+    /// That is safe only while the write's own event is still a sibling. If another event has superseded it and has
+    /// siblings of its own, it is unknown whether the write should have superseded those siblings. A new event could
+    /// then hide a later write. The same risk exists for elements and increments that were added in the meantime.
     public boolean mayBeFinished() {
         return isAlive() && object.siblings().stream().noneMatch(sibling -> sibling.amount() != null);
     }

@@ -13,9 +13,12 @@ import io.murmur.machine.dialogue.Patience;
 import io.murmur.machine.dialogue.Poll;
 import org.jspecify.annotations.Nullable;
 
-/// Checks a refusal that depends on the local replica's state of the key. After a network partition that state may be
-/// old; what a reader would see decides. Asks as many replicas as a read, but not more than the write itself needs: if
-/// the write could succeed, it can also be refused. Mutable.
+/// The phase of a write that verifies a refusal of the local replica, such as "not a number". Such a refusal depends
+/// on the contents of the key, and the local contents may be out of date after a network partition. The contents that
+/// a read would return are decisive.
+///
+/// The check waits for as many replicas as a read, but not for more than the write itself needs. So whenever a write
+/// could succeed, it can also be refused. This class is mutable.
 public final class RefusalCheck implements WritePhase {
 
     public static final int NUMBER = 4;
@@ -28,9 +31,9 @@ public final class RefusalCheck implements WritePhase {
     private StoredObject merged = StoredObject.ABSENT;
     private @Nullable StoredObject own;
 
-    /// Creates the check of a refusal.
+    /// Creates the check.
     ///
-    /// @param needed number of replicas that must answer; the local one must in any case
+    /// @param needed the number of replicas that must reply. The local replica must always be among them
     public RefusalCheck(Target target, Key key, int needed, Failure refusal, ObjectMerge merge) {
         this.self = target.self();
         this.question = new ReplicaRequest.Read(target.routing(NUMBER), key, Integer.MAX_VALUE);
@@ -49,9 +52,9 @@ public final class RefusalCheck implements WritePhase {
         poll.ask(question, waitsMillis, now, out);
     }
 
-    /// Adds the object of a replica.
+    /// Records the object that a replica has sent.
     ///
-    /// @return whether enough replicas have answered
+    /// @return whether enough replicas have replied
     public boolean hear(NodeId replica, StoredObject object) {
         if (poll.agree(replica)) {
             merged = merge.merge(merged, object);
@@ -64,7 +67,7 @@ public final class RefusalCheck implements WritePhase {
         return refusal;
     }
 
-    /// The merged object, if the local replica lacks part of it; else null.
+    /// Returns the merged object if the local replica lacks part of it, and otherwise null.
     public @Nullable StoredObject news() {
         return own != null && merged.equals(own) ? null : merged;
     }

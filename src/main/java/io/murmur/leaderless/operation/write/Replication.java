@@ -17,51 +17,58 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// One event of a write: the local replica creates it, then it is sent to the other replicas. First they get only the
-/// change, if that is sufficiently smaller. A replica that does not know the previous state, or does not answer, gets
-/// the whole object. Nodes of versions that do not support changes do not answer. Mutable.
+/// The main phase of a write, which replicates one event. The local replica creates the event. This class then sends
+/// it to the other replicas and counts their acknowledgements.
+///
+/// The replicas first get only a delta, if the delta is sufficiently smaller than the whole object. A replica gets
+/// the whole object if it lacks the state on which the delta is based, or if it does not reply. Nodes of older
+/// versions, which do not support deltas, do not reply. This class is mutable.
 public final class Replication implements WritePhase {
 
-    /// The first event of a write.
+    /// The phase number of a write's first event.
     public static final int FIRST = 0;
 
-    /// The second event, which supersedes what replicas held beside the first.
+    /// The phase number of the second event, which supersedes the siblings that replicas held beside the first event.
     public static final int SECOND = 1;
 
-    /// An event of an earlier attempt, which replicas remember.
+    /// The phase number of an event that an earlier attempt created and that replicas remember.
     public static final int REMEMBERED = 2;
 
     private final int number;
     private final Target target;
     private final Poll acks;
+    /// The request with the whole object, or null until the local replica has created the event.
     private ReplicaRequest.@Nullable Merge whole;
-    /// What the other replicas are sent next; null if they fetch the event.
+    /// The request that the other replicas get next: a delta or the whole object. Null if they fetch the event
+    /// themselves.
     private ReplicaRequest.@Nullable KeyChange message;
     private boolean repeated;
 
-    /// Whether the local replica has to acknowledge the event like any other.
+    /// Whether the replication continues in a new epoch. The local replica must then acknowledge the event again,
+    /// like any other replica.
     private boolean isResumed;
 
-    /// An event that the local replica has not created yet.
+    /// Creates the phase for an event that the local replica has not created yet.
     ///
-    /// @param needed number of replicas that must make it durable
+    /// @param needed the number of replicas that must make the event durable
     public Replication(int number, Target target, int needed) {
         this.number = number;
         this.target = target;
         this.acks = new Poll(target.voters(), needed, Patience.ENDLESS);
     }
 
-    /// The local replica has created the event. The other replicas fetch it, unless [#push] follows.
+    /// Records that the local replica has created the event. Unless [#push] is called next, the other replicas must
+    /// fetch the event themselves.
     ///
-    /// @param merge the object at the local replica since then, and the events applied to it
+    /// @param merge the object of the local replica after the event, with the events that were applied to it
     public void created(ReplicaRequest.Merge merge) {
         whole = merge;
     }
 
-    /// Sends the event to the other replicas, too.
+    /// Prepares the message that [#send] sends to the other replicas: a delta or the whole object.
     ///
-    /// @param before the context of the object before; empty if not known
-    /// @param savedBytesMin how much smaller the change must be to be sent alone
+    /// @param before the context of the object before the event, or empty if it is not known
+    /// @param savedBytesMin the number of bytes that the delta must save to be used
     public void push(VersionVector before, int savedBytesMin) {
         ReplicaRequest.Merge merge = Objects.requireNonNull(whole);
         message = merge;
@@ -72,8 +79,8 @@ public final class Replication implements WritePhase {
         }
     }
 
-    /// The same event under another epoch. Nothing that was acknowledged counts any more: a replica may have given up
-    /// its rows meanwhile.
+    /// Returns a replication of the same event in another epoch. Earlier acknowledgements do not carry over, because
+    /// a replica may have dropped its rows in the meantime.
     public Replication under(Target next, int needed) {
         Replication resumed = new Replication(number, next, needed);
         resumed.repeated = repeated;
@@ -86,7 +93,7 @@ public final class Replication implements WritePhase {
         return resumed;
     }
 
-    /// The event was created by an earlier attempt of the same operation.
+    /// Records that an earlier attempt of the same operation created the event.
     public void markRepeated() {
         repeated = true;
     }
@@ -104,30 +111,31 @@ public final class Replication implements WritePhase {
                     out.send(replica, message);
                 }
             }
+            // A resend always carries the whole object.
             message = whole;
         }
     }
 
-    /// Counts a replica that has made the event durable.
+    /// Records that a replica has made the event durable.
     ///
-    /// @return whether it had not done so before
+    /// @return whether this is the first acknowledgement of that replica
     public boolean store(NodeId replica) {
         return acks.agree(replica);
     }
 
-    /// Whether enough replicas have made the event durable.
+    /// Returns whether enough replicas have made the event durable.
     public boolean isStored() {
         return acks.isEnough();
     }
 
-    /// Whether enough replicas have made the event durable or are reachable.
+    /// Returns whether enough replicas have made the event durable or are reachable.
     public boolean canBeStored(Predicate<NodeId> isReachable) {
         return acks.canBeEnough(isReachable);
     }
 
-    /// Counts a replica that refuses the event.
+    /// Records that a replica has refused the event.
     ///
-    /// @return whether too few replicas are left that may accept it
+    /// @return whether too few replicas remain to reach the quorum
     public boolean refuse(NodeId replica) {
         acks.decline(replica);
         return acks.status() == Poll.Status.IMPOSSIBLE;
@@ -149,16 +157,16 @@ public final class Replication implements WritePhase {
         return whole == null ? List.of() : whole.applied();
     }
 
-    /// Handles a refusal that does not count against the write: sends the whole object if the replica needs it.
+    /// Handles a refusal that is only temporary. Sends the whole object if the replica could not apply the delta.
     ///
-    /// @return whether it was one
+    /// @return true if the refusal is temporary, and so does not count against the write
     public boolean resolveRefusal(@Nullable Refusal refusal, NodeId from, Outputs<?> out) {
         if (refusal == Refusal.BEHIND && whole != null && message != null) {
             out.send(from, whole);
             return true;
         }
-        // The replica has purged something that this node still holds. It accepts the object once anti-entropy
-        // has found that.
+        // The replica has purged an event that this node still holds. It accepts the object after anti-entropy has
+        // found the difference.
         return refusal == Refusal.SEEN_BEFORE && isCreated();
     }
 }

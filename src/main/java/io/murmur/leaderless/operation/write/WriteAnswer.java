@@ -10,15 +10,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the reply to the client of a write. Mutable.
+/// Builds the client's reply to a write from the results of its phases. This class is mutable.
 public final class WriteAnswer {
 
+    /// The elements named by the write that the local replica already held.
     private final Set<Value> found = new TreeSet<>();
     private long number;
     private boolean existed;
     private @Nullable Effect first;
 
-    /// The local replica has created an event.
+    /// Records the result of an event that the local replica has created.
     public void created(ReplicaReply.EventCreated event) {
         existed |= event.existed();
         found.addAll(event.found());
@@ -29,9 +30,9 @@ public final class WriteAnswer {
         existed = did;
     }
 
-    /// Computes the number in the reply from what W replicas know.
+    /// Computes the number in the reply, such as the new value of a counter, from the state of W replicas.
     ///
-    /// @param isFirst whether `effect` is that of the write's first event
+    /// @param isFirst whether `effect` belongs to the write's first event
     public void count(Effect effect, ConflictRule rule, boolean isFirst) {
         if (isFirst) {
             first = effect;
@@ -41,9 +42,9 @@ public final class WriteAnswer {
         }
     }
 
-    /// The reply to the client.
+    /// Returns the reply to the client.
     ///
-    /// @param past what the client knows now
+    /// @param past the causal history that the client receives
     public Outcome outcome(CausalPast past) {
         return new Outcome.Written(past, existed, number);
     }

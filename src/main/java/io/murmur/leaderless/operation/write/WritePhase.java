@@ -3,12 +3,13 @@ package io.murmur.leaderless.operation.write;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 
-/// A phase of a write.
+/// One phase of a write. `WriteMachine` runs one phase at a time and chooses the next.
 public sealed interface WritePhase permits CatchUp, OperationLookup, Replication, Learning, RefusalCheck, Correction {
 
-    /// The number of this phase in the write's correlations. Late replies to another phase are ignored by it.
+    /// Returns the number of this phase, which is part of the correlation id of its requests. The write uses it to
+    /// ignore late replies to other phases.
     int number();
 
-    /// Sends the phase's requests. When called again, only to replicas that have not answered.
+    /// Sends the requests of this phase. A further call resends them only to the replicas that have not replied.
     void send(int waitsMillis, Now now, Outputs<?> out);
 }

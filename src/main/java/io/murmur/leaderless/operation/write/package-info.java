@@ -1,4 +1,5 @@
-/// The phases of a write, each with its own state. `leaderless.operation.WriteMachine` decides which phase follows.
+/// The phases of a write ([WritePhase]), each with its own state. Most writes need only [Replication].
+/// `leaderless.operation.WriteMachine` chooses the next phase, and explains when the other phases are needed.
 @NullMarked
 package io.murmur.leaderless.operation.write;
 
