@@ -25,8 +25,10 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// A batch while it is being decided: what the lane's state and the objects on disk will be after the steps so
-/// far, and what those steps put out. Lives for one decision; the state itself is not touched, but for what was
+/// The working copy of a lane while [LaneDecider] decides one batch. It holds the replica counters and the objects as
+/// they will be after the requests decided so far, and it collects the events and messages of those requests.
+///
+/// A draft exists for one batch only. It does not modify the [LaneState], except for the set of operations that were
 /// looked up.
 final class BatchDraft {
 
@@ -39,18 +41,21 @@ final class BatchDraft {
     private final boolean acknowledges;
     private final LookupTable<Integer, ReplicaDraft> replicas = new LookupTable<>();
     private final List<ReplicaDraft> drafts = new ArrayList<>();
+    /// The new object of each key that this batch has changed.
     private final LookupTable<Key, StoredObject> objects = new LookupTable<>();
     private final List<Recorded> events = new ArrayList<>();
     private final List<Output<ReplicaReply>> sendNow = new ArrayList<>();
     private final List<Output<ReplicaReply>> afterDurable = new ArrayList<>();
+    /// The partitions with new writes that the other replicas must fetch.
     private final TreeSet<Integer> unpushed = new TreeSet<>();
+    /// The reason why the node must stop, or null if there is none.
     private @Nullable ReplicaNotice fatal;
 
     /// Creates the draft of one batch.
     ///
-    /// @param acknowledges false for a replica that lost data: an acknowledgement says "I hold this, and
-    ///     here is what else I hold", and it has forgotten the latter. Also false before the start of the node is
-    ///     confirmed
+    /// @param acknowledges whether the lane may acknowledge writes. It is false after data loss, because an
+    ///     acknowledgement also reports which other values of the key the replica holds, and the replica has lost
+    ///     them. It is also false until the start of the node is confirmed
     BatchDraft(LaneState state, ReplicaLimits limits, Safeguards safeguards, boolean acknowledges) {
         this.acknowledges = acknowledges;
         this.state = state;
@@ -58,7 +63,7 @@ final class BatchDraft {
         this.safeguards = safeguards;
     }
 
-    /// The draft of one replica; null if the lane does not have the partition.
+    /// Returns the draft of one replica, or null if the partition does not belong to this lane.
     @Nullable
     ReplicaDraft replica(int partition) {
         ReplicaDraft draft = replicas.get(partition);
@@ -74,18 +79,18 @@ final class BatchDraft {
         return draft;
     }
 
-    /// The object of a request's key, as the steps before this one leave it.
+    /// Returns the object of a request's key, including the changes that earlier requests of this batch have made.
     StoredObject objectOf(Key key, Loaded loaded) {
         StoredObject drafted = objects.get(key);
         return drafted != null ? drafted : loaded.object();
     }
 
-    /// Whether a step before this one has given the key another row.
+    /// Returns whether an earlier request of this batch has changed the key's row.
     boolean hasChanged(Key key) {
         return objects.contains(key);
     }
 
-    /// What the replica has applied, the steps so far included.
+    /// Returns a copy of the replica's clock that includes the events applied so far in this batch.
     PartitionClock clockOf(ReplicaDraft replica) {
         PartitionClock clock = replica.state().clock().copy();
         for (Recorded recorded : events) {
@@ -97,13 +102,13 @@ final class BatchDraft {
         return clock;
     }
 
-    /// Somebody has asked for the operation here, and been answered. Kept in the state at once: it is no part of what
-    /// is recorded.
+    /// Records that a coordinator has looked up the operation here. This changes the lane's state directly, because
+    /// lookups are not written to the journal.
     void lookedUp(OperationId operation) {
         state.lookedUp().add(operation);
     }
 
-    /// Whether somebody has, or may have.
+    /// Returns whether a coordinator has looked up the operation here, or may have done so.
     boolean wasLookedUp(OperationId operation) {
         return state.lookedUp().contains(operation) || state.lookedUp().mayHaveForgotten(operation);
     }
@@ -115,12 +120,12 @@ final class BatchDraft {
         }
     }
 
-    /// One key's object becomes another one.
+    /// Records that the object of one key changes.
     ///
-    /// @param applied dots the clock covers from now on
-    /// @param hybridTime as in [ReplicaEvent.ObjectChanged]
-    /// @param operations ids that are new here
-    /// @return what changes in the tree
+    /// @param applied the dots to add to the replica's clock
+    /// @param hybridTime see [ReplicaEvent.ObjectChanged]
+    /// @param operations the operation ids that are new to this replica
+    /// @return the change of the object's digest in the Merkle tree
     DigestChange change(
             RowChange row, List<Dot> applied, long hybridTime, List<OperationId> operations, boolean synced) {
         DigestChange digest = DigestChange.between(row.before(), row.after());
@@ -132,7 +137,8 @@ final class BatchDraft {
         return digest;
     }
 
-    /// Tells the node of a key that may be purged, now or when its values have ended.
+    /// Notifies the node if the key can be purged, either now because it is deleted, or later when its values have
+    /// expired.
     void noteEnd(RowChange row, DigestChange digest) {
         long expiresAt = row.after().expiresAt();
         if (PurgeRule.isDeleted(row.after())) {
@@ -142,17 +148,19 @@ final class BatchDraft {
         }
     }
 
-    /// Something was written in a partition that is not sent to the other replicas.
+    /// Records that the partition has a write that the coordinator does not send to the other replicas.
     void noteUnpushed(int partition) {
         unpushed.add(partition);
     }
 
-    /// Something that may leave before the batch is durable: it claims nothing about this node's disk.
+    /// Queues a reply that may be sent before the batch is durable. The reply must make no claim about this node's
+    /// disk.
     void replyNow(NodeId to, ReplicaReply reply) {
         sendNow.add(new Output.Send<>(to, reply));
     }
 
-    /// Something that claims durability, or shows what is not durable yet.
+    /// Queues a reply that must wait until the batch is durable, because it confirms durability or contains data of
+    /// this batch.
     void replyAfterDurable(NodeId to, ReplicaReply reply) {
         boolean waits = safeguards.has(Safeguard.ANSWER_AFTER_SYNC);
         (waits ? afterDurable : sendNow).add(new Output.Send<>(to, reply));
@@ -181,11 +189,12 @@ final class BatchDraft {
         afterDurable.add(new Output.Publish<>(notice));
     }
 
-    /// Nothing of this batch may be recorded or said but `notice`: the node has to stop.
+    /// Discards all events and messages of this batch, and publishes only `notice`. The node must then stop.
     void giveUp(ReplicaNotice notice) {
         fatal = notice;
     }
 
+    /// Returns the decision for the batch. Also extends the counter lease of each replica whose lease is running out.
     Decision<Recorded, ReplicaReply> finish() {
         if (fatal != null) {
             return new Decision<>(List.of(), List.of(new Output.Publish<>(fatal)), List.of());

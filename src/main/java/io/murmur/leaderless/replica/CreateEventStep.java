@@ -14,8 +14,8 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import org.jspecify.annotations.Nullable;
 
-/// Decides one write: refuse, recognise a repetition, or make new events. What they make of the key is up to the
-/// [Mutation].
+/// Decides a [ReplicaRequest.CreateEvent], which is the first step of every write. The replica refuses the write,
+/// recognises it as a retry, or creates its events. The [Mutation] determines how these events change the key.
 final class CreateEventStep {
 
     private final BatchDraft draft;
@@ -59,6 +59,7 @@ final class CreateEventStep {
         naming.record(loaded, request, mutation.applyTo(current, events, terms), events, now);
     }
 
+    /// Returns why the write must be refused regardless of the key's contents, or null if there is no such reason.
     private @Nullable Refusal refusalOf(ReplicaDraft replica, ReplicaRequest.CreateEvent request, CausalPast past) {
         if (mustBeLookedUp(request)) {
             return Refusal.LOOKED_UP;
@@ -66,7 +67,9 @@ final class CreateEventStep {
         return past.context().counterOf(replica.self()) > replica.lastCounter() ? Refusal.FOREIGN_CONTEXT : null;
     }
 
-    /// Only a write of the whole key replaces increments, so only it needs their totals.
+    /// Returns the causal history of a write that came without one: all that this replica knows of the key. The
+    /// totals of counters are included only for a write of the whole key, because only such a write replaces
+    /// increments.
     private static CausalPast knownHere(StoredObject current, Mutation mutation) {
         return mutation.isOfWholeKey() ? current.past() : CausalPast.of(current.context());
     }

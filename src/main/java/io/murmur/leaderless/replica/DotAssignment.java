@@ -17,9 +17,11 @@ import io.murmur.machine.Now;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Assigns dots to the events of a write, records the new object, and replies.
+/// Does the part of a write that is the same for all data types, on behalf of [CreateEventStep]. It assigns dots
+/// (unique ids) to the new events, records the new object, and replies to the coordinator.
 final class DotAssignment {
 
+    /// The number of siblings from which a key is reported to the operator.
     private static final int SIBLINGS_WARN = 10;
 
     private final BatchDraft draft;
@@ -30,6 +32,7 @@ final class DotAssignment {
         this.namespaces = namespaces;
     }
 
+    /// Assigns the next `count` dots and one timestamp to the events of a write.
     NewEvents name(ReplicaDraft replica, ReplicaRequest.CreateEvent request, int count, Now now) {
         List<Dot> dots = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -41,6 +44,7 @@ final class DotAssignment {
         return new NewEvents(dots, time);
     }
 
+    /// Adds the changed object to the batch, and replies to the coordinator.
     void record(Loaded loaded, ReplicaRequest.CreateEvent request, Changed changed, NewEvents events, Now now) {
         RowChange row = new RowChange(request.routing().partition(), request.key(), changed.before(), changed.after())
                 .by(Provenance.Way.WRITTEN, now);
@@ -66,9 +70,9 @@ final class DotAssignment {
     }
 
     private void reply(Loaded loaded, ReplicaReply.EventCreated reply) {
-        // The reply waits until the events are durable. A causal context covers all events of an actor up to the given
-        // one. If an event left this node and was then lost here, the next write would claim to have seen it, and make
-        // other replicas drop it.
+        // The reply must wait until the events are durable. A causal context covers all events of a writer up to a
+        // given counter. If an event were sent to other replicas and then lost here in a crash, the context of the
+        // next write would cover it. The other replicas would then drop that event.
         draft.replyAfterDurable(loaded.from(), reply);
         draft.replyStored(loaded, StoredObject.ABSENT);
     }

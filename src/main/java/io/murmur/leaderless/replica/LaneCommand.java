@@ -10,17 +10,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The commands of a lane.
+/// A command for the [LaneDecider].
 public sealed interface LaneCommand {
 
-    /// Decide all waiting requests as one batch.
+    /// Asks the lane to decide all waiting requests as one batch.
     ///
     /// @param cluster the current state of the cluster
-    /// @param closed reasons to refuse requests. Each of them prevents new events. [Refusal#DISK_FULL] prevents all
-    ///     other changes, too. With [Refusal#BOOTSTRAPPING] merges are applied but not acknowledged, and operation
-    ///     lookups are refused
-    /// @param corrections of Merkle trees, computed from the table and the state before this batch
-    /// @param takesRemovals whether a disk that is full still has room for changes that delete keys or elements
+    /// @param closed the conditions for which the node currently refuses requests. Each of them prevents new events.
+    ///     [Refusal#DISK_FULL] also prevents all other changes. With [Refusal#BOOTSTRAPPING], merges are applied but
+    ///     not acknowledged, and lookups of operations are refused
+    /// @param corrections corrections of the Merkle trees, computed from the table and from the state before this
+    ///     batch
+    /// @param takesRemovals whether a full disk still has enough space for changes that delete keys or elements
     record Handle(
             ClusterState cluster,
             List<Loaded> batch,
@@ -43,13 +44,15 @@ public sealed interface LaneCommand {
             return closed.contains(reason);
         }
 
-        /// Why no new events may be created: the first reason in the order of [Refusal]; null if they may.
+        /// Returns why the replica may not create events, or null if it may. If there are several reasons, returns
+        /// the first in the order of [Refusal].
         @Nullable
         Refusal closedForCreating() {
             return closed.isEmpty() ? null : Collections.min(closed);
         }
 
-        /// The same for the event of one write.
+        /// Returns why the replica may not create an event for `write`, or null if it may. A full disk does not
+        /// prevent a removal while [#takesRemovals] is true.
         @Nullable
         Refusal closedFor(Mutation write) {
             if (takesRemovals && write.isRemoval() && !(write instanceof Mutation.Expire)) {
@@ -62,11 +65,12 @@ public sealed interface LaneCommand {
         }
     }
 
-    /// The journal has been replayed, and the node starts.
+    /// Tells the lane that its journal has been replayed and that the node is starting.
     ///
-    /// @param clean whether the node was stopped cleanly, so that no dot can be missing in the journal
-    /// @param lost whether the data directory has lost data, and with it the memory of earlier operations
-    /// @param foreign the partitions of which this node is no replica, by the map in its data directory
+    /// @param clean whether the node was shut down cleanly, so that the journal contains every dot that was created
+    /// @param lost whether the data directory has lost data, including its record of earlier operations
+    /// @param foreign the partitions of which this node is not a replica, according to the partition map in its data
+    ///     directory
     record Start(boolean clean, boolean lost, List<Integer> foreign) implements LaneCommand {
 
         public Start(boolean clean, boolean lost) {

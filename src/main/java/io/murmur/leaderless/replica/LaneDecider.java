@@ -24,10 +24,15 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import org.jspecify.annotations.Nullable;
 
-/// Decides for the replicas of one lane.
+/// Decides the requests to the replicas of one lane. A lane is a group of partitions on one node that share a
+/// journal. `actor.replica.LaneActor` calls this class with a batch of requests, persists the resulting events, and
+/// sends the replies. This class does no I/O.
 ///
-/// A batch is decided request by request in the order of arrival; a later request sees what an earlier one of
-/// the same batch will have done ([BatchDraft]), and all of it becomes durable together.
+/// The requests of a batch are decided one by one, in the order of their arrival. A later request sees the effects of
+/// the earlier ones ([BatchDraft]), and the whole batch becomes durable at once.
+///
+/// For a `SET`, [CreateEventStep] creates the event on the coordinator's node, and [MergeStep] stores it on the other
+/// replicas. [PurgeStep] removes deleted keys from the disk.
 public final class LaneDecider implements Decider<LaneState, LaneCommand, Recorded, ReplicaReply> {
 
     private final NamespaceSource namespaces;
@@ -54,8 +59,9 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         return draft.finish();
     }
 
-    /// Why this node does not answer a question; null if it does. A replica or a joining node does, in a sloppy
-    /// namespace also one that stands in.
+    /// Returns the reply with which this node refuses a read request, or null if the node may serve it. A replica or
+    /// a joining node serves reads. In a namespace with sloppy quorums, a fallback node also serves reads of single
+    /// keys.
     public @Nullable ReplicaReply objectionTo(ReplicaRequest.Look request, ClusterState cluster) {
         Routing routing = request.routing();
         int partition = routing.partition();
@@ -77,6 +83,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         return epoch != 0 && routing.epoch() != epoch && safeguards.has(Safeguard.REFUSE_OTHER_EPOCH);
     }
 
+    /// Returns whether this node may act as a fallback node for the key.
     private boolean standsIn(Key key, int partition, ClusterState cluster) {
         return namespaces.of(key).sloppy() && cluster.mayStandIn(partition);
     }
@@ -87,7 +94,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         return state;
     }
 
-    /// A data directory that lost data may have forgotten any operation that began before this start.
+    /// Prepares the replicas after the node has started. A data directory that has lost data may have forgotten any
+    /// operation that began before this start.
     private void start(BatchDraft draft, LaneState state, LaneCommand.Start start, Now now) {
         long forgottenUpTo = start.lost() ? OperationId.firstSequenceAt(now.ownMillis()) : 0;
         for (ReplicaState replica : state.replicas()) {
@@ -107,8 +115,9 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         }
     }
 
-    /// Counters between the last one in the journal and the lease may have been created before the crash, and,
-    /// where "durable" means in the kernel, even sent.
+    /// Declares the counters that a crash has skipped as void, so that they are never used again. These are the
+    /// counters between the last one in the journal and the end of the lease. They may have been assigned before the
+    /// crash. With `durability = os`, their events may even have been sent to other replicas.
     private void voidSkipped(BatchDraft draft, ReplicaState replica) {
         IntervalSet skipped = replica.skippedByCrash();
         if (!skipped.isEmpty()) {
@@ -168,8 +177,12 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 && safeguards.has(Safeguard.REFUSE_RESERVED_KEYS);
     }
 
-    /// A joining node stores what it is sent, and creates nothing. Who stands in for a replica takes part in what
-    /// clients do. Whoever is neither brings home what it holds; nothing else of a partition is its business.
+    /// Returns whether this node's role in the partition allows the request.
+    ///
+    /// - A replica accepts every request except `Release`.
+    /// - A joining node stores the data that it is sent, but creates no events.
+    /// - A fallback node takes part in the operations of clients.
+    /// - Any other node only hands off the rows that it still holds.
     private boolean isItsBusiness(ReplicaRequest.Change request, ClusterState cluster) {
         int partition = request.routing().partition();
         if (cluster.isReplica(partition)) {
@@ -188,8 +201,9 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         };
     }
 
-    /// While the disk is full, a replica still tells of earlier operations, votes and purges. While it lacks
-    /// data, it does not: its answers could be wrong.
+    /// Returns why the node's current condition forbids the request, or null if it does not. With a full disk, a
+    /// replica still serves lookups of operations, votes and purges. While it is missing data, it refuses them,
+    /// because its replies could be wrong.
     private static @Nullable Refusal refusalOf(LaneCommand.Handle handle, ReplicaRequest.Change request) {
         return switch (request) {
             case ReplicaRequest.CreateEvent create -> handle.closedFor(create.mutation());
@@ -205,6 +219,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         };
     }
 
+    /// Records that this replica has copied the data of the other replicas. It has not copied their operation ids, so
+    /// it treats all earlier ids as possibly forgotten.
     private void joined(BatchDraft draft, Loaded loaded, Now now) {
         int partition = loaded.request().routing().partition();
         ReplicaEvent event = safeguards.has(Safeguard.FORGET_BEFORE_JOINING)
@@ -214,6 +230,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
+    /// Replies to a lookup with what this replica remembers of the operation, and with the key's object.
     private void recall(BatchDraft draft, ReplicaDraft replica, Loaded loaded, ReplicaRequest.Recall request) {
         StoredObject object = draft.objectOf(request.key(), loaded);
         ReplicaReply.Memory memory = replica.remembers(request.operation(), object)
@@ -228,8 +245,11 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 loaded.from(), new ReplicaReply.Recalled(request.routing().correlation(), memory, object));
     }
 
-    /// Besides voids, what an exchange has found to be superseded is told like this; others may know more of
-    /// our own events than we do.
+    /// Adds a range of counters to the clock. The counters are void, or anti-entropy has found that their events were
+    /// superseded.
+    ///
+    /// Another node may name events of this replica that this replica does not know. The data directory is then an
+    /// old copy, and the node must stop.
     private static void fillVoid(
             BatchDraft draft, ReplicaDraft replica, Loaded loaded, ReplicaRequest.FillVoid request) {
         Dot last = new Dot(request.actor(), request.to());

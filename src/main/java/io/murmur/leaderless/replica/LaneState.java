@@ -12,30 +12,31 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The state of all replicas of a lane. Mutable, owned by the lane. Only [#evolve] changes it, except for the
-/// operations looked up, which are not journaled. Its encoding is the lane's snapshot (`src/docs/formats.md`, "Lane
-/// snapshot").
+/// The state of all replicas of a lane. It is mutable and belongs to the lane. Only [#evolve] changes it, except for
+/// the set of operations that were looked up, which is not written to the journal. The encoded state is the lane's
+/// snapshot (`src/docs/formats.md`, "Lane snapshot").
 public final class LaneState {
 
     private static final int FORMAT_WITHOUT_TREES = 1;
     private static final int FORMAT = 2;
-    /// Ends with the numbers of keys in databases 1 to 15. Written only if there are any, so that earlier versions can
-    /// read the others.
+    /// The format that ends with the numbers of keys in databases 1 to 15. It is used only if such keys exist, so
+    /// that older versions can read all other snapshots.
     private static final int FORMAT_WITH_DATABASES = 3;
 
     private final ActorId self;
-    /// By partition; null for the partitions of other lanes.
+    /// The replicas, indexed by partition. The entries for the partitions of other lanes are null.
     private @Nullable ReplicaState[] replicas = {};
     private final OperationWindow lookedUp;
 
-    /// A lane with empty replicas.
+    /// Creates a lane with empty replicas.
     public LaneState(ActorId self, Collection<Integer> partitions, ReplicaLimits limits) {
         this(self, partitions, limits, new OperationWindow(limits.windowSize()));
     }
 
-    /// A lane with empty replicas, for a process that may have answered lookups before.
+    /// Creates a lane with empty replicas, in a process that may already have served lookups of operations.
     ///
-    /// @param lookedUp operations looked up since the process started; neither journal nor snapshot contain them
+    /// @param lookedUp the operations that were looked up since the process started. Neither the journal nor the
+    ///     snapshot contains them
     public LaneState(ActorId self, Collection<Integer> partitions, ReplicaLimits limits, OperationWindow lookedUp) {
         this.self = self;
         this.lookedUp = lookedUp;
@@ -59,12 +60,12 @@ public final class LaneState {
         replica.evolve(event);
     }
 
-    /// The replica of `partition`; null if this lane does not have it.
+    /// Returns the replica of `partition`, or null if the partition does not belong to this lane.
     public @Nullable ReplicaState replica(int partition) {
         return partition >= 0 && partition < replicas.length ? replicas[partition] : null;
     }
 
-    /// Sorted by partition.
+    /// Returns all replicas, sorted by partition.
     public Collection<ReplicaState> replicas() {
         List<ReplicaState> all = new ArrayList<>();
         for (ReplicaState replica : replicas) {
@@ -75,9 +76,9 @@ public final class LaneState {
         return all;
     }
 
-    /// Operations that a coordinator has looked up here to find out whether they were executed. A forwarded first
-    /// attempt that arrives afterwards is refused. Lookups of an earlier process are not needed: requests forwarded
-    /// to that process are dropped.
+    /// Returns the operations that a coordinator has looked up here to find out whether they were executed. If a
+    /// forwarded first attempt of such an operation arrives afterwards, the replica refuses it. Lookups from before a
+    /// restart are not needed, because requests that were forwarded to the old process are dropped.
     OperationWindow lookedUp() {
         return lookedUp;
     }

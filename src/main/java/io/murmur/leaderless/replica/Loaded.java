@@ -7,29 +7,30 @@ import io.murmur.machine.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A change request with the data for deciding it.
+/// A request that may change a replica, together with the data that the lane has loaded from disk to decide it.
 ///
 /// @param from the node that gets the reply
-/// @param object the durable object of the key; [StoredObject#ABSENT] if there is none, or the request has no key
-/// @param damage what is wrong with the key's rows, or which events still live that are to be declared void; null if
-///     nothing is known
+/// @param object the stored object of the key, or [StoredObject#ABSENT] if there is none or the request has no key
+/// @param damage describes the key's rows if they are damaged. For a [ReplicaRequest.VoidVote], it names a stored
+///     event in the range that is to be declared void. Null if no problem is known
 public record Loaded(
         NodeId from,
         ReplicaRequest.Change request,
         StoredObject object,
         @Nullable Damage damage) {
 
-    /// For a key without known damage.
+    /// Creates a request for a key without known damage.
     public Loaded(NodeId from, ReplicaRequest.Change request, StoredObject object) {
         this(from, request, object, null);
     }
 
-    /// Inconsistent or unreadable rows of a key, and what is still known about them. Also used for rows of events that
-    /// should not exist.
+    /// The facts that are still known about a key whose rows are inconsistent or unreadable. This record also
+    /// describes rows of events that should not exist.
     ///
-    /// @param digest of the whole object according to the index; 0 if the index row is missing or unreadable
-    /// @param isLiving whether the index says that the key had a visible value
-    /// @param dots the live events according to the dot index
+    /// @param digest the digest of the whole object according to the index row, or 0 if that row is missing or
+    ///     unreadable
+    /// @param isLiving whether the key had a visible value according to the index row
+    /// @param dots the events that the key holds according to the dot index
     public record Damage(long digest, boolean isLiving, List<Dot> dots) {
         public Damage {
             dots = List.copyOf(dots);

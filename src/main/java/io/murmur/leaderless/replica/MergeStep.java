@@ -28,10 +28,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Decides one merge. It is refused only if the disk has no room for the change. It is never deduplicated, since
-/// replication and repair are the same thing.
+/// Decides the requests that merge an object from another replica into this replica. Replication and repair both use
+/// such a merge, so a merge is never deduplicated by operation id. This class also restores damaged rows.
+///
+/// A merge is refused if the disk has no space for the change, if it would bring back a purged value ([PurgeRule]),
+/// or if it is a delta whose base state is missing.
 final class MergeStep {
 
+    /// The number of dots up to which a linear search is used instead of a set.
     private static final int FEW = 8;
 
     private final BatchDraft draft;
@@ -57,14 +61,17 @@ final class MergeStep {
         this.merge = new ObjectMerge(safeguards);
     }
 
-    /// @param isReplica whether this is a replica's replica: whoever stands in for one takes in again what it has
-    ///     dropped
+    /// Merges a whole object, and acknowledges it once it is durable.
+    ///
+    /// @param isReplica false on a fallback node. A fallback node accepts events again that it has dropped after a
+    ///     handoff
     void step(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Merge request, boolean isReplica, Now now) {
         boolean takesAgain = !isReplica && safeguards.has(Safeguard.STAND_IN_AGAIN);
         step(replica, loaded, takesAgain ? request.askedAt(replica.purgeEpoch()) : request, now);
     }
 
-    /// Merges what a write has changed, as if the whole object had come.
+    /// Merges a delta with the same result as if the whole object had arrived. Refuses the delta if this replica
+    /// lacks the state on which it is based.
     void change(ReplicaDraft replica, Loaded loaded, ReplicaRequest.MergeChange request, boolean isReplica, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         if (Changes.isEnough(request, current) || !safeguards.has(Safeguard.CHANGE_WHAT_IS_KNOWN)) {
@@ -111,9 +118,11 @@ final class MergeStep {
         return after.siblings().stream().noneMatch(sibling -> sibling.isValue() && !before.holds(sibling.dot()));
     }
 
-    /// Lets what other replicas hold take the place of rows that are not as they were written. Of the events
-    /// that had a place in them, one that the others do not know may still be on its way to them, acknowledged
-    /// by this replica: until that cannot be any more, the rows stay as they are, and nothing of them is shown.
+    /// Replaces the damaged rows of a key with the merged object of other replicas.
+    ///
+    /// The damaged rows may have contained an event that the other replicas do not know. This replica may have
+    /// acknowledged that event, and it may still be in flight to them. Until that is impossible, the request is
+    /// refused. The rows then stay as they are, and the replica does not serve them.
     void restore(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Restore request, Now now) {
         Loaded.Damage damage = draft.hasChanged(request.key()) ? null : loaded.damage();
         if (damage == null) {
@@ -147,6 +156,7 @@ final class MergeStep {
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
+    /// Records and reports that the damaged row held events that no other replica has.
     private void lose(int partition, Key key, List<Dot> events, Now now) {
         if (safeguards.has(Safeguard.FORGET_WITH_WHAT_IS_LOST)) {
             long forgottenUpTo = OperationId.firstSequenceAt(now.ownMillis());
@@ -155,6 +165,8 @@ final class MergeStep {
         draft.publishAfterDurable(new ReplicaNotice.EventsLost(partition, key, events));
     }
 
+    /// Returns whether one of the dots proves that this data directory is an old copy. If so, aborts the batch, and
+    /// the node stops.
     private boolean isOldCopy(ReplicaDraft replica, List<Dot> dots) {
         for (Dot dot : dots) {
             if (replica.isBehind(dot)) {
@@ -165,7 +177,8 @@ final class MergeStep {
         return false;
     }
 
-    /// Only who sends a write accounts for events, and only a node itself knows what it has asked for.
+    /// Returns how the object has reached this replica. Only the node itself sets `askedAt`, on an object that it has
+    /// fetched. Only the coordinator of a write lists applied events.
     private static Provenance.Way wayOf(ReplicaRequest.Merge request) {
         if (request.askedAt() != ReplicaRequest.Merge.UNASKED) {
             return Provenance.Way.FETCHED;
@@ -173,7 +186,8 @@ final class MergeStep {
         return request.applied().isEmpty() ? Provenance.Way.BROUGHT : Provenance.Way.SENT;
     }
 
-    /// What would come back without having been asked for since the last purge.
+    /// Returns the siblings in the request that this replica once held and has dropped. The list is empty if this
+    /// node asked for the object after its last purge, because such an object may bring them back.
     private List<Sibling> seenBefore(ReplicaDraft replica, StoredObject current, ReplicaRequest.Merge request) {
         boolean isAllowed = request.askedAt() == replica.purgeEpoch() || !safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
         return isAllowed
@@ -182,12 +196,13 @@ final class MergeStep {
                         current, request.object(), replica.state().clock());
     }
 
+    /// Returns true only in tests that switch the safeguard off, to show that merges must not be deduplicated.
     private boolean isDroppedAsRepetition(ReplicaDraft replica, ReplicaRequest.Merge request) {
         return !safeguards.has(Safeguard.MERGE_IGNORES_OPERATION_IDS)
                 && request.object().siblings().stream().anyMatch(sibling -> replica.hasSeen(sibling.operation()));
     }
 
-    /// The dots a message accounts for.
+    /// Returns the dots that a message adds to the clock: the applied events, and the siblings of the object.
     private static List<Dot> dotsOf(StoredObject object, List<Dot> applied) {
         List<Dot> dots = new ArrayList<>(applied);
         Collection<Dot> named = applied.size() > FEW ? new TreeSet<>(applied) : applied;
@@ -199,8 +214,9 @@ final class MergeStep {
         return dots;
     }
 
-    /// The operations this message shows and this replica would not remember otherwise. One that was superseded here
-    /// before it came counts too: whoever offers it takes the acknowledgement for a memory of it.
+    /// Returns the operation ids in the received object that this replica must add to its window. An operation counts
+    /// even if its event was superseded here before it arrived. The sender takes the acknowledgement as a promise
+    /// that this replica remembers the operation.
     private static List<OperationId> newOperations(ReplicaDraft replica, StoredObject shown, RowChange row) {
         List<OperationId> operations = new ArrayList<>(1);
         for (Sibling sibling : shown.siblings()) {
@@ -213,10 +229,15 @@ final class MergeStep {
         return operations;
     }
 
+    /// The dots and operation ids that are new to this replica.
     private record News(List<Dot> dots, List<OperationId> operations) {}
 
-    /// What becomes of the count of living keys, of the tree, and whether the rows are written: what cannot be read has
-    /// to be, even if there is nothing in its place.
+    /// The effects of a merge on the replica's metadata and rows.
+    ///
+    /// @param count the change of the number of keys with a value
+    /// @param digest the change in the Merkle tree
+    /// @param writesRow whether the key's rows are written. Unreadable rows must be overwritten even if no object
+    ///     replaces them
     private record Effects(CountChange count, DigestChange digest, boolean writesRow) {}
 
     private void record(ReplicaDraft replica, RowChange row, News news, Effects effects, Now now) {

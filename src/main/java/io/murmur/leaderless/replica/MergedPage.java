@@ -10,17 +10,20 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What pages of several replicas, all asked for from the same hash on, say together. It reaches as far as the shortest
-/// of them: beyond that some replica has not said what it holds.
+/// One page of a scan, merged from the pages of several replicas that all start at the same hash. The merged page
+/// ends where the shortest page ends, because one replica has not reported its keys beyond that point.
 ///
-/// Equal objects merge to themselves, and nothing merges with an object to that object. So a key is shown without a
-/// further question only where all replicas have the same object of it, and left out where nothing that any of them has
-/// can show. Everything else is doubted: only a read tells what the merged object shows. Among it what one replica
-/// shows and another does not have: that one may have purged a delete of which the first has not heard.
+/// The pages contain only digests, which predict the result of a merge in simple cases only:
 ///
-/// @param keys that show a value, or are doubted, in order
-/// @param doubted those that have to be read, in order
-/// @param nextHash where the next page begins, unless this was the last
+/// - If all replicas have the same object with a visible value, the key is listed.
+/// - If no replica has a value that a merge could make visible, the key is left out.
+/// - Any other key is *uncertain*, and only a read can tell whether it has a value. This includes a key that one
+///   replica lists and another does not have. The second replica may have purged a delete that the first has not
+///   received.
+///
+/// @param keys the keys that have a visible value or are uncertain, in order
+/// @param doubted the uncertain keys, in order
+/// @param nextHash the hash at which the next page starts, unless this is the last page
 public record MergedPage(List<Key> keys, List<Key> doubted, long nextHash, boolean last) {
 
     public MergedPage {
@@ -28,9 +31,10 @@ public record MergedPage(List<Key> keys, List<Key> doubted, long nextHash, boole
         doubted = List.copyOf(doubted);
     }
 
-    /// Puts pages together.
+    /// Merges the pages of several replicas.
     ///
-    /// @param doubtedMax after so many the page ends, but never between two keys of one hash
+    /// @param doubtedMax the number of uncertain keys after which the page ends. A page never ends between two keys
+    ///     with the same hash
     public static MergedPage of(List<RowsListed> pages, int doubtedMax) {
         RowsListed shortest = shortestOf(pages);
         TreeMap<Key, Said> rows = new TreeMap<>();
@@ -44,7 +48,7 @@ public record MergedPage(List<Key> keys, List<Key> doubted, long nextHash, boole
         return judge(rows, pages.size(), doubtedMax, shortest);
     }
 
-    /// The page that ends first; null if all are the last of their replicas.
+    /// Returns the page that ends first, or null if every page is the last page of its replica.
     private static @Nullable RowsListed shortestOf(List<RowsListed> pages) {
         RowsListed shortest = null;
         for (RowsListed page : pages) {
@@ -78,7 +82,7 @@ public record MergedPage(List<Key> keys, List<Key> doubted, long nextHash, boole
         return new MergedPage(keys, doubted, shortest == null ? 0 : shortest.nextHash(), shortest == null);
     }
 
-    /// What the replicas have said of one key. Mutable.
+    /// The combined reports of the replicas about one key. This class is mutable.
     private static final class Said {
 
         private final long content;
@@ -102,7 +106,8 @@ public record MergedPage(List<Key> keys, List<Key> doubted, long nextHash, boole
             return shows;
         }
 
-        /// What has ended for one replica may go on by what another knows beside it.
+        /// Returns whether the key must be read. If the objects differ, even an expired value counts, because another
+        /// replica may know of an extended expiry.
         boolean isDoubted(int asked) {
             return differs ? maySurvive : shows && replicas < asked;
         }

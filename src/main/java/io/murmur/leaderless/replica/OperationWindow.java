@@ -6,46 +6,54 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.machine.Invariant;
 import java.util.Arrays;
 
-/// The operation ids that a replica has seen most recently. The oldest are evicted. Mutable, owned by the state of its
-/// replica.
+/// The operation ids that a replica has seen most recently, which it uses to detect retries. When the window is full,
+/// the oldest id is evicted. A window is mutable and belongs to the state of its replica.
 ///
-/// An id that is not in the window was never seen, or it was evicted. For each origin the window stores the greatest
-/// evicted sequence. An id with a greater sequence was surely never seen here, whatever any clock says. The number of
-/// origins is limited: the one with the smallest stored sequence is merged into a common bound for all.
+/// An id that is not in the window was either never seen or evicted. To tell these cases apart, the window stores the
+/// greatest evicted sequence number of each origin (see [OperationId]). An id with a greater sequence number was
+/// certainly never seen here, regardless of clocks.
+///
+/// The number of origins is limited. At the limit, the origin with the smallest stored sequence number is removed,
+/// and its number becomes a bound that applies to all origins.
 public final class OperationWindow {
 
     private static final int ORIGINS_MAX = 256;
 
-    /// An entry of the ring: origin, sequence, and the position of the previous id with the same hash.
+    /// The number of longs in an entry of the ring: the origin, the sequence number, and the position of the previous
+    /// id with the same hash.
     private static final int ENTRY = 3;
 
-    /// The multiplier of Fibonacci hashing.
+    /// The multiplier for Fibonacci hashing.
     private static final int SCATTER = 0x9E3779B9;
 
     private final int capacity;
 
-    /// Allocated with the first id: a node has a window for each partition, also for those of other nodes. The ids
-    /// are kept as numbers, since objects would live just long enough to be copied by the garbage collector.
+    /// The ring buffer of ids. It is allocated when the first id is added, because a node has a window for every
+    /// partition, even for the partitions of other nodes. The ids are stored as longs, because objects would live
+    /// just long enough for the garbage collector to copy them.
     private long[] ring = {};
 
-    /// The position of the newest id for each hash. A chain ends at a position before [#first], so evicted ids need
-    /// not be unlinked.
+    /// The position of the newest id for each hash, which is the head of that hash's chain. A chain ends at any
+    /// position before [#first], so evicted ids do not have to be unlinked.
     private long[] newest = {};
 
-    /// Ids are numbered as they are added. Those from `first` to before `end` are in the window.
+    /// The position of the oldest id. Ids are numbered as they are added, and the window holds the positions from
+    /// `first` (inclusive) to `end` (exclusive).
     private long first = 1;
 
     private long end = 1;
 
-    /// Sorted origins, and the greatest evicted sequence of each.
+    /// The origins with evicted ids, sorted. The parallel array [#evicted] holds the greatest evicted sequence number
+    /// of each.
     private long[] origins = {};
 
     private long[] evicted = {};
+    /// The sequence number up to which the ids of any origin may have been evicted.
     private long evictedOfAll;
 
-    /// An empty window.
+    /// Creates an empty window.
     ///
-    /// @param capacity number of ids to remember, at least 1
+    /// @param capacity the number of ids to remember, at least 1
     public OperationWindow(int capacity) {
         Invariant.check(capacity > 0, "a window remembers at least one operation");
         this.capacity = capacity;
@@ -71,18 +79,18 @@ public final class OperationWindow {
         return ENTRY * (int) (position % capacity);
     }
 
-    /// Whether `operation`, which is not in the window, may have been seen and evicted.
+    /// Returns whether `operation`, which is not in the window, may have been seen and evicted.
     public boolean mayHaveForgotten(OperationId operation) {
         int at = Arrays.binarySearch(origins, operation.origin());
         return Long.compareUnsigned(operation.sequence(), later(evictedOfAll, at >= 0 ? evicted[at] : 0)) <= 0;
     }
 
-    /// From now on, ids up to `sequence` may have been seen, whatever their origin.
+    /// Treats the ids of all origins up to `sequence` as possibly seen.
     public void forgetUpTo(long sequence) {
         evictedOfAll = later(evictedOfAll, sequence);
     }
 
-    /// As [#forgetUpTo], and also clears the window: none of its ids counts as seen any more.
+    /// Does the same as [#forgetUpTo], and also empties the window. Its ids then count only as possibly seen.
     public void forgetAll(long sequence) {
         for (; first < end; first++) {
             forgetUpTo(ring[entryOf(first) + 1]);
@@ -142,7 +150,7 @@ public final class OperationWindow {
         return shorter;
     }
 
-    /// Sequences are compared as unsigned numbers, like all parts of an [OperationId].
+    /// Returns the greater sequence number. The comparison is unsigned, as for all parts of an [OperationId].
     private static long later(long left, long right) {
         return Long.compareUnsigned(left, right) >= 0 ? left : right;
     }
@@ -159,7 +167,7 @@ public final class OperationWindow {
         }
     }
 
-    /// Decodes a window. If it exceeds `capacity`, the oldest ids are evicted.
+    /// Decodes a window. If it has more than `capacity` ids, the oldest ids are evicted.
     public static OperationWindow readFrom(BytesReader in, int capacity) {
         OperationWindow window = new OperationWindow(capacity);
         window.evictedOfAll = in.i64();

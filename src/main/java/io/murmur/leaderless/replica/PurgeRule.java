@@ -10,39 +10,50 @@ import io.murmur.leaderless.version.VersionVector;
 import java.util.ArrayList;
 import java.util.List;
 
-/// When a deleted key may be forgotten, and what must not come back afterwards.
+/// The rules that say when a deleted key may be purged (removed from disk), and that keep its old values from coming
+/// back.
 ///
-/// A key that was deleted, or whose values have ended (an expired object is its own tombstone), may go when every
-/// replica holds exactly the same of it, on its synced disk, and its clock covers all events of the writers they name,
-/// up to the last one they name. Then nothing older is alive at any replica, and whatever still travels is known to
-/// each of them by its dot: a dot that a replica's clock covers, and that its object neither holds nor covers, was
-/// *seen before*. It is refused. But a row that was lost looks the same. So an exchange, which finds that out, may
-/// bring it back, if it asked for it after the last purge: who was asked then holds it because it was never purged.
+/// A key whose values have all expired counts as deleted, so an expired object is its own tombstone. A deleted key
+/// may be purged when these conditions hold on every replica:
 ///
-/// What has ended because an event beside it says so ([PurgeStep]) is deleted first, and the delete is
-/// purged: value and event can come back one without the other, a delete covers both.
+/// - The replica has exactly the same object, synced to disk.
+/// - For each writer in the object's context, the replica's clock covers all events up to the counter in that
+///   context.
+///
+/// Then no replica holds an older value, and every replica can recognise an older value that is still in flight by
+/// its dot. A dot is *seen before* if the replica's clock covers it, but the replica's object neither holds nor
+/// covers it. The replica refuses to merge such a value.
+///
+/// A row that was lost looks the same as a row that was purged. So anti-entropy, which detects the loss, may bring
+/// the value back if it asked for the value after the replica's last purge. In that case the other replica holds the
+/// value because it was never purged.
+///
+/// If a value has expired because of a separate expiry event, the key is deleted first, and that delete is purged
+/// ([PurgeStep]). The value and the expiry event could come back separately, but a delete covers both.
 public final class PurgeRule {
 
     private PurgeRule() {}
 
-    /// Whether `object` was deleted, or all its values have ended.
+    /// Returns whether `object` was deleted, or all its values have expired.
     public static boolean isDead(StoredObject object, long wallMillis) {
         return object.isKnown() && !object.isAliveAt(wallMillis);
     }
 
-    /// Whether `object` holds no value, ended or not.
+    /// Returns whether `object` was written but holds no value, not even an expired one.
     public static boolean isDeleted(StoredObject object) {
         return object.isKnown() && !object.isAlive();
     }
 
-    /// Whether a replica with this clock may vouch for `object`.
+    /// Returns whether a replica with this clock may vote to purge `object`.
     public static boolean mayGo(StoredObject object, PartitionClock clock, long wallMillis) {
         return isDead(object, wallMillis) && missed(object, clock).isEmpty();
     }
 
-    /// The writers that `object` names and of whose events, up to the last one it names, a replica with this clock
-    /// misses some. Another key's events may be missing between two of this key's. But a writer's earlier events of
-    /// this key have no other name in the context than that of its last.
+    /// Returns the writers in the context of `object` for which the clock has a gap, up to their counter in that
+    /// context.
+    ///
+    /// The missing events may belong to other keys, but the replica cannot tell. The context names only a writer's
+    /// last event of this key, and not the earlier ones.
     public static List<ActorId> missed(StoredObject object, PartitionClock clock) {
         VersionVector context = object.context();
         List<ActorId> missed = new ArrayList<>(0);
@@ -54,14 +65,14 @@ public final class PurgeRule {
         return missed;
     }
 
-    /// Whether a replica with this clock has none of the events that `actor` named from `from` to `to`.
+    /// Returns whether the clock contains none of the events of `actor` with the counters `from` to `to`.
     public static boolean hasNone(PartitionClock clock, ActorId actor, long from, long to) {
         IntervalSet asked = IntervalSet.EMPTY.with(from, to);
         return asked.minus(clock.appliedOf(actor)).equals(asked);
     }
 
-    /// The siblings of `incoming` that a replica has seen before: its clock covers them, and its object does
-    /// not know them.
+    /// Returns the siblings of `incoming` that the replica has *seen before*. Its clock covers them, but the context
+    /// of its object does not.
     public static List<Sibling> seenBefore(StoredObject current, StoredObject incoming, PartitionClock clock) {
         List<Sibling> seen = new ArrayList<>();
         for (Sibling sibling : incoming.siblings()) {
@@ -73,23 +84,27 @@ public final class PurgeRule {
         return seen;
     }
 
-    /// Whether something of `object` would come back with it that was seen before: a value that has not ended, or
-    /// one that comes with something new. Of that one the own clock alone does not say that it may go.
+    /// Returns whether merging `object` would bring back a value that was seen before. This applies to a value that
+    /// has not expired. It also applies to an expired value that arrives together with a new sibling, because the
+    /// local wall clock alone cannot decide that such a value may be dropped.
     public static boolean wouldComeBack(List<Sibling> seen, StoredObject object, long wallMillis) {
         boolean isAllSeen = seen.size() == object.siblings().size();
         return seen.stream()
                 .anyMatch(sibling -> sibling.isValue() && (!isAllSeen || object.endOf(sibling) > wallMillis));
     }
 
-    /// What a message accounts for besides the events it brings: nothing if some of those were seen before. They may
-    /// be void and never have been here, and what they had superseded may live elsewhere.
+    /// Returns the applied dots of a message that the replica may add to its clock. There are none if some siblings
+    /// of the message were seen before. Those siblings may be void and may never have been stored here, and the
+    /// events that they superseded may still exist on other replicas.
     public static List<Dot> appliedWithout(List<Sibling> seen, List<Dot> applied) {
         return seen.isEmpty() ? applied : List.of();
     }
 
-    /// What is left to merge of `object` where these siblings of it, none of which is shown, were seen
-    /// before: they have nothing left to do, for what deletes superseded is gone at every replica. What comes
-    /// with them keeps the context, which covers them.
+    /// Returns the part of `object` that remains to be merged without the siblings that were seen before.
+    ///
+    /// None of these siblings may be visible. They are not needed any more, because the values that the deletes among
+    /// them superseded are gone from every replica. The remaining siblings keep the whole context, which covers the
+    /// removed siblings.
     public static StoredObject without(List<Sibling> seen, StoredObject object) {
         if (seen.isEmpty()) {
             return object;

@@ -26,8 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Decides the requests that purge deleted keys: the vote of one replica, and the purge that follows when all have
-/// voted. See [PurgeRule].
+/// Decides the requests that purge deleted keys: the vote of this replica, and the purge that follows when all
+/// replicas have voted for it. [PurgeRule] explains the conditions. This class also votes on void events, and removes
+/// rows after a handoff or an anti-entropy exchange.
 final class PurgeStep {
 
     private static final long SEQUENCE_MASK = OperationId.firstSequenceAt(1) - 1;
@@ -51,6 +52,7 @@ final class PurgeStep {
         this.safeguards = safeguards;
     }
 
+    /// Votes on the purge of a key. If the namespace does not sync its writes, a vote in favour forces a sync first.
     void vote(ReplicaDraft replica, Loaded loaded, ReplicaRequest.PurgeVote request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         boolean holds = isThat(current, request.digest()) && mayGo(current, replica, now);
@@ -69,8 +71,8 @@ final class PurgeStep {
         }
     }
 
-    /// If the writer of the missing events no longer exists, no node may have them. The key then waits until they
-    /// are declared void.
+    /// Reports the missing events that block the purge. If their writer no longer exists, it is possible that no node
+    /// has them. The purge then waits until they are declared void.
     private void noteMissed(ReplicaDraft replica, StoredObject current) {
         PartitionClock clock = replica.state().clock();
         for (ActorId actor : PurgeRule.missed(current, clock)) {
@@ -79,11 +81,12 @@ final class PurgeStep {
         }
     }
 
-    /// Answers whether events can be declared void, as far as this replica knows.
+    /// Votes on whether a range of events can be declared void, as far as this replica knows.
     ///
-    /// Only the writer's own node can say that the writer creates no more events: it now writes under another
-    /// incarnation. The node's clock no longer covers its earlier events, but an old copy of its data directory may
-    /// contain them. A node that holds nothing for other replicas has none of these events.
+    /// Only the writer's own node can confirm that the writer creates no more events, because that node has changed
+    /// to another incarnation. Its clock does not cover the events of the earlier incarnation, but an old copy of its
+    /// data directory may still contain them. A node that is not a replica has none of these events if it holds no
+    /// rows for the replicas.
     void voteVoid(ReplicaDraft replica, Loaded loaded, ReplicaRequest.VoidVote request, boolean isReplica) {
         boolean hasEnded = !request.actor().equals(replica.self()) || !safeguards.has(Safeguard.VOID_WHAT_HAS_ENDED);
         boolean isNowhere =
@@ -105,8 +108,9 @@ final class PurgeStep {
         return isKnown && timeAfter(current, replica, now) >= latest(current);
     }
 
-    /// Writes after the purge must be later than the deletes, which may still exist at another replica. Under
-    /// last-writer-wins they would otherwise hide the new value.
+    /// Returns the replica's hybrid time after the purge. Later writes must have a greater timestamp than the purged
+    /// deletes, which may still exist on another replica. Under last-writer-wins, those deletes would otherwise hide
+    /// the new value.
     private long timeAfter(StoredObject purged, ReplicaDraft replica, Now now) {
         return HybridTime.observe(replica.hybridTime(), latest(purged), now.wallMillis(), limits.clockGuardMillis());
     }
@@ -122,11 +126,11 @@ final class PurgeStep {
     /// Purges a key, or first deletes its expired value.
     ///
     /// If a value has expired because of a separate expiry event, the two must not be purged as they are. A replica
-    /// that has not heard of the purge could bring both back, and the next event of the expiry's writer would then
-    /// cover the expiry but not the value. So the replica that starts the purge first replaces them with a delete,
-    /// and the others vote on that.
+    /// that has missed the purge could bring both back. The next event of the expiry's writer would then cover the
+    /// expiry but not the value. So the replica that starts the purge first replaces both with a delete, and the
+    /// replicas then vote on that delete.
     ///
-    /// @param closedForCreating why this node may not create events at the moment; null if it may
+    /// @param closedForCreating why this node may not create events at the moment, or null if it may
     void purge(
             ReplicaDraft replica,
             Loaded loaded,
@@ -156,12 +160,13 @@ final class PurgeStep {
         return object.isAlive() && object.siblings().stream().anyMatch(Sibling::isExpiry);
     }
 
-    /// The delete gets the time of what it deletes. No client asked for it, so under last-writer-wins it must not
-    /// hide a concurrent write that this replica does not know.
+    /// Replaces the expired value and its expiry event with a delete. The delete gets the latest timestamp of the
+    /// siblings that it replaces. No client asked for it, so under last-writer-wins it must not hide a concurrent
+    /// write that this replica does not know.
     private void delete(ReplicaDraft replica, Key key, StoredObject current, Now now) {
         Dot dot = replica.create();
         replica.hybridTime(timeAfter(current, replica, now));
-        // An operation id that no client has. It is never used twice, because the dot is not.
+        // No client has this operation id. It is unique because the dot is unique.
         long sequence = OperationId.firstSequenceAt(now.ownMillis()) | (dot.counter() & SEQUENCE_MASK);
         OperationId operation = new OperationId(dot.actor().incarnation(), sequence);
         replica.saw(operation);
@@ -185,6 +190,7 @@ final class PurgeStep {
                 namespaces.of(request.key()).synced()));
     }
 
+    /// Drops a key that this node has handed off to the replicas, unless its object has changed in the meantime.
     void release(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Release request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         if (isThat(current, request.digest())) {
@@ -194,7 +200,7 @@ final class PurgeStep {
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
-    /// Removes events from a key. The rest stays; its context is still right without them.
+    /// Removes the given events from a key. The other siblings stay, and the context remains valid.
     void removePurged(Loaded loaded, ReplicaRequest.RemovePurged request) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         List<Sibling> left = new ArrayList<>(current.siblings());

@@ -11,7 +11,8 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import org.jspecify.annotations.Nullable;
 
-/// The counters of one replica while a batch is being decided.
+/// The working copy of one replica's counters and operation ids while a batch is being decided. It is part of a
+/// [BatchDraft], and does not modify the [ReplicaState].
 final class ReplicaDraft {
 
     private final ReplicaState state;
@@ -43,6 +44,7 @@ final class ReplicaDraft {
         return state.self();
     }
 
+    /// Returns the dot for the next event of this replica.
     Dot create() {
         created = true;
         return new Dot(state.self(), ++lastCounter);
@@ -52,8 +54,9 @@ final class ReplicaDraft {
         return lastCounter;
     }
 
-    /// The next lease of counters, once half of the current one is used. It is always synced, even if events need
-    /// not be, so that no dot is ever assigned twice.
+    /// Returns the event that extends the lease of counters once half of the lease is used, and otherwise null. The
+    /// lease is always synced, even in namespaces that do not sync their writes, so that no dot is ever assigned
+    /// twice.
     ReplicaEvent.@Nullable LeaseExtended leaseExtension() {
         boolean low = state.leaseCeiling() - lastCounter < limits.leaseSize() / 2;
         return leases && created && low
@@ -69,12 +72,12 @@ final class ReplicaDraft {
         hybridTime = Math.max(hybridTime, reading);
     }
 
-    /// The purge epoch after the steps so far.
+    /// Returns the purge epoch, including the purges of this batch so far.
     long purgeEpoch() {
         return state.purgeEpoch() + purges;
     }
 
-    /// Records that a key was purged: writes from now on must be later than `time`.
+    /// Records that a key was purged. Later writes get a timestamp greater than `time`.
     void purged(long time) {
         purges++;
         hybridTime(time);
@@ -84,12 +87,13 @@ final class ReplicaDraft {
         return operations.contains(operation) || state.operations().contains(operation);
     }
 
-    /// Whether the operation is in the window, or may have been evicted from it.
+    /// Returns whether the operation is in the window, or may have been evicted from it.
     boolean hasSeenOrForgotten(OperationId operation) {
         return hasSeen(operation) || state.operations().mayHaveForgotten(operation);
     }
 
-    /// Whether the operation was executed here: it is in the window, or one of the key's siblings has its id.
+    /// Returns whether the operation was executed here. That is the case if its id is in the window, or belongs to
+    /// one of the key's siblings.
     boolean remembers(OperationId operation, StoredObject current) {
         boolean isKnown = hasSeen(operation);
         for (Sibling sibling : current.siblings()) {
@@ -102,9 +106,11 @@ final class ReplicaDraft {
         operations.put(operation, Boolean.TRUE);
     }
 
-    /// Whether `dot`, which another node holds, is an event of this replica that this replica does not know. Then
-    /// this data directory is an old copy: an event is durable here before it leaves, and a start skips all
-    /// counters that may have been used. Dots in causal contexts do not prove this, since clients send them.
+    /// Returns whether `dot`, which another node holds, is an event of this replica that this replica does not know.
+    ///
+    /// Such a dot proves that this data directory is an old copy. An event is durable here before it is sent, and
+    /// after a crash the replica skips all counters that it may have used. A dot in a causal context is no such
+    /// proof, because clients supply those contexts.
     boolean isBehind(Dot dot) {
         return noticing && dot.counter() > state.lastCounter() && dot.actor().equals(state.self());
     }

@@ -16,9 +16,10 @@ import io.murmur.leaderless.version.IntervalSet;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.Key;
 
-/// The metadata that a node keeps in memory for one replica of a partition. It contains no values.
+/// The metadata that a node keeps in memory for its replica of one partition. It contains no values.
 ///
-/// Mutable, owned by its lane. Only [#evolve] changes it, both for new events and in the replay of the journal.
+/// The state is mutable and belongs to its lane. Only [#evolve] changes it, both for new events and when the journal
+/// is replayed.
 public final class ReplicaState {
 
     private final int partition;
@@ -37,7 +38,7 @@ public final class ReplicaState {
     private final long[] livingKeys = new long[Key.DATABASES];
     private long purgeEpoch;
 
-    /// The state of an empty replica.
+    /// Creates the state of an empty replica.
     public ReplicaState(int partition, ActorId self, ReplicaLimits limits) {
         this(partition, self, new PartitionClock(), new OperationWindow(limits.windowSize()));
     }
@@ -86,7 +87,7 @@ public final class ReplicaState {
         }
     }
 
-    /// Whether the journal says that this replica writes under its current incarnation.
+    /// Returns whether the journal has recorded that this replica writes under its current incarnation.
     boolean hasBegun() {
         return hasBegun && begunAs == self.incarnation();
     }
@@ -123,17 +124,17 @@ public final class ReplicaState {
         return partition;
     }
 
-    /// The actor under whose name this replica creates events.
+    /// Returns the writer id under which this replica creates events.
     public ActorId self() {
         return self;
     }
 
-    /// The events that are applied here. The caller must not change it.
+    /// Returns the clock of the events that this replica has applied. The caller must not modify it.
     public PartitionClock clock() {
         return clock;
     }
 
-    /// Equal for equal clocks.
+    /// Returns a hash of the clock. Equal clocks have equal hashes.
     public long clockDigest() {
         if (!clockDigestIsFresh) {
             clockDigest = clock.digest();
@@ -142,12 +143,13 @@ public final class ReplicaState {
         return clockDigest;
     }
 
-    /// The Merkle tree over all objects here. The caller must not change it.
+    /// Returns the Merkle tree over all objects of this replica. The caller must not modify it.
     public MerkleTree tree() {
         return tree;
     }
 
-    /// Whether the tree covers all objects. It does not if some were written by a version without trees.
+    /// Returns whether the tree covers all objects. It does not if a version of Murmur without Merkle trees wrote
+    /// some of them.
     public boolean isTreeWhole() {
         return treeIsWhole;
     }
@@ -162,32 +164,32 @@ public final class ReplicaState {
         return operations;
     }
 
-    /// The last counter that this replica used or skipped.
+    /// Returns the last event counter that this replica has used or skipped.
     public long lastCounter() {
         return lastCounter;
     }
 
-    /// The last counter that this replica may use.
+    /// Returns the highest event counter that this replica has reserved and may use.
     public long leaseCeiling() {
         return leaseCeiling;
     }
 
-    /// The greatest hybrid time that was created or adopted here.
+    /// Returns the greatest hybrid timestamp that this replica has created or adopted.
     public long hybridTime() {
         return hybridTime;
     }
 
-    /// Number of keys with a visible value, by database.
+    /// Returns the number of keys with a visible value in each database.
     public KeyCounts livingKeys() {
         return KeyCounts.of(livingKeys);
     }
 
-    /// Rises with each purged key.
+    /// Returns the *purge epoch*, a counter that increases with each purged key.
     public long purgeEpoch() {
         return purgeEpoch;
     }
 
-    /// Counters of this replica that may have been used before a crash but are not in its journal.
+    /// Returns the counters that this replica may have used before a crash, but that are not in its journal.
     IntervalSet skippedByCrash() {
         return leaseCeiling > lastCounter ? IntervalSet.EMPTY.with(lastCounter + 1, leaseCeiling) : IntervalSet.EMPTY;
     }
@@ -204,7 +206,7 @@ public final class ReplicaState {
         }
     }
 
-    /// Whether it has keys in other databases than 0.
+    /// Returns whether the replica has keys in a database other than 0.
     boolean hasOtherDatabases() {
         return livingKeys().byDatabase().size() > 1;
     }
@@ -221,9 +223,10 @@ public final class ReplicaState {
         }
     }
 
-    /// Decodes the state of a replica that now writes as `self`. Under a new incarnation counters start again.
+    /// Decodes the state of a replica that writes as `self` from now on. If `self` is a new incarnation, the event
+    /// counters start again.
     ///
-    /// @param withTree whether the format contains Merkle trees and the incarnation
+    /// @param withTree whether the format contains the Merkle tree and the incarnation
     static ReplicaState readFrom(
             BytesReader in, ActorId writtenAs, ActorId self, ReplicaLimits limits, boolean withTree) {
         int partition = in.count(SlotHash.SLOTS - 1);

@@ -9,16 +9,18 @@ import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects one page of index rows of a database, sorted by hash, until it is full. Mutable.
+/// Collects one page of a scan at a replica. It takes index rows in the order of their hashes, and keeps those of the
+/// requested database until the page is full. This class is mutable.
 public final class RowPage {
 
-    /// Total length of the keys of a page. The keys of one more hash may exceed it.
+    /// The maximum total length of the keys in a page. The keys with the last hash may exceed it.
     static final int KEY_BYTES_MAX = 128 * 1024;
 
-    /// Maximum number of rows for each key with a visible value. It bounds the work where most keys are deleted.
+    /// The maximum number of rows in a page, as a multiple of the requested number of keys. It limits the work when
+    /// most keys are deleted.
     private static final int ROWS_PER_LIVING_MAX = 16;
 
-    /// Maximum number of rows of other databases between two pages. They are only passed over.
+    /// The maximum number of rows of other databases that one page skips.
     private static final int PASSED_MAX = 10_000;
 
     private final ReplicaRequest.ListRows asked;
@@ -30,14 +32,14 @@ public final class RowPage {
     private long nextHash;
     private boolean full;
 
-    /// An empty page.
+    /// Creates an empty page.
     public RowPage(ReplicaRequest.ListRows asked) {
         this.asked = asked;
     }
 
-    /// Takes the next row if the page has room for it. Those of other databases are passed over.
+    /// Adds the next row unless the page is full. Rows of other databases are skipped.
     ///
-    /// @return whether the next one is wanted
+    /// @return whether the caller should continue with the next row
     public boolean take(Key key, IndexRow row) {
         boolean isFirst = rows.isEmpty() && passed == 0;
         if (isEnough() && !isFirst && lastHash != key.hash()) {
@@ -71,7 +73,7 @@ public final class RowPage {
         return row.expiresAt() == IndexRow.DELETED_AT ? Shown.NOTHING : Shown.ENDED;
     }
 
-    /// The rows collected. This is the last page unless a row did not fit.
+    /// Returns the reply with the collected rows. It is marked as the last page unless a row did not fit.
     public ReplicaReply.RowsListed listed() {
         return new ReplicaReply.RowsListed(asked.routing().correlation(), rows, nextHash, !full);
     }

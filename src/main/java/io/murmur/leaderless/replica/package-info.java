@@ -1,14 +1,26 @@
-/// The decider of the replicas one node keeps: create, merge, lease, void.
+/// The replica side of the leaderless protocols. A replica creates the events of writes, merges the objects that
+/// other replicas send, and purges deleted keys.
 ///
-/// A *lane* is the unit of persistence: some partitions of one node that share one journal. [LaneDecider] takes
-/// what waits for a lane, together with the objects it concerns as they are on disk, and decides one batch:
-/// events for the journal, rows for the table, messages that may leave now and messages that must wait until
-/// the batch is durable. The state per partition is small ([ReplicaState]); objects never stay in memory.
+/// The unit of persistence is the *lane*: a group of partitions on one node that share a journal. Start with
+/// [LaneDecider]. It takes the requests that are waiting for a lane, together with the stored objects of their keys,
+/// and decides them as one batch. The decision consists of:
 ///
-/// Invariants: a dot is created once; no message says "durable" before it is; a replica's clock covers the dots
-/// of everything it holds; no merge is refused because of concurrent values, or looks at operation ids. What is
-/// not here: who coordinates a request (`leaderless.operation`), bytes of journal records and rows ([JournalRecord],
-/// [IndexRow] and `leaderless.value` know them).
+/// - events for the journal,
+/// - rows for the table,
+/// - messages that may be sent at once, and
+/// - messages that must wait until the batch is durable.
+///
+/// The state that a lane keeps for each partition is small ([ReplicaState]). It contains no objects.
+///
+/// Invariants:
+///
+/// - Each dot (the id of an event) is created only once.
+/// - No message reports data as durable before that data is durable.
+/// - A replica's partition clock covers the dots of all events that the replica holds.
+/// - A merge is never refused because of concurrent values, and is never deduplicated by operation id.
+///
+/// The coordinator that sends the requests is in `leaderless.operation`. The binary formats of journal records and
+/// rows are in [JournalRecord], [IndexRow] and `leaderless.value`.
 @NullMarked
 package io.murmur.leaderless.replica;
 

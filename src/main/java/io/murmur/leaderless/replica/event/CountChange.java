@@ -5,16 +5,17 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Key;
 
-/// How a change of one key alters the number of keys with a visible value.
+/// The effect that a change of one key has on the number of keys with a visible value.
 ///
-/// @param database whose number it is
-/// @param delta +1 if the key now has a visible value, -1 if it no longer has one, else 0
+/// @param database the database of the key
+/// @param delta +1 if the key gains a visible value, -1 if it loses its last one, and otherwise 0
 public record CountChange(int database, int delta) {
 
     private static final int DELTA_BITS = 2;
     private static final int DELTA_MAX = 1;
 
-    /// One byte; for database 0 the one that was written before there were others.
+    /// Writes the database and the delta as one byte. For database 0, the byte is the same as in versions that have
+    /// only one database.
     void writeTo(BytesWriter out) {
         out.u8(database << DELTA_BITS | delta + 1);
     }

@@ -8,28 +8,28 @@ import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
 import org.jspecify.annotations.Nullable;
 
-/// A small row beside each object, for listing keys and comparing replicas without reading the objects
-/// (`src/docs/formats.md`, "Index row").
+/// A small row that is stored beside each object. With it, keys can be listed and replicas compared without reading
+/// the objects (`src/docs/formats.md`, "Index row").
 ///
-/// @param expiresAt wall milliseconds from which no value is visible: [#DELETED_AT] if there is none, [Expiry#NEVER]
-///     if one does not expire
-/// @param size length of the encoded object
-/// @param arrival how the object came here; null if that was not recorded. Replicas with the same object may differ in
-///     this field only
+/// @param expiresAt the wall-clock time in milliseconds from which no value is visible. It is [#DELETED_AT] if the
+///     key has no value, and [Expiry#NEVER] if a value does not expire
+/// @param size the length of the encoded object
+/// @param arrival how the object reached this replica, or null if that was not recorded. This is the only field in
+///     which replicas with the same object may differ
 public record IndexRow(
         long expiresAt,
         ObjectDigest digest,
         int size,
         @Nullable Provenance arrival) {
 
-    /// For a key without a value.
+    /// The value of `expiresAt` for a key without a value.
     public static final long DELETED_AT = Long.MIN_VALUE;
 
     private static final int DELETED = 0;
     private static final int LIVING = 1;
     private static final int ENDING = 2;
 
-    /// For an object without a recorded origin.
+    /// Creates a row that does not record how the object arrived.
     public IndexRow(long expiresAt, ObjectDigest digest, int size) {
         this(expiresAt, digest, size, null);
     }
@@ -38,13 +38,13 @@ public record IndexRow(
         return of(object, null);
     }
 
-    /// For an object with a known origin.
+    /// Returns the index row of `object`, which has reached this replica as `arrival` says.
     public static IndexRow of(StoredObject object, @Nullable Provenance arrival) {
         long expiresAt = object.isAlive() ? object.expiresAt() : DELETED_AT;
         return new IndexRow(expiresAt, ObjectDigest.of(object), object.encoded().length, arrival);
     }
 
-    /// Whether a value is visible at this time.
+    /// Returns whether the key has a visible value at the given time.
     public boolean isLivingAt(long wallMillis) {
         return expiresAt > wallMillis;
     }

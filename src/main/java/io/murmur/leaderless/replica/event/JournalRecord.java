@@ -10,21 +10,22 @@ import io.murmur.leaderless.version.Dot;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes a lane's batch for the journal (`src/docs/formats.md`, "Journal record").
+/// Encodes a lane's batch of events as one journal record (`src/docs/formats.md`, "Journal record").
 ///
-/// A batch contains few actors many times. So the record begins with a table of them, and its dots refer to positions
-/// in that table. Values are not in the record: they are in the table rows of the same write.
+/// A batch names the same few writers ([ActorId]) many times. So the record begins with a table of writers, and its
+/// dots refer to positions in that table. The record contains no values. They are in the rows that are written
+/// together with it.
 public final class JournalRecord {
 
     static final int FORMAT = 1;
 
     private static final int LEASE_EXTENDED = 1;
     private static final int GAP_VOIDED = 2;
-    /// Without the old digest; written by versions without Merkle trees.
+    /// A change of an object without its old digest. Versions without Merkle trees write this kind.
     private static final int OBJECT_CHANGED_TO = 3;
 
     private static final int OBJECT_CHANGED = 4;
-    /// Without the sequence up to which operations are forgotten.
+    /// The start of an incarnation, without a sequence number up to which operations are forgotten.
     private static final int INCARNATION_BEGUN_ONLY = 5;
 
     private static final int TREE_CORRECTED = 6;
@@ -131,9 +132,9 @@ public final class JournalRecord {
         out.i64(digest.after());
     }
 
-    /// Decodes a batch. Its table rows are not part of the record.
+    /// Decodes a batch. The events have no row changes, because rows are not part of the record.
     ///
-    /// @throws MalformedBytes when the bytes are not such a record
+    /// @throws MalformedBytes when the bytes are not a journal record
     public static List<Recorded> decode(byte[] record) {
         BytesReader in = new BytesReader(record);
         int format = in.u8();

@@ -5,27 +5,29 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import java.util.List;
 
-/// How a replica got the current state of a key. For information only: no decision depends on it.
+/// Records how and when a replica got the current state of a key. It is shown to operators, and no decision depends
+/// on it.
 ///
-/// @param wallMillis when, by the clock of the replica's node
+/// @param wallMillis the time of arrival, by the clock of the replica's node
 public record Provenance(Way way, long wallMillis) {
 
     private static final List<Way> WAYS = List.of(Way.values());
 
     public Provenance {
-        // A wrong clock may be before 1970.
+        // A wrong clock may show a time before 1970.
         wallMillis = Math.max(0, wallMillis);
     }
 
-    /// How the last change arrived.
+    /// The way in which the last change of a key reached the replica.
     public enum Way {
         /// This node coordinated the write.
         WRITTEN(0),
-        /// The coordinator of the write sent it.
+        /// The coordinator of the write sent the change.
         SENT(1),
-        /// A read or write found this replica behind and repaired it, or it came by hinted handoff.
+        /// A read or a write found this replica out of date and repaired it, or the change came by hinted handoff.
         BROUGHT(2),
-        /// This node fetched it: in an exchange, or because it was told of an asynchronous write.
+        /// This node fetched the change, either in an anti-entropy exchange or after a notice of an asynchronous
+        /// write.
         FETCHED(3),
         /// The row was damaged, and was restored from other replicas.
         RESTORED(4);
@@ -50,9 +52,9 @@ public record Provenance(Way way, long wallMillis) {
         out.u8(way.code).varint(wallMillis);
     }
 
-    /// Decodes it.
+    /// Decodes a provenance.
     ///
-    /// @throws MalformedBytes when this version does not know the bytes
+    /// @throws MalformedBytes when this version does not know the encoded kind
     public static Provenance readFrom(BytesReader in) {
         return new Provenance(Way.of(in.u8()), in.varint());
     }

@@ -2,13 +2,13 @@ package io.murmur.leaderless.replica.event;
 
 import org.jspecify.annotations.Nullable;
 
-/// An event and the change of a table row that goes with it. Both are written atomically.
+/// A journal event, and the change of a row that belongs to it. Both are written atomically.
 ///
-/// @param row null if no key changed, and always after a replay
-/// @param synced whether it must be synced before it counts as durable
+/// @param row the change of the row. Null if no key changed, and for every event that is replayed from the journal
+/// @param synced whether the event must be synced to disk before it counts as durable
 public record Recorded(ReplicaEvent event, @Nullable RowChange row, boolean synced) {
 
-    /// An event read from the journal.
+    /// Wraps an event that was read from the journal.
     public static Recorded replayed(ReplicaEvent event) {
         return new Recorded(event, null, true);
     }

@@ -6,61 +6,62 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Message;
 import java.util.List;
 
-/// The events of a replica, as its journal stores them. Values are not in the events: they are in the table rows of
-/// the same batch.
+/// A change of a replica's state, as the journal stores it. These events contain no values. The values are in the
+/// rows that are written in the same batch.
 public sealed interface ReplicaEvent extends Message {
 
     int partition();
 
-    /// The replica now writes under another incarnation. Its clock forgets the events that this node created under
-    /// earlier incarnations: if the data directory is an old copy, it may have marked events as skipped that it had
-    /// in fact written.
+    /// The replica has started to write under a new incarnation. Its clock drops the events that this node created
+    /// under earlier incarnations. The reason is that an old copy of the data directory may have marked counters as
+    /// skipped although they were used for writes.
     ///
-    /// @param forgottenUpTo operations with sequences up to this may have been executed, and their memory may be
-    ///     lost; for ids of all clients
+    /// @param forgottenUpTo the sequence number up to which the replica may have forgotten executed operations. It
+    ///     applies to the ids of all clients
     record IncarnationBegun(int partition, long incarnation, long forgottenUpTo) implements ReplicaEvent {}
 
-    /// The replica may use counters up to `ceiling` after this event is durable.
+    /// The replica has reserved the event counters up to `ceiling`. It may use them once this event is durable.
     record LeaseExtended(int partition, long ceiling) implements ReplicaEvent {}
 
     /// The counters `from` to `to` of `actor` will never be used for an event.
     record GapVoided(int partition, ActorId actor, long from, long to) implements ReplicaEvent {}
 
-    /// A segment of the Merkle tree did not match the table.
+    /// A segment of the Merkle tree did not match the stored rows, and was corrected.
     ///
     /// @param correction the difference to add to the sum of the segment
     record TreeCorrected(int partition, int segment, long correction) implements ReplicaEvent {}
 
-    /// The replica has confirmed that a deleted key is synced here. So this event, and with it all earlier ones,
-    /// must be synced, too.
+    /// The replica has voted for a purge, and so has confirmed that the deleted key is synced to its disk. This event
+    /// changes no state. Syncing it also syncs all earlier events.
     record Voted(int partition) implements ReplicaEvent {}
 
-    /// The memory of operations is reset, since it is incomplete: a damaged row had events that existed nowhere else,
-    /// or the replica has just joined the others.
+    /// The replica has reset its window of operation ids, because the window is incomplete. Either a damaged row held
+    /// events that no other replica has, or the replica has just joined the partition.
     ///
-    /// @param forgottenUpTo as in [IncarnationBegun]
+    /// @param forgottenUpTo see [IncarnationBegun]
     record EventsLost(int partition, long forgottenUpTo) implements ReplicaEvent {}
 
-    /// The clock is cleared. It covered events whose rows were handed over to the replicas, and this node may have
-    /// become a replica since its data directory was saved.
+    /// The replica has cleared its clock. The clock covered events whose rows this node had handed off to the
+    /// replicas, and this node may have become a replica since its data directory was saved.
     record ClockCleared(int partition) implements ReplicaEvent {}
 
-    /// A deleted key was purged, since every replica had the delete.
+    /// A deleted key was purged, because every replica had the delete.
     ///
     /// @param keyHash the key's second hash
-    /// @param digest of the purged object
-    /// @param hybridTime later writes here get a greater time
-    /// @param count -1 if the key held an expired value that still counted, else 0
+    /// @param digest the digest of the purged object
+    /// @param hybridTime a timestamp that all later writes on this replica must exceed
+    /// @param count a change of -1 if the key held an expired value that was still counted, and otherwise 0
     record Purged(int partition, long keyHash, long digest, long hybridTime, CountChange count)
             implements ReplicaEvent {}
 
-    /// The object of a key changed.
+    /// The object of a key has changed.
     ///
-    /// @param keyHash the key's second hash; the key itself is in the table row
-    /// @param applied dots that this replica's clock covers from now on
-    /// @param hybridTime the greatest time among the key's siblings that may be adopted, 0 for none
-    /// @param operations ids of new siblings
-    /// @param digest change of the object's digest
+    /// @param keyHash the key's second hash. The key itself is in the row
+    /// @param applied the dots to add to the replica's clock
+    /// @param hybridTime the greatest timestamp among the key's siblings that the hybrid clock may adopt, or 0 for
+    ///     none
+    /// @param operations the operation ids of the new siblings
+    /// @param digest the change of the object's digest
     record ObjectChanged(
             int partition,
             long keyHash,

@@ -7,35 +7,36 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import java.util.List;
 
-/// What a replica reports to its own node.
+/// A notification from a replica to the other components of its own node.
 public sealed interface ReplicaNotice extends Message {
 
-    /// Counters of this replica will never be used. The other replicas should be told.
+    /// This replica has skipped event counters, which will never be used. The other replicas should be notified.
     record VoidFound(ReplicaEvent.GapVoided gap) implements ReplicaNotice {}
 
-    /// Another node knows an event of this replica that this replica never created. So the data directory is an old
-    /// copy, and the node must stop at once.
+    /// Another node knows an event of this replica that is missing from this replica's own history. So the data
+    /// directory is an old copy, and the node must stop at once.
     record RolledBack(int partition, Dot seen) implements ReplicaNotice {}
 
-    /// A key contains only deletes, which are durable.
+    /// A key contains only deletes, and they are durable. The key is a candidate for a purge.
     ///
-    /// @param digest over the whole object
+    /// @param digest the digest of the whole object
     record KeyDied(int partition, Key key, long digest) implements ReplicaNotice {}
 
-    /// This replica began the purge of a key whose values had expired, and has removed them.
+    /// This replica has started the purge of a key whose values had expired, and has removed those values.
     record KeyExpired(Key key) implements ReplicaNotice {}
 
-    /// A deleted key cannot be purged yet, because this replica lacks events of a writer that the key names.
+    /// A deleted key cannot be purged yet, because this replica lacks events of a writer in the key's context.
     ///
-    /// @param counters all events of that writer that are missing here, including those it has not created yet
+    /// @param counters all counters of that writer that are missing here, including those that it has not used yet
     record EventsMissed(int partition, ActorId actor, IntervalSet counters) implements ReplicaNotice {}
 
-    /// A key has values that may expire.
+    /// A key has values that are due to expire.
     ///
-    /// @param expiresAt wall milliseconds, see [io.murmur.leaderless.value.StoredObject#expiresAt]
+    /// @param expiresAt the wall-clock time of the expiry in milliseconds, see
+    ///     [io.murmur.leaderless.value.StoredObject#expiresAt]
     record KeyEnds(int partition, long expiresAt) implements ReplicaNotice {}
 
-    /// Asynchronous writes in these partitions are durable here. The other replicas have to fetch them.
+    /// Asynchronous writes in these partitions are durable here. The other replicas must fetch them.
     record Unpushed(List<Integer> partitions) implements ReplicaNotice {
         public Unpushed {
             partitions = List.copyOf(partitions);
@@ -52,6 +53,6 @@ public sealed interface ReplicaNotice extends Message {
         }
     }
 
-    /// A key has many siblings. Writes to it are refused once it has [ReplicaLimits#siblingsMax].
+    /// A key has many siblings. Writes to the key are refused once their number reaches [ReplicaLimits#siblingsMax].
     record ManySiblings(int partition, String key, int siblings) implements ReplicaNotice {}
 }

@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The old and the new object of a key.
+/// A change of a key's rows, described by the old and the new object.
 ///
-/// The dot index has a row for each sibling of each object. When a sibling is superseded, its row in the dot index is
-/// deleted. A replica that later asks for that dot learns that it was superseded, and asks for the dot that superseded
-/// it.
+/// The change also updates the *dot index*, which has a row for each sibling of each object. When a sibling is
+/// superseded, its row in the dot index is deleted. A replica that later asks for that dot learns that it was
+/// superseded, and asks for the dot that superseded it.
 ///
-/// @param left further rows to delete from the dot index, because it did not match `before`
-/// @param arrival how the change came here; null if not recorded
+/// @param left further dots to delete from the dot index, because the index did not match `before`
+/// @param arrival how the change reached this replica, or null if that is not recorded
 public record RowChange(
         int partition,
         Key key,
@@ -29,17 +29,17 @@ public record RowChange(
         left = List.copyOf(left);
     }
 
-    /// For a key whose rows are consistent.
+    /// Creates the change of a key whose rows are consistent.
     public RowChange(int partition, Key key, StoredObject before, StoredObject after) {
         this(partition, key, before, after, List.of(), null);
     }
 
-    /// The same change with its origin.
+    /// Returns a copy of this change that records how and when it arrived.
     public RowChange by(Provenance.Way way, Now now) {
         return new RowChange(partition, key, before, after, left, new Provenance(way, now.ownMillis()));
     }
 
-    /// Dots to delete from the dot index.
+    /// Returns the dots to delete from the dot index.
     public List<Dot> dotsGone() {
         List<Dot> gone = missingFrom(before, after);
         for (Dot dot : left) {
@@ -50,12 +50,12 @@ public record RowChange(
         return gone;
     }
 
-    /// Dots to add to the dot index.
+    /// Returns the dots to add to the dot index.
     public List<Dot> dotsNew() {
         return missingFrom(after, before);
     }
 
-    /// Change of the number of keys with a visible value.
+    /// Returns the change of the number of keys with a visible value.
     public CountChange count() {
         return new CountChange(key.database(), (after.isAlive() ? 1 : 0) - (before.isAlive() ? 1 : 0));
     }

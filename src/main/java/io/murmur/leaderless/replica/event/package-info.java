@@ -1,4 +1,5 @@
-/// The events of a replica, and their encoding in the journal and in table rows.
+/// The output of a replica's decisions: events for the journal ([ReplicaEvent]), changes of rows ([RowChange]), and
+/// notifications for the node ([ReplicaNotice]). [JournalRecord] and [IndexRow] define the binary formats.
 @NullMarked
 package io.murmur.leaderless.replica.event;
 

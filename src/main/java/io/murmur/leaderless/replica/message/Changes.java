@@ -10,20 +10,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Between a whole object and what a write has changed of it (`src/docs/design-replication.md`, "Writes").
+/// Converts between a whole object and a *delta*, which contains only the siblings that one write has added
+/// (`src/docs/design-replication.md`, "Writes").
 ///
-/// Contexts are closed: who knows an event knows all that its writer's replica knew, and has dropped what that had
-/// dropped. So whoever covers the context before holds of the object before what is still alive, or knows why it is
-/// not, and the rest of the object needs not to travel.
+/// A delta is enough for a replica whose context covers the context of the object before the write. The reason is
+/// that contexts are causally closed. A replica that knows an event also knows all events that the event's creator
+/// knew, and has dropped all siblings that the creator had dropped. So such a replica holds each older sibling of the
+/// object, or knows that it was superseded. The older siblings therefore do not have to be sent.
 public final class Changes {
 
     private static final Comparator<Sibling> BY_DOT = Comparator.comparing(Sibling::dot);
 
     private Changes() {}
 
-    /// What `whole`, which brings one write, has changed.
+    /// Returns the delta of `whole`, which must be the request that replicates one write.
     ///
-    /// @param before the context of the object before
+    /// @param before the context of the object before the write
     public static ReplicaRequest.MergeChange of(ReplicaRequest.Merge whole, VersionVector before) {
         List<Sibling> written = new ArrayList<>(1);
         for (Dot dot : new TreeSet<>(whole.applied())) {
@@ -36,12 +38,13 @@ public final class Changes {
                 whole.routing(), whole.key(), before, whole.object().only(written), whole.applied());
     }
 
-    /// Whether what has changed is enough for a replica that holds `current`.
+    /// Returns whether a replica that holds `current` can apply the delta.
     public static boolean isEnough(ReplicaRequest.MergeChange change, StoredObject current) {
         return current.context().dominates(change.before());
     }
 
-    /// What merges into `current` as the whole object would, where the change is enough.
+    /// Expands a delta to a request that has the same effect on `current` as the whole object. Call this only if
+    /// [#isEnough] is true.
     public static ReplicaRequest.Merge wholeFor(StoredObject current, ReplicaRequest.MergeChange change) {
         Set<Dot> applied = new TreeSet<>(change.applied());
         List<Sibling> siblings = new ArrayList<>(current.siblings().size() + 1);

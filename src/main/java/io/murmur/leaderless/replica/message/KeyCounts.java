@@ -7,9 +7,10 @@ import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Numbers of keys with a visible value.
+/// The number of keys with a visible value in each database.
 ///
-/// @param byDatabase the number of database 0, then of the others up to the last one that has keys
+/// @param byDatabase the counts, indexed by database. The list always includes database 0, and ends with the last
+///     database that has keys
 public record KeyCounts(List<Long> byDatabase) {
 
     public static final KeyCounts NONE = new KeyCounts(List.of(0L));
@@ -18,12 +19,12 @@ public record KeyCounts(List<Long> byDatabase) {
         byDatabase = List.copyOf(byDatabase);
     }
 
-    /// Counts of database 0 alone.
+    /// Returns counts in which only database 0 has keys.
     public static KeyCounts of(long keys) {
         return new KeyCounts(List.of(keys));
     }
 
-    /// The numbers of all databases.
+    /// Returns the counts for an array that is indexed by database.
     public static KeyCounts of(long[] all) {
         int count = all.length;
         while (count > 1 && all[count - 1] == 0) {
@@ -36,12 +37,12 @@ public record KeyCounts(List<Long> byDatabase) {
         return new KeyCounts(counts);
     }
 
-    /// The number of keys in a database.
+    /// Returns the number of keys in one database.
     public long in(int database) {
         return database < byDatabase.size() ? byDatabase.get(database) : 0;
     }
 
-    /// The number of keys in all databases.
+    /// Returns the number of keys in all databases.
     public long total() {
         long total = 0;
         for (long keys : byDatabase) {
@@ -50,7 +51,7 @@ public record KeyCounts(List<Long> byDatabase) {
         return total;
     }
 
-    /// The sum of both.
+    /// Returns the sum of these counts and `other`, database by database.
     public KeyCounts plus(KeyCounts other) {
         long[] sum = new long[Math.max(byDatabase.size(), other.byDatabase.size())];
         for (int database = 0; database < sum.length; database++) {
@@ -59,14 +60,15 @@ public record KeyCounts(List<Long> byDatabase) {
         return of(sum);
     }
 
-    /// Appends the numbers. There must be nothing behind them in the message: the first release knows one number only.
+    /// Writes the counts without a length, so they must be the last field of the message. The first release of Murmur
+    /// knows only a single count.
     public void writeTo(BytesWriter out) {
         byDatabase.forEach(out::varint);
     }
 
-    /// Reads numbers up to the end of the message.
+    /// Reads counts up to the end of the message.
     ///
-    /// @throws MalformedBytes when there are none, or too many
+    /// @throws MalformedBytes when there are no counts, or more counts than databases
     public static KeyCounts readFrom(BytesReader in) {
         List<Long> counts = new ArrayList<>(1);
         do {

@@ -2,18 +2,18 @@ package io.murmur.leaderless.replica.message;
 
 import io.murmur.machine.Key;
 
-/// What the index of one replica says of a key.
+/// One key in a replica's page of a scan, with the information from its index row.
 ///
-/// @param content content digest of the object: equal for equal objects only
+/// @param content the content digest of the object. Only equal objects have equal digests
 public record ListedRow(Key key, long content, Shown shown) {
 
-    /// What the object shows at the time of the request.
+    /// The state of the object at the time that the request specifies.
     public enum Shown {
-        /// A visible value.
+        /// The object has a visible value.
         LIVING,
-        /// Only expired values.
+        /// The object has only expired values.
         ENDED,
-        /// No value at all.
+        /// The object has no value at all.
         NOTHING
     }
 }

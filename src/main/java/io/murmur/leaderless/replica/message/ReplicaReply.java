@@ -9,34 +9,35 @@ import io.murmur.machine.Message;
 import io.murmur.machine.Value;
 import java.util.List;
 
-/// What a replica answers.
+/// A replica's reply to a [ReplicaRequest].
 public sealed interface ReplicaReply extends Message {
 
-    /// The correlation of the request.
+    /// Returns the correlation id of the request.
     long correlation();
 
-    /// The weight of an object that was read and sent whole; 0 if there is none.
+    /// Returns the estimated memory size of the object in a reply to a read, or 0 if the reply has no such object.
     default long objectBytes() {
         return this instanceof Held held
                 ? held.object().weight()
                 : this instanceof HeldBehind behind ? behind.object().weight() : 0;
     }
 
-    /// To somebody who writes a key, or asks whether it was written.
+    /// A reply to a request that writes a key, or that asks whether a write was executed.
     sealed interface OfWrite extends ReplicaReply {}
 
-    /// To somebody who reads a key.
+    /// A reply to a request that reads a key.
     sealed interface OfRead extends ReplicaReply {}
 
-    /// To somebody who asks for the keys of a partition.
+    /// A reply to a request that lists or counts the keys of a partition.
     sealed interface OfScan extends ReplicaReply {}
 
-    /// A dot was created, and is durable here: now the object may travel.
+    /// The replica has created the event of a write and made it durable. The coordinator may now send the object to
+    /// the other replicas.
     ///
-    /// @param applied the new dot and those it superseded
-    /// @param existed whether this replica showed a value before
-    /// @param found which of the elements it is about were in place here before
-    /// @param before the context of the object before
+    /// @param applied the new dot, and the dots that it superseded
+    /// @param existed whether the key had a visible value on this replica before the write
+    /// @param found the elements named by the write that this replica already held
+    /// @param before the context of the object before the write
     record EventCreated(
             long correlation,
             StoredObject object,
@@ -51,63 +52,67 @@ public sealed interface ReplicaReply extends Message {
             found = List.copyOf(found);
         }
 
-        /// Of a write that is not about elements, to a key that was not known.
+        /// Creates the reply for a write that names no elements, to a key that the replica did not know.
         public EventCreated(long correlation, StoredObject object, List<Dot> applied, boolean existed) {
             this(correlation, object, applied, existed, List.of(), VersionVector.EMPTY);
         }
     }
 
-    /// What this replica remembers of an operation, and the key's object; both durable.
+    /// The reply to a [ReplicaRequest.Recall]: whether the replica remembers the operation, and the key's object.
+    /// Both are durable.
     record Recalled(long correlation, Memory memory, StoredObject object) implements OfWrite {}
 
-    /// Whether an operation was carried out.
+    /// Says whether a replica has executed an operation.
     enum Memory {
-        /// It was.
+        /// The replica has executed the operation.
         SEEN,
-        /// It was not.
+        /// The replica has not executed the operation.
         NEVER,
-        /// It may have been: ids that old are forgotten.
+        /// The replica may have executed the operation, because it has forgotten ids of that age.
         FORGOTTEN
     }
 
-    /// The operation had been carried out before; `object` is the key's state now, and durable here.
+    /// The replica has created no event, because it had already executed the operation. `object` is the current state
+    /// of the key, and is durable on this replica.
     record Repeated(long correlation, StoredObject object, boolean existed) implements OfWrite {}
 
-    /// The request's object is durable here.
+    /// The acknowledgement of a request: its change is durable on this replica.
     ///
-    /// @param beyond what this replica knows of the key if it holds siblings the request's context did not
-    ///     cover, else [StoredObject#ABSENT]. Its context and not just the siblings' dots: what supersedes
-    ///     a sibling must also supersede all that the sibling had superseded, or that would show again
-    ///     beside it. Without siblings, unless what was stored is an increment, or an element of which this
-    ///     replica knows more
+    /// @param beyond the replica's state of the key if it holds siblings that the request's context did not cover,
+    ///     and otherwise [StoredObject#ABSENT]. It includes the whole context, not only the dots of those siblings.
+    ///     An event that supersedes a sibling must also supersede all events that the sibling had superseded, or they
+    ///     would reappear. The siblings themselves are included only if the sender needs them, for example after an
+    ///     increment, or if this replica knows more about a changed element
     record Stored(long correlation, StoredObject beyond) implements ReplicaReply {
 
-        /// Nothing beyond what the request brought.
+        /// Creates the acknowledgement of a replica that holds nothing beyond the request's object.
         public Stored(long correlation) {
             this(correlation, StoredObject.ABSENT);
         }
     }
 
-    /// What a replica said to a [ReplicaRequest.PurgeVote] or [ReplicaRequest.VoidVote].
+    /// A replica's vote on a [ReplicaRequest.PurgeVote] or a [ReplicaRequest.VoidVote].
     ///
-    /// @param holds whether it holds exactly that, synced; or nothing of what is to be void
-    /// @param incarnations one number for those in which it knew the replicas: a vote that was given before a
-    ///     data directory lost data must not be counted with one that was given afterwards
+    /// @param holds whether the replica agrees. For a purge, it has exactly that object, synced to disk. For a void,
+    ///     it has none of the events
+    /// @param incarnations a digest of the incarnations of all replicas, as the voter knows them. A vote from before
+    ///     a data directory lost data must not be counted together with a vote from after the loss
     record PurgeVoted(long correlation, boolean holds, long incarnations) implements ReplicaReply {}
 
-    /// The key's whole object; [StoredObject#ABSENT] if nothing is known of it.
+    /// The key's whole object, or [StoredObject#ABSENT] if the replica does not know the key.
     record Held(long correlation, StoredObject object) implements OfRead {}
 
-    /// The digest of an object too large to send unasked.
+    /// The digest of the key's object, which is larger than the size limit in the request.
     record HeldDigest(long correlation, ObjectDigest digest) implements OfRead {}
 
-    /// The key's whole object, of a replica that has not applied all that whoever asked has seen.
+    /// The key's whole object, from a replica that has not applied all events that the session has seen.
     record HeldBehind(long correlation, StoredObject object) implements OfRead {}
 
-    /// A page of rows of the index in hash order.
+    /// One page of index rows, in the order of their hashes.
     ///
-    /// @param nextHash where the next page begins, behind all of them; 0 if there is none
-    /// @param last whether there is none
+    /// @param nextHash the hash at which the next page starts, which is greater than the hashes of all rows. It is 0
+    ///     if this is the last page
+    /// @param last whether this is the last page
     record RowsListed(long correlation, List<ListedRow> rows, long nextHash, boolean last) implements OfScan {
         public RowsListed {
             rows = List.copyOf(rows);
@@ -116,9 +121,9 @@ public sealed interface ReplicaReply extends Message {
 
     record Counted(long correlation, KeyCounts keys) implements OfScan {}
 
-    /// The asker's partition map of the partition is older, or newer, than the replica's.
+    /// The sender and the replica are in different epochs of the partition. Either of them may be behind.
     record StaleEpoch(long correlation, int partition, long epoch) implements ReplicaReply {}
 
-    /// Nothing was done.
+    /// The replica has refused the request and has not executed it.
     record Refused(long correlation, Refusal reason) implements ReplicaReply {}
 }

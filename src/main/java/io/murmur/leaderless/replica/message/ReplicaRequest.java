@@ -13,26 +13,27 @@ import io.murmur.machine.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Requests to a replica.
+/// A request to a replica, which responds with a [ReplicaReply]. A write uses [CreateEvent] on the coordinator's own
+/// replica, and then [Merge] or [MergeChange] on the other replicas.
 public sealed interface ReplicaRequest extends Message {
 
     Routing routing();
 
-    /// Requests that may change the replica. They are executed by its lane and journaled.
+    /// A request that may change the replica. The replica's lane executes it and writes its events to the journal.
     sealed interface Change extends ReplicaRequest {}
 
-    /// Changes of one key. Its object is loaded before the request is decided.
+    /// A [Change] of one key. The lane loads the key's object before it decides the request.
     sealed interface KeyChange extends Change {
         Key key();
     }
 
-    /// Requests that only read.
+    /// A request that only reads.
     sealed interface Look extends ReplicaRequest {}
 
-    /// Create an event for a write. Sent only by the coordinator on the same node.
+    /// Asks the replica to create the event of a write. Only a coordinator on the same node sends this request.
     ///
-    /// @param past the events that the writer has seen, and so supersedes; null for all that this replica holds (a
-    ///     plain SET or DEL)
+    /// @param past the events that the client has seen, which the write supersedes. Null for a plain `SET` or `DEL`,
+    ///     which supersedes all events that this replica holds
     record CreateEvent(
             Routing routing,
             Key key,
@@ -42,19 +43,19 @@ public sealed interface ReplicaRequest extends Message {
             Attempt attempt)
             implements KeyChange {}
 
-    /// Tell whether an operation was executed here, and what the key holds. It is executed like a change, after
-    /// earlier ones, so that the reply contains only durable data.
+    /// Asks whether the replica has executed an operation, and for the key's object. The lane handles this request
+    /// like a change, in order with the other changes, so that the reply contains only durable data.
     record Recall(Routing routing, Key key, OperationId operation) implements KeyChange {}
 
-    /// Merge an object of a key, to replicate a write or to repair the replica.
+    /// Asks the replica to merge an object, either to replicate a write or to repair the replica.
     ///
-    /// @param applied the dots that this message accounts for: the new one and those it superseded; empty for a
-    ///     repair
-    /// @param askedAt the replica's purge epoch when this node asked for `object`, or [#UNASKED]. It is not sent:
-    ///     only the node itself knows what it has asked for
+    /// @param applied the dots to add to the replica's clock: the new dot and the dots that it superseded. Empty for
+    ///     a repair
+    /// @param askedAt the replica's purge epoch at the time when its node asked for `object`, or [#UNASKED]. This
+    ///     field is not sent to other nodes, because only the node itself knows what it has asked for
     record Merge(Routing routing, Key key, StoredObject object, List<Dot> applied, long askedAt) implements KeyChange {
 
-        /// For an object that this node did not ask for.
+        /// The value of `askedAt` for an object that this node did not ask for.
         public static final long UNASKED = -1;
 
         public Merge {
@@ -65,18 +66,18 @@ public sealed interface ReplicaRequest extends Message {
             this(routing, key, object, applied, UNASKED);
         }
 
-        /// The same request for an object that was asked for at `purgeEpoch`.
+        /// Returns a copy of this request for an object that this node asked for in `purgeEpoch`.
         public Merge askedAt(long purgeEpoch) {
             return new Merge(routing, key, object, applied, purgeEpoch);
         }
     }
 
-    /// Merge the change of an object, for replicas that know the old state. Others reply that they are behind, and
-    /// get the whole object.
+    /// Asks the replica to merge a delta ([Changes]). A replica that lacks the old state replies that it is behind,
+    /// and then gets the whole object.
     ///
     /// @param before the causal context of the old object
-    /// @param change the new object, with only the new ones of its siblings
-    /// @param applied the dots of new siblings, and those of superseded ones
+    /// @param change the new object, reduced to its new siblings
+    /// @param applied the dots of the new siblings and of the superseded siblings
     record MergeChange(Routing routing, Key key, VersionVector before, StoredObject change, List<Dot> applied)
             implements KeyChange {
 
@@ -85,62 +86,66 @@ public sealed interface ReplicaRequest extends Message {
         }
     }
 
-    /// Tell whether this deleted key is synced here exactly like this, and all events before it are known.
+    /// Asks whether the replica has exactly this deleted object synced to disk, and has applied all events before it.
     ///
-    /// @param digest over the whole object
+    /// @param digest the digest of the whole object
     record PurgeVote(Routing routing, Key key, long digest) implements KeyChange {}
 
-    /// Purge a deleted key, since every replica has voted for it. If the object has changed, it stays.
+    /// Asks the replica to purge a deleted key, after every replica has voted for the purge. The key stays if its
+    /// object has changed.
     ///
-    /// @param digest over the whole object
+    /// @param digest the digest of the whole object
     record Purge(Routing routing, Key key, long digest) implements KeyChange {}
 
-    /// Remove these events of a key: a quorum of other replicas has seen them superseded. Sent only by the own
-    /// node, for a replica that lost data or holds hinted writes.
+    /// Asks the replica to remove events of a key that a quorum of other replicas has seen superseded. Only the
+    /// replica's own node sends this request, if the replica has lost data or holds hinted writes.
     record RemovePurged(Routing routing, Key key, List<Dot> dots) implements KeyChange {
         public RemovePurged {
             dots = List.copyOf(dots);
         }
     }
 
-    /// Drop a key after hinted handoff: its replicas have it now. Sent only by the own node. If the object has
-    /// changed, it stays.
+    /// Asks a node to drop a key after hinted handoff, because the replicas have the key. Only the node itself sends
+    /// this request. The key stays if its object has changed.
     ///
-    /// @param digest over the whole object
+    /// @param digest the digest of the whole object
     record Release(Routing routing, Key key, long digest) implements KeyChange {}
 
-    /// Replace a damaged row. Sent only by the own node.
+    /// Asks the replica to replace a damaged row. Only the replica's own node sends this request.
     ///
-    /// @param object the merged object of so many other replicas that it contains every acknowledged write
-    /// @param isAll whether all other replicas were asked, and no write that was under way when the damage was
-    ///     found can still be acknowledged. Events that none of them has are then lost
+    /// @param object the merged object of enough other replicas to contain every acknowledged write
+    /// @param isAll whether all other replicas were asked, and no write that was in flight when the damage was found
+    ///     can still be acknowledged. An event that none of them has is then lost
     record Restore(Routing routing, Key key, StoredObject object, boolean isAll) implements KeyChange {}
 
-    /// Tell whether `actor` creates no more events, and none of its events `from` to `to` are here.
+    /// Asks the replica to confirm that `actor` creates no more events, and that the replica has none of its events
+    /// `from` to `to`.
     record VoidVote(Routing routing, ActorId actor, long from, long to) implements Change {}
 
-    /// Record that the counters `from` to `to` of `actor` will never be used for an event.
+    /// Asks the replica to record that the counters `from` to `to` of `actor` are void: no event will ever use them.
     record FillVoid(Routing routing, ActorId actor, long from, long to) implements Change {}
 
-    /// This replica has copied the data of the others, but not their memory of operations. Sent only by the own node.
-    /// The answer also says that all earlier changes are synced.
+    /// Notifies a joining replica that it has copied the data of the other replicas, but not their operation ids.
+    /// Only the replica's own node sends this request. The reply also confirms that all earlier changes are synced.
     record Joined(Routing routing) implements Change {}
 
-    /// Send the object of a key, or only its digest if it is larger than `fullBytesMax`.
+    /// Asks for the object of a key, or for only its digest if the object is larger than `fullBytesMax`.
     record Read(Routing routing, Key key, int fullBytesMax) implements Look {}
 
-    /// As [Read], for a client that has seen events of the partition.
+    /// A [Read] for a session that has seen events of the partition.
     ///
-    /// @param seen the last event seen of each actor; a replica that has not applied all of them says so
+    /// @param seen the last event of each writer that the session has seen. A replica that has not applied all of
+    ///     them replies that it is behind
     record ReadAfter(Routing routing, Key key, int fullBytesMax, VersionVector seen) implements Look {}
 
-    /// List rows of the index sorted by hash, from `fromHash` (unsigned) on, tombstones included.
+    /// Asks for a page of index rows, including tombstones. The rows are sorted by their unsigned hash, starting at
+    /// `fromHash`.
     ///
-    /// @param limit maximum number of rows with a visible value; the number of all rows may be 16 times as high
-    /// @param wallMillis the time that decides whether values have expired
-    /// @param database whose keys are listed
+    /// @param limit the maximum number of rows with a visible value. The total number of rows may be 16 times as high
+    /// @param wallMillis the time that decides whether a value has expired
+    /// @param database the database whose keys are listed
     record ListRows(Routing routing, long fromHash, int limit, long wallMillis, int database) implements Look {}
 
-    /// Count the keys of the partition with a visible value.
+    /// Asks for the number of keys in the partition that have a visible value.
     record Count(Routing routing) implements Look {}
 }

@@ -1,7 +1,7 @@
 package io.murmur.leaderless.replica.message;
 
-/// The common part of all requests to a replica.
+/// The header that every request to a replica carries.
 ///
-/// @param correlation chosen by the sender, repeated in the reply
-/// @param epoch the sender's epoch of this partition in the partition map
+/// @param correlation an id that the sender chooses and the reply repeats, so that the sender can match the two
+/// @param epoch the epoch of the partition in the sender's partition map
 public record Routing(long correlation, int partition, long epoch) {}

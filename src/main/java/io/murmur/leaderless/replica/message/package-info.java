@@ -1,4 +1,5 @@
-/// Requests to replicas, and their replies. Immutable values that nodes send to each other.
+/// The requests to replicas ([ReplicaRequest]) and their replies ([ReplicaReply]). They are immutable values that
+/// nodes send to each other.
 @NullMarked
 package io.murmur.leaderless.replica.message;
 
