@@ -3,23 +3,23 @@ package io.murmur.leaderless.value;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.version.VersionVector;
 
-/// The causal history that a writer has seen of a key. The write supersedes exactly this history. Immutable.
+/// The causal history of a key that the author of a write has seen. The write supersedes exactly this history.
 ///
-/// @param context the events that the writer has seen
-/// @param totals of a counter: the running total of each actor at those events
+/// @param context the events that the author has seen
+/// @param totals for a counter, the running total of each writer at those events
 public record CausalPast(VersionVector context, Totals totals) {
 
-    /// The history of a writer that has seen nothing.
+    /// The empty history.
     public static final CausalPast NOTHING = new CausalPast(VersionVector.EMPTY, Totals.EMPTY);
 
-    /// The history of a key that is not a counter.
+    /// Returns the history of a key that is not a counter.
     public static CausalPast of(VersionVector context) {
         return new CausalPast(context, Totals.EMPTY);
     }
 
-    /// A history received from a client or another node.
+    /// Validates and returns a history that was received from a client or from another node.
     ///
-    /// @throws MalformedBytes when a total belongs to an event outside of the context
+    /// @throws MalformedBytes when a total belongs to an event that the context does not cover
     public static CausalPast said(VersionVector context, Totals totals) {
         for (Totals.Entry entry : totals.entries()) {
             if (!context.covers(entry.dot())) {
@@ -35,7 +35,7 @@ public record CausalPast(VersionVector context, Totals totals) {
         return new CausalPast(context, totals);
     }
 
-    /// The union of both histories.
+    /// Returns the union of this history and `other`.
     public CausalPast merge(CausalPast other) {
         return new CausalPast(context.merge(other.context), totals.merge(context, other.totals, other.context));
     }

@@ -8,13 +8,15 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// The element of a collection that an event is about. The event supersedes only what its writer had seen of the same
-/// element. So when an addition and a removal are concurrent, the element stays in the collection. This is an
-/// observed-remove set without tombstones (Bieniusa et al., INRIA RR-8083) that uses the causal context of the object.
+/// Identifies the element of a set, hash or sorted set that an event changes.
 ///
-/// @param type the type of the collection; never [KeyType#STRING]
-/// @param name the member or field; null for a removal. A removal no longer names the removed elements, but its event
-///     must stay in the object: otherwise replicas that lack the event would not ask for it.
+/// The event supersedes only those events of the same element that its writer had seen. So if an addition and a
+/// removal are concurrent, the element stays in the collection. This is an observed-remove set without tombstones
+/// (Bieniusa et al., INRIA RR-8083), which uses the causal context of the object.
+///
+/// @param type the type of the collection, never [KeyType#STRING]
+/// @param name the member or field, or null for a removal. A removal does not name the removed elements. Its event
+///     must still stay in the object, because replicas that lack the event would otherwise not ask for it
 public record Element(KeyType type, @Nullable Value name) implements Part {
 
     /// The code of this kind of part in the encoded object.
@@ -25,7 +27,7 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
     private static final int EXPIRES = 8;
     private static final int REMOVED = 16;
 
-    /// The code of a collection type in the encoded object, 1 to 3.
+    /// Returns the code of a collection type in the encoded object, from 1 to 3.
     public static int codeOf(KeyType type) {
         return switch (type) {
             case STRING -> throw new InvariantViolation("a string has no elements");
@@ -35,7 +37,7 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
         };
     }
 
-    /// The collection type with this code.
+    /// Returns the collection type with this code.
     ///
     /// @throws MalformedBytes when this version does not know the code
     public static KeyType typeOf(int code) {
@@ -47,7 +49,8 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
         };
     }
 
-    /// Marks an event that reverts a change of something other than an element. Such an event needs a part, too.
+    /// The part of an event that reverts a change of something other than an element, such as an addition to a
+    /// HyperLogLog. Such an event also needs a [Part].
     public static final Element TAKEN_BACK = new Element(KeyType.SET, null);
 
     @Override
@@ -55,7 +58,7 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
         return name == null;
     }
 
-    /// Whether this is an element, not a removal, of a collection of this type.
+    /// Returns whether this is an element of a collection of the given type. A removal is not an element.
     public boolean isIn(KeyType collection) {
         return name != null && type == collection;
     }
@@ -81,7 +84,7 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
     }
 
     /// Writes the content of a sibling that holds this element. A member of a set has no value. A removal has neither
-    /// name nor value.
+    /// a name nor a value.
     public BytesWriter writeContent(Sibling sibling, BytesWriter out) {
         Value value = sibling.value();
         Expiry expiry = sibling.expiry();
@@ -98,7 +101,7 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
         return value == null ? out : out.shared(value.bytes());
     }
 
-    /// Reads what [#writeContent] has written for `event`.
+    /// Reads the bytes that [#writeContent] has written, and returns `event` with that content.
     ///
     /// @throws MalformedBytes when the bytes are not an element
     public static Sibling readContent(Sibling event, BytesReader in) {

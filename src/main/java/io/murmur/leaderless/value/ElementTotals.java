@@ -17,23 +17,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The superseded increments of elements: for each element and actor, the actor's running total at the superseded
-/// event. [Totals] does the same for whole keys (`src/docs/design-types.md`, "Counters in fields and scores").
+/// Records which increments of hash fields and scores have been superseded. For each element and writer, it holds the
+/// writer's [RunningTotal] at the superseded event. [Totals] does the same for whole keys
+/// (`src/docs/design-types.md`, "Counters in fields and scores").
 ///
 /// A key can have many elements, so entries must be removable. Each entry belongs to the event that superseded the
-/// increment, and merges like a sibling: a replica that knows this event but does not hold the entry has seen it
-/// removed. An actor removes its own entry once its count has ended, because only the actor itself could continue that
-/// count. Immutable.
+/// increment, and merges like a sibling. If a replica knows that event but does not hold the entry, the entry has
+/// been removed. A writer removes its own entry once its count has ended, because no other writer could continue that
+/// count.
 ///
-/// @param entries in canonical order
+/// @param entries the entries in canonical order
 public record ElementTotals(List<Entry> entries) {
 
-    /// For a key that has no superseded increments of elements.
+    /// The totals of a key that has no superseded increments of elements.
     public static final ElementTotals NONE = new ElementTotals(List.of());
 
-    /// The running total that the actor of `event` had added to `element` by that event.
+    /// The running total that the writer of `event` had added to `element` up to that event.
     ///
-    /// @param by the event that superseded it; for an increment that is still alive, the increment itself
+    /// @param by the event that superseded the increment, or the increment itself if it has not been superseded
     public record Entry(Element element, Dot event, long total, Dot by) {}
 
     private static final Comparator<Entry> BY_COUNT = Comparator.comparing(
@@ -56,15 +57,15 @@ public record ElementTotals(List<Entry> entries) {
         return entries.isEmpty();
     }
 
-    /// The superseded part of one actor's count; 0 if nothing of it was superseded.
+    /// Returns the superseded part of one writer's count, or 0 if no part of it was superseded.
     ///
-    /// @param since the event counter at which the count began
+    /// @param since the counter of the event that began the count
     public long of(Element element, ActorId actor, long since) {
         Entry latest = latestOf(element, actor);
         return latest == null || latest.event.counter() < since ? 0 : latest.total;
     }
 
-    /// Whether this increment of the element is superseded.
+    /// Returns whether the increment `event` of the element has been superseded.
     public boolean covers(Element element, Dot event) {
         Entry latest = latestOf(element, event.actor());
         return latest != null && latest.event.counter() >= event.counter();
@@ -83,9 +84,9 @@ public record ElementTotals(List<Entry> entries) {
         return at < 0 ? null : entries.get(at);
     }
 
-    /// The least upper bound of both.
+    /// Returns the merge (least upper bound) of these totals and `other`.
     ///
-    /// @param known the causal context that belongs to this
+    /// @param known the causal context that belongs to these totals
     /// @param otherKnown the causal context that belongs to `other`
     ElementTotals merge(VersionVector known, ElementTotals other, VersionVector otherKnown) {
         if (equals(other)) {
@@ -108,8 +109,8 @@ public record ElementTotals(List<Entry> entries) {
         }
     }
 
-    /// These entries and those of increments that are still alive. A writer receives both, so that it knows what it
-    /// supersedes.
+    /// Returns these entries together with the entries of increments that have not been superseded. The author of a
+    /// write receives both kinds, so that the write can say which totals it supersedes.
     ElementTotals and(Collection<Entry> standing) {
         TreeSet<Entry> all = new TreeSet<>(ORDER);
         all.addAll(entries);
@@ -117,10 +118,11 @@ public record ElementTotals(List<Entry> entries) {
         return new ElementTotals(List.copyOf(all));
     }
 
-    /// These entries after the event `by` has superseded `more`. Only the latest entry of each count is kept.
+    /// Returns the entries after the event `by` has superseded the increments in `more`. Only the latest entry of
+    /// each count is kept.
     ///
-    /// @param alive the siblings that remain; an entry of the actor of `by` is kept only if its count continues in
-    ///     one of them
+    /// @param alive the siblings that remain. An entry of the writer of `by` is kept only if its count continues in
+    ///     one of these siblings
     ElementTotals after(Dot by, Collection<Entry> more, List<Sibling> alive) {
         if (entries.isEmpty() && more.isEmpty()) {
             return this;

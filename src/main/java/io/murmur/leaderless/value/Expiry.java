@@ -3,27 +3,27 @@ package io.murmur.leaderless.value;
 import io.murmur.leaderless.version.VersionVector;
 import org.jspecify.annotations.Nullable;
 
-/// The time at which values expire. It is either part of a value that was written with an expiry, or an event of its
-/// own that sets a new expiry for existing values.
+/// The time at which values expire. An expiry is either part of a value, as after `SET EX`, or a separate *expiry
+/// event* that applies to existing values, as after `EXPIRE`.
 ///
-/// @param atMillis wall-clock milliseconds since 1970 from which readers no longer see the value; [#NEVER] if it does
-///     not expire
-/// @param saidMillis for an expiry event: wall-clock milliseconds at which it was issued, or at which the first of an
-///     unbroken series of expiries of the same values was issued; 0 in a value
-/// @param appliesTo for an expiry event: the causal context of its writer. The event applies to the values that this
-///     context covers and overrides the expiry events that it covers. Null in a value.
+/// @param atMillis the time from which readers do not see the value, in wall-clock milliseconds since 1970. [#NEVER]
+///     if the value does not expire
+/// @param saidMillis the wall-clock time at which an expiry event was issued. In an unbroken series of expiries of
+///     the same values, it is the time of the first one. It is 0 for an expiry that is part of a value
+/// @param appliesTo the causal context of the writer of an expiry event. The event applies to the values that this
+///     context covers, and overrides the expiry events that it covers. Null for an expiry that is part of a value
 public record Expiry(
         long atMillis, long saidMillis, @Nullable VersionVector appliesTo) {
 
-    /// Does not expire.
+    /// The expiry time of a value that does not expire.
     public static final long NEVER = Long.MAX_VALUE;
 
-    /// Whether the value has expired at this time.
+    /// Returns whether the value has expired at the given time.
     public boolean hasPassed(long wallMillis) {
         return atMillis <= wallMillis;
     }
 
-    /// The expiry that is part of a value.
+    /// Returns an expiry that is part of a value.
     public static Expiry at(long millis) {
         return new Expiry(millis, 0, null);
     }

@@ -10,16 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// The canonical encoding of a [StoredObject]. It is the same on disk and on the wire (`src/docs/formats.md`,
-/// "Object").
+/// Encodes and decodes a [StoredObject]. The encoding is canonical, and is the same on disk and on the wire
+/// (`src/docs/formats.md`, "Object").
 ///
-/// Each sibling has a CRC32C of its own, which every decoding checks. So corruption is found at the first read and
-/// does not spread to other replicas.
+/// Each sibling has its own CRC32C checksum, which is verified on every decoding. So corruption is found at the first
+/// read, and does not spread to other replicas.
 public final class ObjectCodec {
 
-    /// The decoder refuses objects with more siblings than this. The limit is far above what one replica accepts
-    /// (`murmur.replica.elements-max`, at most 10,000, and `murmur.replica.siblings-max`), because a merge is never
-    /// refused: up to 64 replicas may each have reached their limit before they merge.
+    /// The maximum number of siblings that the decoder accepts. It is far above the limits for a write on one replica
+    /// (`murmur.replica.elements-max`, which is at most 10,000, and `murmur.replica.siblings-max`). Those limits do
+    /// not apply to merges, and up to 64 replicas may each have reached them before they merge.
     public static final int SIBLINGS_MAX = 1 << 20;
 
     static final int TYPE_REGISTER = 1;
@@ -36,7 +36,7 @@ public final class ObjectCodec {
 
         /// Reads the content of a sibling that has a part, as [Part#writeTo] has written it.
         ///
-        /// @param kind the kind, which has been read already
+        /// @param kind the code of the part's kind, which the caller has already read
         /// @throws MalformedBytes when this version does not know the kind
         Sibling read(int kind, Sibling event, BytesReader in);
     }
@@ -85,7 +85,7 @@ public final class ObjectCodec {
         }
     }
 
-    /// Reads an object from exactly `encoded`. The object keeps this array as its encoded form.
+    /// Decodes an object that fills the whole array `encoded`. The object keeps this array as its encoded form.
     ///
     /// @param parts the reader for the parts of all known data types
     /// @throws MalformedBytes when the bytes are not an object or a checksum does not match

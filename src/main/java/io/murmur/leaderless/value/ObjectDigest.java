@@ -5,9 +5,10 @@ import io.murmur.bytes.XxHash64;
 
 /// The hashes that two replicas compare instead of whole objects.
 ///
-/// @param version hash of the context and the dots in canonical form; equal for equal versions
-/// @param content hash of the whole canonical encoding with its values; it also detects corruption, which leaves the
-///     versions equal
+/// @param version the hash of the context and the dots in canonical form. Objects with the same events have the same
+///     hash
+/// @param content the hash of the whole canonical encoding, including the values. It also detects corrupt values,
+///     which do not affect `version`
 public record ObjectDigest(long version, long content) {
 
     private static final long VERSION_SEED = 0x6D75726D7572L;
@@ -25,7 +26,7 @@ public record ObjectDigest(long version, long content) {
         return new ObjectDigest(XxHash64.hash(versions.buffer(), 0, versions.size(), VERSION_SEED), contentOf(object));
     }
 
-    /// The content hash alone.
+    /// Returns only the content hash of the object.
     public static long contentOf(StoredObject object) {
         byte[] encoded = object.encoded();
         return XxHash64.hash(encoded, 0, encoded.length, 0);

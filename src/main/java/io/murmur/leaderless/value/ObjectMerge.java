@@ -13,14 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Merges two states of one key, and applies new events to a state.
 ///
-/// A sibling survives a merge if both sides hold it, or if one side holds it and the context of the other does
+/// A sibling survives a merge if both sides hold it, or if one side holds it and the context of the other side does
 /// not cover it. So the merge is commutative, associative and idempotent.
 ///
-/// Only causality removes events here. Two siblings with the same operation id (two coordinators carried out
-/// the same operation) both stay, and last-writer-wins keeps the losing writes. Any other rule for dropping one
-/// of two concurrent events could form a cycle with a third event that causally supersedes the other one, and
-/// all three would be lost (`src/docs/design-replication.md`, "Versions"). [StoredObject#visible] applies both
-/// rules at read time instead.
+/// A merge drops an event only if a causally later event has superseded it. It keeps two siblings with the same
+/// operation id, which arise when two coordinators execute the same operation. It also keeps the writes that lose
+/// under last-writer-wins. [StoredObject#visible] hides both kinds when the key is read.
+///
+/// The reason is that any rule that drops one of two concurrent events could form a cycle with a third event, which
+/// causally supersedes the surviving one. All three events would then be lost (`src/docs/design-replication.md`,
+/// "Versions").
 public final class ObjectMerge {
 
     private static final Comparator<Sibling> BY_DOT = Comparator.comparing(Sibling::dot);
@@ -33,7 +35,7 @@ public final class ObjectMerge {
         this.subtracts = safeguards.has(Safeguard.SUBTRACT_WHAT_WAS_SUPERSEDED);
     }
 
-    /// The least upper bound of `left` and `right`.
+    /// Returns the merge (least upper bound) of `left` and `right`.
     public StoredObject merge(StoredObject left, StoredObject right) {
         if (!right.isKnown() || left.equals(right)) {
             return left;
@@ -59,15 +61,16 @@ public final class ObjectMerge {
                 ? right.context()
                 : left.context().merge(right.context());
         Totals superseded = left.superseded().merge(left.context(), right.superseded(), right.context());
-        // Usually a write supersedes all that a replica holds. Then its object is kept, which is encoded already.
+        // A write usually supersedes all siblings that a replica holds. The received object is then the result, and
+        // reusing it saves encoding it again.
         boolean isRight = context.equals(right.context())
                 && kept.equals(right.siblings())
                 && superseded.equals(right.superseded());
         return isRight ? right : StoredObject.of(context, kept, superseded);
     }
 
-    /// Adds the surviving siblings of `right`, from index `next` up to the one before `dot`, or to the end if
-    /// `dot` is null.
+    /// Adds the surviving siblings of `right` to `kept`. Starts at index `next` and stops before `dot`, or at the end
+    /// if `dot` is null. Returns the index at which it stopped.
     private int addBefore(@Nullable Dot dot, StoredObject right, int next, VersionVector left, List<Sibling> kept) {
         int at = next;
         while (at < right.siblings().size()
@@ -80,19 +83,19 @@ public final class ObjectMerge {
         return at;
     }
 
-    /// Whether an event survives that the other side does not hold.
+    /// Returns whether an event that only one side holds survives the merge, given the context of the other side.
     private boolean survives(Dot dot, VersionVector other) {
         return !byContext || !other.covers(dot);
     }
 
-    /// Applies an expiry event to `current`. The event supersedes the earlier expiry events that its writer had
-    /// seen, but no value.
+    /// Applies an expiry event to `current`. The event supersedes the earlier expiry events that its writer had seen,
+    /// but no value.
     ///
-    /// The context of the writer is not merged into the object. It may cover values that only other replicas
-    /// hold, and a merge would then delete them there. The last expiry that has already passed is kept:
-    /// otherwise the new expiry would bring back values that had expired.
+    /// The writer's context is not merged into the object. It may cover values that only other replicas hold, and a
+    /// merge would then delete those values there. The last expiry that has already passed is kept, because the new
+    /// expiry would otherwise bring back expired values.
     ///
-    /// @param wallMillis the time at which expiry is judged
+    /// @param wallMillis the time that decides whether a value has expired
     public StoredObject expire(StoredObject current, Sibling written, long wallMillis) {
         Expiry expiry = Objects.requireNonNull(written.expiry());
         VersionVector known = Objects.requireNonNull(expiry.appliesTo());
@@ -115,12 +118,13 @@ public final class ObjectMerge {
         return sibling.isExpiry() && expiry != null && expiry.hasPassed(wallMillis);
     }
 
-    /// Applies an increment to `current`. It supersedes only the previous increment of the same count.
+    /// Applies an increment to `current`. It supersedes only the previous increment of the same count
+    /// ([RunningTotal]).
     ///
-    /// An earlier count of the same actor may have expired here while another replica has extended its expiry. So
-    /// the last expired count is kept until the next one has expired.
+    /// An earlier count of the same writer may have expired here while another replica has extended its expiry. So
+    /// the last expired count is kept until the next count has also expired.
     ///
-    /// @param wallMillis the time at which expiry is judged
+    /// @param wallMillis the time that decides whether a value has expired
     public StoredObject add(StoredObject current, Sibling written, long wallMillis) {
         List<Sibling> kept = new ArrayList<>(current.siblings());
         kept.removeIf(sibling -> isCountedOn(sibling, written));
@@ -143,10 +147,10 @@ public final class ObjectMerge {
         return left != null && right != null && before.isOf(written.dot().actor()) && left.since() == right.since();
     }
 
-    /// Applies a change of elements or of a HyperLogLog to `current`: removes the siblings that `superseded`
-    /// selects and adds `written`.
+    /// Applies a change of elements or of a HyperLogLog to `current`. Removes the siblings that `superseded` selects,
+    /// and adds `written`.
     ///
-    /// @param written ordered by dot: one event for each element, or a single one for a removal
+    /// @param written the new events, ordered by dot: one for each element, or a single one for a removal
     public StoredObject change(StoredObject current, Predicate<Sibling> superseded, List<Sibling> written) {
         List<Sibling> kept = new ArrayList<>(current.siblings().size() + written.size());
         List<Sibling> gone = new ArrayList<>();
@@ -161,8 +165,8 @@ public final class ObjectMerge {
         return StoredObject.of(current.context().with(last), kept, totals);
     }
 
-    /// Records the superseded increments of other actors. An actor that supersedes its own increment continues
-    /// the same count, so nothing of it is lost.
+    /// Returns the totals with the superseded increments of other writers added. A writer that supersedes its own
+    /// increment continues the same count, so that increment needs no entry.
     private static Totals totalsAfterElementChange(List<Sibling> gone, Dot by, List<Sibling> kept, Totals before) {
         List<ElementTotals.Entry> ofOthers = new ArrayList<>(0);
         for (Sibling sibling : gone) {
@@ -175,8 +179,8 @@ public final class ObjectMerge {
         return before.with(before.ofElements().after(by, ofOthers, kept));
     }
 
-    /// Applies a write or delete to `current`. Siblings that the context of `past` covers are superseded.
-    /// Others stay as concurrent siblings.
+    /// Applies a write or a delete to `current`. It supersedes the siblings that the context of `past` covers. The
+    /// other siblings are concurrent, and stay.
     public StoredObject write(StoredObject current, CausalPast past, Sibling written) {
         List<Sibling> kept = uncovered(current, past.context());
         kept.add(written);
@@ -186,8 +190,8 @@ public final class ObjectMerge {
         return StoredObject.of(context, kept, superseded);
     }
 
-    /// Records the totals of the superseded increments. Their actors may not know of the write and continue
-    /// from these totals, so readers must be able to subtract them.
+    /// Returns the totals with the increments that a write supersedes added. The writers of those increments may not
+    /// know of the write and continue from their old totals, so readers must be able to subtract these totals.
     private Totals totalsAfterWrite(StoredObject current, CausalPast past, List<Sibling> kept, Dot by) {
         if (!subtracts) {
             return current.superseded();

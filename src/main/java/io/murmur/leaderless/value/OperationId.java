@@ -6,21 +6,22 @@ import java.util.HexFormat;
 
 /// Identifies one operation of one client, so that a retry can be recognised.
 ///
-/// @param origin 64 random bits of the client, or of the node whose server created the id
-/// @param sequence increases with each operation of the origin. Its high 44 bits are the wall-clock milliseconds of
-///     the origin, so that an id that was evicted can be told from one that was never seen, even if clocks differ.
+/// @param origin 64 random bits that identify the client, or the node if the server created the id
+/// @param sequence a number that increases with each operation of the origin. Its high 44 bits are the origin's
+///     wall-clock time in milliseconds. This lets a replica tell an id that it has evicted from an id that it has
+///     never seen, even if clocks differ
 public record OperationId(long origin, long sequence) implements Comparable<OperationId> {
 
     private static final int COUNTER_BITS = 20;
 
-    /// The first sequence an origin may use at `wallMillis`.
+    /// Returns the first sequence number that an origin may use at `wallMillis`.
     public static long firstSequenceAt(long wallMillis) {
         return wallMillis << COUNTER_BITS;
     }
 
-    /// Reads the text form, 32 hexadecimal digits.
+    /// Parses the text form, which is 32 hexadecimal digits.
     ///
-    /// @throws IllegalArgumentException when `text` is anything else
+    /// @throws IllegalArgumentException when `text` has any other form
     public static OperationId parse(String text) {
         if (text.length() != 32) {
             throw new IllegalArgumentException("an operation id has 32 hexadecimal digits, not " + text.length());
@@ -42,7 +43,8 @@ public record OperationId(long origin, long sequence) implements Comparable<Oper
         return byOrigin != 0 ? byOrigin : Long.compareUnsigned(sequence, other.sequence);
     }
 
-    /// Written out, since every write compares and hashes ids several times.
+    /// Compares the fields directly. This method and `hashCode` are written by hand for speed, because every write
+    /// compares and hashes ids several times.
     @Override
     public boolean equals(Object other) {
         return other instanceof OperationId that && sequence == that.sequence && origin == that.origin;

@@ -4,45 +4,47 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// The content of an event that is added to a key beside other events instead of replacing them. Each data type
-/// defines its own parts (`leaderless.value.type`). Immutable.
+/// The content of an event that is added to a key beside its other events, instead of replacing them. Examples are an
+/// increment of a counter and a member of a set. Each data type defines its own kinds of parts
+/// (`leaderless.value.type`). Implementations are immutable.
 public interface Part {
 
-    /// The code of this kind in the encoded object, unique among all data types. If a key holds parts of several
-    /// kinds, readers see the greatest kind first.
+    /// Returns the code of this kind of part in the encoded object. The code is unique among all data types. If a key
+    /// holds parts of several kinds, the kind with the greatest code is applied first for readers.
     int kind();
 
     /// Writes the kind, then the rest of the sibling's content.
     void writeTo(Sibling sibling, BytesWriter out);
 
-    /// The size in bytes, without the value of the sibling.
+    /// Returns the size of this part in bytes, without the value of its sibling.
     int length();
 
-    /// The phrases with which `murmur explain` describes this part.
+    /// Returns the phrases with which `murmur explain` describes this part.
     default PartWords words() {
         return PartWords.PLAIN;
     }
 
-    /// The element of a collection that this part is or adds to; null if it belongs to the whole key.
+    /// Returns the element of a collection that this part sets or increments, or null if the part belongs to the
+    /// whole key.
     default @Nullable Element element() {
         return null;
     }
 
-    /// Whether this part records a removal of elements.
+    /// Returns whether this part records a removal of elements.
     default boolean isRemoval() {
         return false;
     }
 
-    /// Whether a key may hold many parts of this kind. If so, they do not count as conflicting siblings.
+    /// Returns whether a key normally holds many parts of this kind. Such parts do not count as conflicting siblings.
     default boolean isOneOfMany() {
         return true;
     }
 
-    /// Combines the parts of this kind with a plain value, for readers.
+    /// Returns the value that readers see when all parts of this kind in `object` are combined with a plain value.
     ///
-    /// @param plain the value to combine with; null if there is none
-    /// @param wallMillis the time at which expiry is judged
-    /// @return null if `plain` is of another type and stays as it is
+    /// @param plain the value to combine the parts with, or null if there is none
+    /// @param wallMillis the time that decides whether a part has expired
+    /// @return null if `plain` is of another type, and so stays as it is
     default @Nullable Value addedTo(@Nullable Value plain, StoredObject object, long wallMillis) {
         return plain;
     }

@@ -1,13 +1,14 @@
 package io.murmur.leaderless.value;
 
-/// The phrases with which `murmur explain` describes the parts of a data type. `%s` stands for the number of events.
+/// The phrases with which `murmur explain` describes the parts of a data type. In a phrase, `%s` stands for a number
+/// with its noun, such as "2 writers".
 ///
-/// @param written the content of one event
-/// @param source what one event is called, in the singular
+/// @param written describes the content of one event
+/// @param source the noun for one event, in the singular
 /// @param alone describes a key that has only such events
-/// @param beside describes what such events add to a plain value
+/// @param beside describes the contribution of such events to a plain value
 /// @param fate describes an event that readers see
-/// @param hidden describes an event beside a value that it cannot be combined with
+/// @param hidden describes an event that cannot be combined with the key's value
 public record PartWords(String written, String source, String alone, String beside, String fate, String hidden) {
 
     /// The default phrases.
@@ -18,12 +19,12 @@ public record PartWords(String written, String source, String alone, String besi
         return sentence.formatted(events + " " + source + (events == 1 ? "" : "s"));
     }
 
-    /// Describes a key that consists of this many events.
+    /// Describes a key that consists of the given number of events.
     public String alone(long events) {
         return count(alone, events);
     }
 
-    /// Describes what this many events add to a value.
+    /// Describes the contribution of the given number of events to a plain value.
     public String beside(long events) {
         return count(beside, events);
     }

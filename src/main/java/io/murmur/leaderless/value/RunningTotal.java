@@ -1,19 +1,23 @@
 package io.murmur.leaderless.value;
 
-/// An increment, stored as the sum of all increments of its actor in the current count. So one number per actor is
-/// enough (a PN-counter: Shapiro, Preguiça, Baquero, Zawirski, INRIA RR-7506, 3.1.3).
+/// An increment of a counter, stored as the sum of all increments that its writer has made in the current *count*. A
+/// count is an unbroken series of increments by one writer. It ends when its sibling expires or is superseded. So one
+/// number per writer is enough, as in a PN-counter (Shapiro, Preguiça, Baquero, Zawirski, INRIA RR-7506, section
+/// 3.1.3).
 ///
-/// Sums wrap at 64 bits, so readers see the correct number whenever the true sum fits. [Totals] records the superseded
-/// part of a total.
+/// Sums wrap around at 64 bits, so readers see the correct number whenever the true sum fits. [Totals] records the
+/// part of a total that has been superseded.
 public interface RunningTotal extends Part {
 
-    /// The sum of this actor's increments since the count began; negative after more decrements than increments.
+    /// Returns the sum of this writer's increments since the count began. It is negative if the decrements outweigh
+    /// the increments.
     long total();
 
-    /// The counter of the event that began the count. Totals of earlier events are not part of this count.
+    /// Returns the counter of the event that began the count. The totals of earlier events are not part of this
+    /// count.
     long since();
 
-    /// Wall-clock milliseconds of the event that began the count. An expiry that had passed by then does not affect
-    /// this count.
+    /// Returns the wall-clock time in milliseconds at which the count began. An expiry that had passed by then does
+    /// not affect this count.
     long sinceMillis();
 }

@@ -7,18 +7,18 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// An event of a key that no other known event has superseded. It is a value, a delete, an expiry of existing values,
-/// or a [Part] of a data type.
+/// An event of a key that no other known event has superseded. A sibling is a value, a delete, an expiry of existing
+/// values, or a [Part] of a data type.
 ///
-/// A delete is a sibling without a value. It needs a dot, a time and an operation id like any other write: purging
-/// uses the dot, last-writer-wins the time, and the detection of retries the id. Readers are shown values before
-/// deletes.
+/// A delete is a sibling without a value. Like any other write, it needs a dot for purging, a timestamp for
+/// last-writer-wins, and an operation id for the detection of retries. Readers see a value in preference to a
+/// concurrent delete.
 ///
-/// @param hybridTime the hybrid logical clock at the event, see [io.murmur.leaderless.version.HybridTime]
+/// @param hybridTime the timestamp of the event, see [io.murmur.leaderless.version.HybridTime]
 /// @param operation the operation that created the event
-/// @param value the written value; null for a delete, an increment, a member of a set or an expiry
-/// @param expiry when the value, increment or element expires; null if it does not
-/// @param part what the event adds beside others; null for an event that replaces the whole key
+/// @param value the written value. Null for a delete, an increment, a member of a set or an expiry
+/// @param expiry when the value, increment or element expires, or null if it does not expire
+/// @param part the content that the event adds beside other events, or null if the event replaces the whole key
 public record Sibling(
         Dot dot,
         long hybridTime,
@@ -27,72 +27,72 @@ public record Sibling(
         @Nullable Expiry expiry,
         @Nullable Part part) {
 
-    /// A sibling without a part.
+    /// Creates a sibling without a part.
     public Sibling(Dot dot, long hybridTime, OperationId operation, @Nullable Value value, @Nullable Expiry expiry) {
         this(dot, hybridTime, operation, value, expiry, null);
     }
 
-    /// A value that does not expire, or a delete.
+    /// Creates a value that does not expire, or a delete.
     public Sibling(Dot dot, long hybridTime, OperationId operation, @Nullable Value value) {
         this(dot, hybridTime, operation, value, null, null);
     }
 
-    /// The same event with this content.
+    /// Returns the same event with the given content.
     public Sibling with(@Nullable Value value, @Nullable Expiry expiry, Part part) {
         return new Sibling(dot, hybridTime, operation, value, expiry, part);
     }
 
-    /// The running total, if this is an increment of the key itself; otherwise null.
+    /// Returns the running total if this is an increment of the key itself, and otherwise null.
     public @Nullable RunningTotal amount() {
         return part instanceof RunningTotal total && total.element() == null ? total : null;
     }
 
-    /// The element that this sibling is or adds to; null if there is none.
+    /// Returns the element that this sibling sets or increments, or null if there is none.
     public @Nullable Element element() {
         return part == null ? null : part.element();
     }
 
-    /// The running total, if this is an increment of an element; otherwise null.
+    /// Returns the running total if this is an increment of an element, and otherwise null.
     public @Nullable RunningTotal amountInElement() {
         return part instanceof RunningTotal total && total.element() != null ? total : null;
     }
 
-    /// Whether the key exists because of this sibling. True for a value, and for any part except a removal.
+    /// Returns whether this sibling makes the key exist. That is true of a value, and of any part except a removal.
     public boolean isValue() {
         return value != null || (part != null && !isRemoval());
     }
 
-    /// Whether this is a delete of the whole key.
+    /// Returns whether this is a delete of the whole key.
     public boolean isDelete() {
         return value == null && part == null && expiry == null;
     }
 
-    /// Whether this records a removal of elements.
+    /// Returns whether this sibling records a removal of elements.
     public boolean isRemoval() {
         return part != null && part.isRemoval();
     }
 
-    /// Whether a key may hold many siblings of this kind ([Part#isOneOfMany]).
+    /// Returns whether a key normally holds many siblings of this kind ([Part#isOneOfMany]).
     public boolean isOneOfMany() {
         return part != null && part.isOneOfMany();
     }
 
-    /// The size in bytes of the value and the part.
+    /// Returns the size of the value and the part in bytes.
     public int length() {
         return (value == null ? 0 : value.length()) + (part == null ? 0 : part.length());
     }
 
-    /// Whether this is an expiry event for other siblings.
+    /// Returns whether this is an expiry event, which sets the expiry of other siblings.
     public boolean isExpiry() {
         return !isValue() && expiry != null;
     }
 
-    /// Whether this actor created the event.
+    /// Returns whether `actor` created this event.
     public boolean isOf(ActorId actor) {
         return dot.actor().equals(actor);
     }
 
-    /// Whether this is a running total that includes the increment of `event`.
+    /// Returns whether this is a running total that includes the increment of `event`.
     public boolean includes(Dot event) {
         return part instanceof RunningTotal total
                 && isOf(event.actor())
@@ -100,15 +100,17 @@ public record Sibling(
                 && total.since() <= event.counter();
     }
 
-    /// Whether this is an expiry event whose writer had seen `event`.
+    /// Returns whether this is an expiry event whose writer had seen `event`.
     public boolean isAbout(Dot event) {
         VersionVector known = expiry == null ? null : expiry.appliesTo();
         return known != null && known.covers(event);
     }
 
-    /// Whether this expiry event applies to `other`. It applies to a value only if its writer had seen the value. A
-    /// part modifies what exists instead of replacing it, so a part that began before the expiry had passed expires
-    /// with the rest, even if the writer of the expiry had not seen it.
+    /// Returns whether this is an expiry event that applies to `other`.
+    ///
+    /// An expiry applies to a plain value only if the expiry's writer had seen that value. A part is different,
+    /// because it modifies the existing data instead of replacing it. A part that began before the expiry passed
+    /// expires with the rest of the key, even if the expiry's writer had not seen it.
     boolean ends(Sibling other) {
         if (!isExpiry() || expiry == null) {
             return false;
@@ -121,12 +123,12 @@ public record Sibling(
         return part instanceof RunningTotal total ? total.sinceMillis() : HybridTime.millisOf(hybridTime);
     }
 
-    /// The same event with the value that readers see.
+    /// Returns the same event with `shown` as its value, for readers.
     public Sibling showing(Value shown) {
         return new Sibling(dot, hybridTime, operation, shown, expiry, part);
     }
 
-    /// Orders siblings by (time, actor, value): the greatest is the last writer.
+    /// Orders siblings by timestamp, then by writer, then by value. The greatest sibling wins under last-writer-wins.
     public static int compareAsWriters(Sibling left, Sibling right) {
         int byTime = Long.compareUnsigned(left.hybridTime, right.hybridTime);
         if (byTime != 0) {
@@ -136,7 +138,7 @@ public record Sibling(
         return byActor != 0 ? byActor : compareValues(left.value, right.value);
     }
 
-    /// The last writer's sibling of the two; `one` if they are equal.
+    /// Returns the sibling that wins under last-writer-wins, or `one` if the two are equal.
     public static Sibling later(Sibling one, Sibling other) {
         return compareAsWriters(one, other) >= 0 ? one : other;
     }

@@ -13,12 +13,15 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The whole state of one key at one replica: the causal context, and the siblings that are alive, ordered by
-/// dot.
+/// The whole state of one key on one replica, called its *object*. It consists of a causal context and the siblings,
+/// ordered by dot. The [Sibling]s are the events that have not been superseded, and the context says which events the
+/// replica has seen.
 ///
-/// A deleted key has no value. An expired value stays until it is superseded or purged; only reads take the
-/// time into account. Immutable and safe to share. The encoded form is computed at most once, because storage,
-/// digests and messages to the other replicas all need it.
+/// The object of a deleted key has no value. An expired value stays in the object until it is superseded or purged,
+/// because only reads take the time into account.
+///
+/// Objects are immutable and may be shared between threads. The encoded form is cached, because storage, digests and
+/// the messages to other replicas all need it.
 public final class StoredObject {
 
     /// The state of a key that was never written.
@@ -40,8 +43,8 @@ public final class StoredObject {
         this.expiries = expiriesOf(siblings);
     }
 
-    /// Collects the expiry events once: most objects have none, and even objects with thousands of elements
-    /// have few.
+    /// Returns the expiry events among the siblings. They are collected only once, because most objects have none,
+    /// and even objects with thousands of elements have few.
     private static List<Sibling> expiriesOf(List<Sibling> siblings) {
         List<Sibling> expiries = List.of();
         for (Sibling sibling : siblings) {
@@ -53,14 +56,16 @@ public final class StoredObject {
         return expiries;
     }
 
-    /// An object of `context` and `siblings`. The siblings must be ordered by dot and covered by the context.
+    /// Returns an object with this context and these siblings. The siblings must be ordered by dot, and the context
+    /// must cover them.
     public static StoredObject of(VersionVector context, List<Sibling> siblings) {
         return of(context, siblings, Totals.EMPTY);
     }
 
-    /// The same for a key that has been incremented.
+    /// Returns an object for a key that has been incremented. The siblings must be ordered by dot, and the context
+    /// must cover them.
     ///
-    /// @param superseded the superseded increments of each actor
+    /// @param superseded the superseded increments of each writer
     public static StoredObject of(VersionVector context, List<Sibling> siblings, Totals superseded) {
         for (int i = 0; i < siblings.size(); i++) {
             context.requireCovers(siblings.get(i).dot());
@@ -75,16 +80,16 @@ public final class StoredObject {
         return new StoredObject(context, List.copyOf(siblings), superseded);
     }
 
-    /// The object with the canonical encoding `encoded`. For [ObjectCodec] only.
+    /// Returns the object whose canonical encoding is `encoded`. Only [ObjectCodec] may call this.
     static StoredObject decoded(VersionVector context, List<Sibling> siblings, Totals superseded, byte[] encoded) {
         StoredObject object = new StoredObject(context, siblings, superseded);
         object.encoded = encoded;
         return object;
     }
 
-    /// This object with only some of its siblings, otherwise unchanged.
+    /// Returns a copy of this object that has only some of its siblings.
     ///
-    /// @param left in the order of [#siblings]
+    /// @param left the siblings to keep, in the order of [#siblings]
     public StoredObject only(List<Sibling> left) {
         return new StoredObject(context, List.copyOf(left), superseded);
     }
@@ -97,13 +102,13 @@ public final class StoredObject {
         return siblings;
     }
 
-    /// The superseded increments of each actor.
+    /// Returns the superseded increments of each writer.
     public Totals superseded() {
         return superseded;
     }
 
-    /// The full causal history of this object. A write with this history supersedes everything that the object
-    /// holds.
+    /// Returns the full causal history of this object. A write with this history supersedes all siblings of the
+    /// object.
     public CausalPast past() {
         Totals totals = superseded;
         List<ElementTotals.Entry> standing = new ArrayList<>(0);
@@ -122,12 +127,12 @@ public final class StoredObject {
                 context, isOfElements ? totals.with(totals.ofElements().and(standing)) : totals);
     }
 
-    /// Whether the key was ever written, as far as this replica knows.
+    /// Returns whether the key was ever written, as far as this replica knows.
     public boolean isKnown() {
         return context.size() > 0;
     }
 
-    /// Whether there is a value, expired or not.
+    /// Returns whether the object has a value, even an expired one.
     public boolean isAlive() {
         for (Sibling sibling : siblings) {
             if (sibling.isValue()) {
@@ -137,13 +142,13 @@ public final class StoredObject {
         return false;
     }
 
-    /// Whether a reader sees a value at this time.
+    /// Returns whether a reader sees a value at the given time.
     public boolean isAliveAt(long wallMillis) {
         return isAlive() && expiresAt() > wallMillis;
     }
 
-    /// Wall-clock milliseconds from which all values have expired; [Expiry#NEVER] if one does not expire. The
-    /// result has no meaning for an object without values.
+    /// Returns the wall-clock time in milliseconds from which all values have expired, or [Expiry#NEVER] if a value
+    /// does not expire. The result has no meaning for an object without values.
     public long expiresAt() {
         long latest = Long.MIN_VALUE;
         for (Sibling sibling : siblings) {
@@ -154,11 +159,12 @@ public final class StoredObject {
         return latest;
     }
 
-    /// Wall-clock milliseconds from which readers no longer see this value.
+    /// Returns the wall-clock time in milliseconds at which `value` expires.
     ///
-    /// An expiry event that applies to the value overrides the value's own expiry, unless a later expiry event
-    /// overrides that event. Among concurrent expiry events the latest time counts. An expiry that had passed
-    /// before the next one was issued stays in force, so expired values never come back.
+    /// - An expiry event that applies to the value overrides the value's own expiry, unless a later expiry event
+    ///   overrides that event.
+    /// - Among concurrent expiry events, the latest expiry time wins.
+    /// - An expiry that had passed before the next one was issued stays in force, so expired values never come back.
     public long endOf(Sibling value) {
         Expiry own = value.expiry();
         long ownEnd = own == null ? Expiry.NEVER : own.atMillis();
@@ -188,7 +194,8 @@ public final class StoredObject {
         return Objects.requireNonNull(expiry.expiry()).saidMillis();
     }
 
-    /// When the first expiry event was issued that overrides this one; [Expiry#NEVER] if there is none.
+    /// Returns the earliest time at which an event that overrides `expiry` was issued, or [Expiry#NEVER] if there is
+    /// no such event.
     private long nextSaid(Sibling expiry) {
         long next = Expiry.NEVER;
         for (Sibling sibling : expiries) {
@@ -199,14 +206,16 @@ public final class StoredObject {
         return next;
     }
 
-    /// The siblings that a reader sees, ordered by (time, actor, value), greatest first.
+    /// Returns the siblings that a reader sees, with the last writer first ([Sibling#compareAsWriters]).
     ///
-    /// Only values are included, and only one per operation, even if two coordinators carried it out. Under
-    /// last-writer-wins the result has at most one: it is empty if the last writer deleted the key or its value
-    /// has expired. Increments (`CounterView`) and HyperLogLog additions (`Registers`) are combined into the
-    /// values. Elements of collections are not included.
+    /// The result contains only values, and only one value per operation, even if two coordinators executed that
+    /// operation. Under last-writer-wins it has at most one value. It is then empty if the last writer deleted the
+    /// key, or if the last writer's value has expired.
     ///
-    /// @param wallMillis the time at which expiry is judged
+    /// Increments (`CounterView`) and additions to a HyperLogLog (`HyperLogLogAddition`) are combined into the
+    /// values. The elements of collections are not included.
+    ///
+    /// @param wallMillis the time that decides whether a value has expired
     public List<Sibling> visible(ConflictRule rule, long wallMillis) {
         List<Sibling> ordered = new ArrayList<>(siblings);
         ordered.removeIf(sibling -> sibling.isExpiry() || sibling.part() != null);
@@ -240,8 +249,8 @@ public final class StoredObject {
         return shown;
     }
 
-    /// Combines parts with the visible values. Parts without a value are shown as if their last writer had
-    /// written the result.
+    /// Combines the parts of one kind with the visible values. If there is no visible value, the result appears as
+    /// the value of `last`, the latest of those parts.
     private List<Sibling> addedTo(List<Sibling> visible, Sibling last, long wallMillis) {
         Part part = Objects.requireNonNull(last.part());
         List<Sibling> shown = new ArrayList<>(Math.max(1, visible.size()));
@@ -252,11 +261,11 @@ public final class StoredObject {
         return shown;
     }
 
-    /// The data type of the key for its readers: the type that the last writer used, among the siblings that are
-    /// visible. Null if nothing is visible.
+    /// Returns the data type of the key for readers, or null if nothing is visible. The type is that of the last
+    /// writer among the visible siblings.
     ///
-    /// @param rule which of several plain values is shown
-    /// @param wallMillis the time at which expiry is judged
+    /// @param rule decides which of several plain values readers see
+    /// @param wallMillis the time that decides whether a value has expired
     public @Nullable KeyType typeAt(ConflictRule rule, long wallMillis) {
         Sibling last = null;
         boolean hasOthers = false;
@@ -273,12 +282,12 @@ public final class StoredObject {
         return isPlain ? KeyType.STRING : element == null ? null : element.type();
     }
 
-    /// Whether the event `dot` is one of the siblings.
+    /// Returns whether the event `dot` is one of the siblings.
     public boolean holds(Dot dot) {
         return find(dot) != null;
     }
 
-    /// The sibling `dot`; null if there is none.
+    /// Returns the sibling with this dot, or null if there is none.
     public @Nullable Sibling find(Dot dot) {
         int from = 0;
         int to = siblings.size() - 1;
@@ -295,8 +304,8 @@ public final class StoredObject {
         return null;
     }
 
-    /// The canonical encoding ([ObjectCodec]); equal objects have equal bytes. The array is shared: do not
-    /// modify it.
+    /// Returns the canonical encoding ([ObjectCodec]). Equal objects have equal bytes. The array is shared, so the
+    /// caller must not modify it.
     public byte[] encoded() {
         byte[] bytes = encoded;
         if (bytes == null) {
@@ -306,8 +315,8 @@ public final class StoredObject {
         return bytes;
     }
 
-    /// Estimated memory in bytes after the object was read or received. Counts the encoded form and the decoded
-    /// values; 0 for a key that was never written.
+    /// Returns an estimate of the bytes that the object occupies in memory after it was read or received. The
+    /// estimate covers the encoded form and the decoded values. It is 0 for a key that was never written.
     public long weight() {
         return isKnown() ? 2L * encoded().length : 0;
     }

@@ -10,22 +10,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The superseded increments of a counter: for each actor, its running total at the latest superseded event.
+/// Records which increments of a counter a write, such as `SET` or `DEL`, has superseded. For each writer, it holds
+/// the [RunningTotal] at the latest superseded event.
 ///
-/// An actor that has not yet received the superseding write continues from its old total. Its later totals then
-/// include increments that were superseded, and readers subtract the entry here. Totals form a lattice: merging keeps
-/// the entry with the later event of each actor. Immutable.
+/// A writer that has not yet received the superseding write continues from its old total. Its later totals then
+/// include superseded increments, so readers subtract the entry that is recorded here. Totals form a lattice: a merge
+/// keeps the entry with the later event for each writer.
 ///
-/// @param entries at most one per actor, ordered by actor
-/// @param ofElements the same for increments of elements
+/// @param entries at most one entry per writer, ordered by writer
+/// @param ofElements the superseded increments of hash fields and scores
 public record Totals(List<Entry> entries, ElementTotals ofElements) {
 
-    /// For a key that was never incremented.
+    /// The totals of a key that was never incremented.
     public static final Totals EMPTY = new Totals(List.of(), ElementTotals.NONE);
 
     private static final int ENTRY_BYTES_MIN = ActorId.BYTES + 1 + Long.BYTES;
 
-    /// The running total of an actor at its event `dot`.
+    /// The running total of a writer at its event `dot`.
     public record Entry(Dot dot, long total) {}
 
     public Totals {
@@ -36,7 +37,7 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return entries.isEmpty() && ofElements.isEmpty();
     }
 
-    /// The entry of one actor; null if there is none.
+    /// Returns the entry of one writer, or null if there is none.
     public @Nullable Entry of(ActorId actor) {
         for (Entry entry : entries) {
             if (entry.dot.actor().equals(actor)) {
@@ -46,9 +47,9 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return null;
     }
 
-    /// The least upper bound of both.
+    /// Returns the merge (least upper bound) of these totals and `other`.
     ///
-    /// @param known the causal context that belongs to this
+    /// @param known the causal context that belongs to these totals
     /// @param otherKnown the causal context that belongs to `other`
     public Totals merge(VersionVector known, Totals other, VersionVector otherKnown) {
         if (equals(other)) {
@@ -61,12 +62,12 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return merged.with(ofElements.merge(known, other.ofElements, otherKnown));
     }
 
-    /// These totals with other totals of elements.
+    /// Returns a copy in which `others` replaces the totals of elements.
     Totals with(ElementTotals others) {
         return others.equals(ofElements) ? this : new Totals(entries, others);
     }
 
-    /// These totals with one more entry, unless they hold a later one of the same actor.
+    /// Returns a copy that includes `added`, unless these totals already have a later entry of the same writer.
     public Totals with(Entry added) {
         List<Entry> merged = new ArrayList<>(entries.size() + 1);
         Entry latest = added;
@@ -85,8 +86,8 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return new Totals(merged, ofElements);
     }
 
-    /// Writes the binary form. Totals of elements follow a 0, which is otherwise never written. So a version that does
-    /// not know them refuses the bytes.
+    /// Writes the binary form. The totals of elements are preceded by a 0, which is otherwise never written in that
+    /// position. So a version that does not support them refuses the bytes.
     public void writeTo(BytesWriter out) {
         if (!ofElements.isEmpty()) {
             ofElements.writeTo(out.u8(0));
@@ -100,7 +101,7 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
 
     /// Reads the binary form.
     ///
-    /// @throws MalformedBytes when the bytes are not totals or not in order
+    /// @throws MalformedBytes when the bytes are not totals, or the entries are out of order
     public static Totals readFrom(BytesReader in) {
         int count = in.count(in.remaining() / ENTRY_BYTES_MIN);
         ElementTotals ofElements = ElementTotals.NONE;

@@ -1,12 +1,19 @@
-/// The state of a key: a lattice (CRDT). States of different replicas are combined by its merge only.
+/// The state of one key on a leaderless replica. The state is a CRDT: the states of different replicas are combined
+/// only by a merge, which gives the same result in any order.
 ///
-/// The state is a dotted version vector set: a causal context and the siblings that are still alive. Source: Almeida
-/// et al., "Scalable and Accurate Causality Tracking for Eventually Consistent Stores", 2014. The entry class is
-/// [StoredObject]; [ObjectMerge] merges and [ObjectCodec] encodes. The changes that clients make are in
-/// `leaderless.value.change`, and the rules of each data type in `leaderless.value.type`.
+/// Each write creates an *event* with a unique id, its *dot*. The state of a key is a dotted version vector set,
+/// which has two parts. The *siblings* are the events that no later event has superseded. The *context* says which
+/// events the replica has seen. The source is Almeida et al., "Scalable and Accurate Causality Tracking for
+/// Eventually Consistent Stores" (2014).
 ///
-/// Invariants: a context covers the dot of each of its siblings; the merge is commutative, associative and idempotent.
+/// Start with [StoredObject]. [ObjectMerge] merges objects, and [ObjectCodec] encodes them. The changes that clients
+/// make are in `leaderless.value.change`, and the rules of each data type are in `leaderless.value.type`.
 /// `leaderless.replica` decides whether a write is accepted.
+///
+/// Invariants:
+///
+/// - The context of an object covers the dot of each of its siblings.
+/// - The merge is commutative, associative and idempotent.
 @NullMarked
 package io.murmur.leaderless.value;
 

@@ -1,21 +1,22 @@
 package io.murmur.leaderless.value.change;
 
-/// Which event of an operation a replica is asked to create.
+/// Says which event of a write a replica is asked to create. A write has one event, and in some cases a second one.
 public enum Attempt {
-    /// The first event. The replica refuses it as a duplicate if it remembers the operation.
+    /// The first event. The replica does not create it if it remembers the operation, because the request is then a
+    /// retry.
     FIRST,
-    /// The first event of an attempt that was forwarded to this node without looking up the operation first. The
-    /// replica also refuses it if another attempt has been looked up here, since that attempt may have been carried
-    /// out elsewhere.
+    /// The first event of a write that was forwarded to this node and was not looked up. In addition to the check for
+    /// [#FIRST], the replica refuses it if another attempt has been looked up here. That attempt may have been
+    /// executed on another node.
     HANDED_OVER,
-    /// The second event of the same attempt. It supersedes the first event and everything that the acknowledging
+    /// The second event of the same attempt. It supersedes the first event and all siblings that the acknowledging
     /// replicas held.
     SUPERSEDE,
-    /// The second event of the same attempt. It reverts the first event, because the key turned out to be of another
-    /// type. Only for elements and HyperLogLogs.
+    /// The second event of the same attempt. It reverts the first event, because the key turned out to have another
+    /// type. This applies only to elements and HyperLogLogs.
     TAKE_BACK;
 
-    /// Whether this is the first event of its attempt.
+    /// Returns whether this is the first event of its attempt.
     public boolean isFirst() {
         return this == FIRST || this == HANDED_OVER;
     }

@@ -4,16 +4,16 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Value;
 import java.util.List;
 
-/// The state of a key at one replica before and after a change.
+/// The state of a key on one replica before and after a change.
 ///
-/// @param found the elements named by the change that existed before it
+/// @param found the elements named by the change that already existed
 public record Changed(StoredObject before, StoredObject after, List<Value> found) {
 
     public Changed {
         found = List.copyOf(found);
     }
 
-    /// The result of a change that names no elements.
+    /// Creates the result of a change that names no elements.
     public Changed(StoredObject before, StoredObject after) {
         this(before, after, List.of());
     }

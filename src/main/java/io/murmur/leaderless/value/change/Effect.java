@@ -13,10 +13,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The effect of a [TypeChange], judged by what the replicas that store it know.
+/// The effect of a [TypeChange], according to the combined state of the replicas that have stored it. The coordinator
+/// uses the effect to compute the client's reply, and to decide whether a second round is needed.
 ///
-/// Later writes of the coordinator's own replica come after this change. Other replicas may report them already, but
-/// they are neither counted nor replaced. Immutable.
+/// The coordinator's own replica may have executed further writes since this change, and other replicas may already
+/// report them. These later writes are neither counted nor replaced. This class is immutable.
 public final class Effect {
 
     private final TypeChange change;
@@ -27,21 +28,21 @@ public final class Effect {
     private final List<Dot> applied;
     private final long wallMillis;
 
-    /// What the replicas know.
+    /// The state of the key that the replicas have reported.
     ///
-    /// @param object the key as the coordinator's replica stored it
-    /// @param beyond what the other replicas know in addition, which includes everything that was acknowledged
-    ///     before
-    /// @param applied the events that carry out the change, and the events they superseded
+    /// @param object the object as the coordinator's replica stored it
+    /// @param beyond the additional state that the other replicas hold. With it, every write that was acknowledged
+    ///     earlier is known
+    /// @param applied the events of the change, and the events that they superseded
     public record Seen(StoredObject object, StoredObject beyond, List<Dot> applied) {
         public Seen {
             applied = List.copyOf(applied);
         }
     }
 
-    /// The effect of `change`.
+    /// Creates the effect of `change`.
     ///
-    /// @param wallMillis the time at which expiry is judged
+    /// @param wallMillis the time that decides whether a value has expired
     public Effect(TypeChange change, OperationId operation, Seen seen, ObjectMerge merge, long wallMillis) {
         this.change = change;
         this.operation = operation;
@@ -56,17 +57,17 @@ public final class Effect {
         return operation;
     }
 
-    /// The key as the coordinator's replica stored it.
+    /// Returns the object as the coordinator's replica stored it.
     public StoredObject object() {
         return object;
     }
 
-    /// What other replicas know in addition to [#object].
+    /// Returns the state that other replicas hold in addition to [#object].
     public StoredObject beyond() {
         return beyond;
     }
 
-    /// The merge of [#object] and [#beyond].
+    /// Returns the merge of [#object] and [#beyond].
     public StoredObject known() {
         return known;
     }
@@ -75,78 +76,79 @@ public final class Effect {
         return wallMillis;
     }
 
-    /// Whether the change expired at once, because of an expiry event that the coordinator's replica had not received.
+    /// Returns whether the change expired immediately, because of an expiry event that the coordinator's replica had
+    /// not received.
     public boolean isOver() {
         return known.siblings().stream().anyMatch(sibling -> isOfThis(sibling) && known.endOf(sibling) <= wallMillis);
     }
 
-    /// Whether a second round must repeat the change on the merged state.
+    /// Returns whether a second round must execute the change again on the merged state.
     public boolean isIncomplete() {
         return change.isIncomplete(this);
     }
 
-    /// Whether the key is of another type according to events that the coordinator's replica had not received.
+    /// Returns whether the key has another type, according to events that the coordinator's replica had not received.
     public boolean isOfWrongType(ConflictRule rule) {
         return beyond.isKnown()
                 && change.isMisplaced(knownBut(sibling -> isOfThis(sibling) || isLater(sibling)), rule, wallMillis);
     }
 
-    /// The reply to the client after the first round.
+    /// Returns the number for the client's reply after the first round.
     ///
-    /// @param found the elements named by the change that the coordinator's replica held
+    /// @param found the elements named by the change that the coordinator's replica already held
     public long number(ConflictRule rule, Collection<Value> found) {
         return change.number(this, rule, found);
     }
 
-    /// The reply to the client after the second round.
+    /// Returns the number for the client's reply after the second round.
     ///
-    /// @param first the reply that the first round would have given
+    /// @param first the number that the first round computed
     public long numberAgain(long first, ConflictRule rule, Collection<Value> found) {
         return change.numberAgain(first, this, rule, found);
     }
 
-    /// The causal history that the client receives with the reply.
+    /// Returns the causal history that the client receives with the reply.
     public CausalPast told() {
         return change.told(object);
     }
 
-    /// Whether the change created this sibling or is counted in it.
+    /// Returns whether the change created this sibling or is counted in it.
     public boolean isOfThis(Sibling sibling) {
         return change.hasMade(sibling, this);
     }
 
-    /// Whether this is a running total that includes the first event of the change.
+    /// Returns whether the sibling is a running total that includes the first event of the change.
     public boolean isCountedIn(Sibling sibling) {
         return !applied.isEmpty() && sibling.includes(applied.getFirst());
     }
 
-    /// Whether this is an increment to which its second round has added nothing. It then keeps its number: others may
-    /// have been added between the rounds.
+    /// Returns whether this change is an increment to which the second round has added nothing. The reply then keeps
+    /// the number of the first round, because other increments may have been added between the rounds.
     public boolean isStillCountedIn(Effect second) {
         return change.isIncrement()
                 && !isOver()
                 && second.object.siblings().stream().anyMatch(this::isOfThis);
     }
 
-    /// Whether the coordinator's replica wrote this sibling after the change.
+    /// Returns whether the coordinator's replica wrote this sibling after the change.
     public boolean isLater(Sibling sibling) {
         return !applied.isEmpty()
                 && sibling.isOf(applied.getFirst().actor())
                 && !object.context().covers(sibling.dot());
     }
 
-    /// Whether `other` precedes this change in the order of concurrent writers ([Sibling#compareAsWriters]).
+    /// Returns whether `other` precedes this change in the order of concurrent writers ([Sibling#compareAsWriters]).
     public boolean isEarlier(Sibling other) {
         return object.siblings().stream().anyMatch(own -> isOfThis(own) && Sibling.compareAsWriters(other, own) < 0);
     }
 
-    /// Whether a selected sibling has expired according to the merged state.
+    /// Returns whether one of the siblings that `of` selects has expired according to the merged state.
     public boolean hasExpired(Predicate<Sibling> of) {
         return object.siblings().stream().anyMatch(sibling -> of.test(sibling) && known.endOf(sibling) <= wallMillis);
     }
 
-    /// The state before the change. Concurrent changes that see each other are ordered by time, so only those with an
-    /// earlier time are included.
+    /// Returns the state before the change. Concurrent changes that see each other are ordered by timestamp, so the
+    /// state includes only those with an earlier timestamp.
     public StoredObject before() {
         return knownBut(
                 sibling -> isOfThis(sibling) || (!object.context().covers(sibling.dot()) && !isEarlier(sibling)));
@@ -156,9 +158,9 @@ public final class Effect {
         return known.only(known.siblings().stream().filter(without.negate()).toList());
     }
 
-    /// The merged state without later increments of the coordinator's replica, so that each of its increments returns
-    /// a different number. If another event has already superseded this increment, the state of the coordinator's
-    /// replica.
+    /// Returns the merged state without the later increments of the coordinator's replica, so that each increment on
+    /// that replica returns a different number. If another event has already superseded this increment, returns the
+    /// state of the coordinator's replica instead.
     public StoredObject inTurn() {
         Sibling own = applied.isEmpty() ? null : object.find(applied.getFirst());
         if (own == null) {

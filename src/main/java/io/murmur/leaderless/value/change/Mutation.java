@@ -6,25 +6,26 @@ import io.murmur.machine.Invariant;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// What a write changes in its key. Immutable.
+/// The change that a write makes to its key. Implementations are immutable.
 ///
-/// A replica calls [#refusalOf], [#events] and [#applyTo], in this order.
+/// The replica that creates the write's events calls [#refusalOf], [#events] and [#applyTo], in this order.
 public sealed interface Mutation permits Mutation.OfWholeKey, TypeChange {
 
-    /// Why this replica must refuse the write, judged by its own state of the key; null if it may carry it out.
+    /// Returns why the replica must refuse the write, given its own state of the key, or null if it may execute the
+    /// write.
     @Nullable
     Refusal refusalOf(StoredObject current, Terms terms);
 
-    /// How many events the write needs.
+    /// Returns the number of events that the write needs.
     int events(Attempt attempt);
 
-    /// Applies the write to the key with these events.
+    /// Applies the write to `current`, using the dots and the timestamp in `events`.
     Changed applyTo(StoredObject current, NewEvents events, Terms terms);
 
-    /// A value, a delete or an expiry. It affects everything that the key holds, whatever its type.
+    /// A write of a value, a delete or an expiry. It affects all contents of the key, regardless of their type.
     sealed interface OfWholeKey extends Mutation {
 
-        /// The written value; null for a delete or an expiry.
+        /// Returns the written value, or null for a delete or an expiry.
         default @Nullable Value value() {
             return null;
         }
@@ -45,27 +46,28 @@ public sealed interface Mutation permits Mutation.OfWholeKey, TypeChange {
         }
     }
 
-    /// Replaces everything that the key holds with a value.
+    /// Replaces all contents of the key with a value.
     ///
-    /// @param end see [Lifetime]; never [Lifetime#ENDLESS]
+    /// @param end the expiry time or a [Lifetime] constant, but never [Lifetime#ENDLESS]
     record Set(Value value, long end) implements OfWholeKey {}
 
-    /// Deletes everything that the key holds.
+    /// Deletes all contents of the key.
     record Delete() implements OfWholeKey {}
 
-    /// Sets when everything that the key holds expires.
+    /// Sets the time at which all contents of the key expire.
     ///
     /// @param end wall-clock milliseconds since 1970, or [Lifetime#ENDLESS]
     record Expire(long end) implements OfWholeKey {}
 
-    /// Writes a value that does not expire.
+    /// Returns a write of a value that does not expire.
     static Mutation set(Value value) {
         return new Set(value, Lifetime.PLAIN);
     }
 
-    /// A write of `value` that expires at `end`. Without a value it is an expiry, and without either a delete.
+    /// Returns a write of `value` that expires at `end`. Without a value, the result is an expiry. Without a value
+    /// and an expiry time, it is a delete.
     ///
-    /// @param end see [Lifetime]
+    /// @param end the expiry time or a [Lifetime] constant
     static Mutation of(@Nullable Value value, long end) {
         if (value != null) {
             return new Set(value, end);
@@ -74,35 +76,36 @@ public sealed interface Mutation permits Mutation.OfWholeKey, TypeChange {
         return end == Lifetime.PLAIN ? new Delete() : new Expire(end);
     }
 
-    /// When the key expires after this write, see [Lifetime].
+    /// Returns the expiry time of the key after this write, or a [Lifetime] constant.
     default long end() {
         return Lifetime.PLAIN;
     }
 
-    /// The same write for a second attempt. An increment remembers `event`, the event of the first attempt, so that it
-    /// is not added twice.
+    /// Returns this write as it must be executed in a second round. An increment remembers `event`, the event of the
+    /// first round, so that the amount is not added twice.
     default Mutation anew(Dot event) {
         return this;
     }
 
-    /// Whether this is an increment. Its reply is the new number.
+    /// Returns whether this is an increment, whose reply is the new number.
     default boolean isIncrement() {
         return false;
     }
 
-    /// Whether this removes the key or some of its elements, or changes when they expire.
+    /// Returns whether this write removes the key or some of its elements, or changes when they expire.
     default boolean isRemoval() {
         return this instanceof Delete || this instanceof Expire;
     }
 
-    /// Whether this replaces or affects the whole key. A second attempt then changes nothing that the first one has
-    /// not changed.
+    /// Returns whether this write affects the whole key. A retry of such a write changes nothing that the first
+    /// attempt has not changed.
     default boolean isOfWholeKey() {
         return this instanceof OfWholeKey;
     }
 
-    /// Whether the reply says what the write changed. Concurrent writes of this kind must be answered one after the
-    /// other: the first of two `DEL` counts a key, the second does not.
+    /// Returns whether the reply reports what the write changed, and so depends on the order of writes. Concurrent
+    /// writes of this kind must be executed one after the other. For example, the first of two `DEL` commands counts
+    /// the key, and the second does not.
     default boolean isAnsweredInTurn() {
         return !(this instanceof Set || this instanceof Expire);
     }

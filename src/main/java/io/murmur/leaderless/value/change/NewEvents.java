@@ -6,18 +6,19 @@ import io.murmur.leaderless.version.Dot;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The dots of the events that carry out a change, in order, and their common hybrid time.
+/// The dots that a replica has assigned to the events of a change, in order, and the hybrid timestamp that these
+/// events share.
 public record NewEvents(List<Dot> dots, long hybridTime) {
 
     public Dot first() {
         return dots.getFirst();
     }
 
-    /// The same events with a time later than that of the selected siblings. Otherwise one of those siblings would be
-    /// the last writer and determine the type of the key.
+    /// Returns the same events with a timestamp later than those of the siblings that `others` selects. Otherwise one
+    /// of those siblings would be the last writer, and would determine the type of the key.
     ///
-    /// Only these events get the later time. The replica's own clock does not change, so a clock that is behind
-    /// does not adopt times far ahead of it.
+    /// Only these events get the later timestamp. The replica's hybrid clock does not change, so it does not adopt
+    /// times that are far ahead of its wall clock.
     public NewEvents laterThan(StoredObject current, Predicate<Sibling> others) {
         long later = hybridTime;
         for (Sibling sibling : current.siblings()) {

@@ -1,33 +1,33 @@
 package io.murmur.leaderless.value.change;
 
-/// Why a replica refused a request. Every refusal guarantees that the request was not executed.
+/// The reason why a replica refused a request. Every refusal guarantees that the request was not executed.
 public enum Refusal {
     /// The queue of the replica is full.
     OVERLOADED,
     /// The node is not a replica of the partition.
     NOT_AN_OWNER,
-    /// The node may not answer for what it holds: it lost data and has not caught up, or no other node has confirmed
-    /// its start yet. Has nothing to do with forming a cluster (`cluster.bootstrap`).
+    /// The node's data cannot be trusted yet. Either the node has lost data and has not caught up, or no other node
+    /// has confirmed its start. This is unrelated to forming a cluster (`cluster.bootstrap`).
     BOOTSTRAPPING,
     /// The key would have more siblings than allowed.
     TOO_MANY_SIBLINGS,
     /// The disk has no space for a write.
     DISK_FULL,
-    /// The node's clock differs from the clocks of its peers by more than the allowed offset, in either direction.
-    /// There is one name for both, because nodes of earlier versions know no other.
+    /// The node's clock differs from the clocks of its peers by more than the allowed offset. The clock may be ahead
+    /// or behind. Both cases share this constant, because nodes of older versions know no other.
     CLOCK_AHEAD,
-    /// The causal context of the write names events that this replica's actor never created.
+    /// The causal context of the write contains events of this replica that the replica never created.
     FOREIGN_CONTEXT,
     /// The stored object is corrupt: its checksum does not match.
     ROTTEN,
-    /// The replica once held the event it was asked to merge and no longer does. Either the event was deleted and
-    /// purged, or it was lost; an anti-entropy exchange finds out which.
+    /// The replica once held an event that it was asked to merge, but has dropped it. Either the event was deleted
+    /// and purged, or it was lost. An anti-entropy exchange finds out which.
     SEEN_BEFORE,
-    /// The message holds only the changes of an object, and the replica lacks the state they are based on. It needs
-    /// the whole object.
+    /// The message contains only a delta, and the replica lacks the state on which the delta is based. The replica
+    /// needs the whole object.
     BEHIND,
-    /// The write was forwarded without a look-up, and another attempt of the same operation has been looked up here.
-    /// This attempt must be looked up, too.
+    /// The write was forwarded without a lookup, and another attempt of the same operation has been looked up here.
+    /// This attempt must also be looked up.
     LOOKED_UP,
     /// An expiry was requested for a key that has no visible value.
     NO_SUCH_KEY,
@@ -35,7 +35,7 @@ public enum Refusal {
     NOT_A_NUMBER,
     /// The result of an increment does not fit into 64 bits.
     OUT_OF_RANGE,
-    /// The command is for another type than that of the key.
+    /// The command does not apply to the type of the key.
     WRONG_TYPE,
     /// The collection would have more elements than allowed.
     TOO_MANY_ELEMENTS

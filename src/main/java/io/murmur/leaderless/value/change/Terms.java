@@ -11,14 +11,14 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import org.jspecify.annotations.Nullable;
 
-/// The conditions under which a replica carries out a change.
+/// The parameters with which a replica executes a [Mutation].
 ///
-/// @param conflict which of several plain values readers see
-/// @param self the actor that creates the events
-/// @param operation the operation that requests the change
+/// @param conflict decides which of several plain values readers see
+/// @param self the writer that creates the events
+/// @param operation the id of the client's operation
 /// @param attempt which event of the operation to create
-/// @param past the causal history of the writer; the change may supersede only this
-/// @param wallMillis the time at which expiry is judged
+/// @param past the causal history that the write has seen. The change may supersede only events of this history
+/// @param wallMillis the time that decides whether a value has expired
 public record Terms(
         Rules rules,
         ConflictRule conflict,
@@ -30,11 +30,11 @@ public record Terms(
 
     /// The settings that apply to all changes.
     ///
-    /// @param siblingsMax a write that would leave more siblings is refused
-    /// @param elementsMax a change that would leave a collection with more elements is refused
+    /// @param siblingsMax the maximum number of siblings of a key. A write that would exceed it is refused
+    /// @param elementsMax the maximum number of elements of a collection. A change that would exceed it is refused
     public record Rules(int siblingsMax, int elementsMax, ObjectMerge merge, Safeguards safeguards) {}
 
-    /// Whether this rule of the protocol is enabled. Tests disable single rules.
+    /// Returns whether a rule of the protocol is enabled. Only tests disable rules.
     public boolean has(Safeguard safeguard) {
         return rules.safeguards().has(safeguard);
     }
@@ -43,7 +43,7 @@ public record Terms(
         return rules.merge();
     }
 
-    /// The current expiry of the key, for a sibling that is added to it; null if the key does not expire.
+    /// Returns the current expiry of the key, which a new sibling inherits, or null if the key does not expire.
     public @Nullable Expiry expiryOf(StoredObject current) {
         long end = current.isAliveAt(wallMillis) ? current.expiresAt() : Expiry.NEVER;
         return end == Expiry.NEVER ? null : Expiry.at(end);

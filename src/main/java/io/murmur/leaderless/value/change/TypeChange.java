@@ -8,57 +8,60 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Value;
 import java.util.Collection;
 
-/// A change by the rules of one data type. It adds an event beside the existing ones and supersedes only some of them.
+/// A change that follows the rules of one data type, such as `INCR` or `SADD`. It adds events beside the existing
+/// siblings, and supersedes only some of them.
 ///
-/// A replica carries the change out ([Mutation]). Once enough replicas have stored it, the coordinator looks at their
-/// combined state ([Effect]). It then decides whether a second round is needed and what to reply.
+/// A replica executes the change ([Mutation]). Once enough replicas have stored it, the coordinator examines their
+/// combined state ([Effect]). The coordinator then decides whether a second round is needed, and computes the reply.
 public non-sealed interface TypeChange extends Mutation {
 
-    /// Writes the kind, then the rest, in the form that `DataTypes` of `leaderless.value.type` reads.
+    /// Writes the kind and then the rest of the change, in the form that `leaderless.value.type.DataTypes` reads.
     void writeTo(BytesWriter out);
 
-    /// The added event expires together with what exists already.
+    /// Returns [Lifetime#KEPT], because the added event expires together with the existing contents of the key.
     @Override
     default long end() {
         return Lifetime.KEPT;
     }
 
-    /// Whether this change created the sibling or is counted in it.
+    /// Returns whether this change created the sibling or is counted in it.
     default boolean hasMade(Sibling sibling, Effect effect) {
         return sibling.part() != null && sibling.operation().equals(effect.operation());
     }
 
-    /// Whether a second round must repeat the change on the combined state. This is so if other replicas hold events
-    /// that the change should have superseded, or if something it builds on has expired according to them.
+    /// Returns whether a second round must execute the change again on the combined state. That is necessary if other
+    /// replicas hold events that the change should have superseded, or if they know that data on which it builds has
+    /// expired.
     default boolean isIncomplete(Effect effect) {
         return false;
     }
 
-    /// Whether the change must be reverted, because the key is of another type.
+    /// Returns whether the key has another type, so that the change must be reverted.
     ///
     /// @param others the known state of the key without this change
-    /// @param rule which of several plain values readers see
-    /// @param wallMillis the time at which expiry is judged
+    /// @param rule decides which of several plain values readers see
+    /// @param wallMillis the time that decides whether a value has expired
     default boolean isMisplaced(StoredObject others, ConflictRule rule, long wallMillis) {
         return false;
     }
 
-    /// The reply to the client, judged by the combined state after the first round.
+    /// Returns the number for the client's reply, based on the combined state after the first round.
     ///
-    /// @param rule which of several plain values readers see
-    /// @param found the elements named by the change that the coordinator's replica held
+    /// @param rule decides which of several plain values readers see
+    /// @param found the elements named by the change that the coordinator's replica already held
     long number(Effect effect, ConflictRule rule, Collection<Value> found);
 
-    /// The reply after the second round, when the replicas hold the result of the first.
+    /// Returns the number for the client's reply after the second round, when the replicas hold the result of the
+    /// first round.
     ///
-    /// @param first the reply after the first round
+    /// @param first the number that the first round computed
     default long numberAgain(long first, Effect effect, ConflictRule rule, Collection<Value> found) {
         return isIncrement() ? number(effect, rule, found) : first;
     }
 
-    /// The causal history that the client receives with the reply.
+    /// Returns the causal history that the client receives with the reply.
     ///
-    /// @param object the key as the coordinator's replica stored it
+    /// @param object the object as the coordinator's replica stored it
     default CausalPast told(StoredObject object) {
         return object.past();
     }

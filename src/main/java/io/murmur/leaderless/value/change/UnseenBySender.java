@@ -13,23 +13,25 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Determines what a replica reports to the sender of an object that it has stored: what it knows and the sender does
-/// not (`ReplicaReply.Stored`).
+/// Computes the state that a replica returns with its acknowledgement (`ReplicaReply.Stored`): the part of the key's
+/// state that the sender of the object has not seen.
 public final class UnseenBySender {
 
     private UnseenBySender() {}
 
-    /// The part of the replica's state that the sender needs; an empty object if its context lacks nothing.
+    /// Returns the part of the replica's state that the sender needs, or an empty object if the sender's context
+    /// covers all siblings.
     ///
-    /// In general this is the causal history alone, which the sender may have to supersede. There are exceptions:
-    /// - After an increment of the key or an addition to a HyperLogLog the sender needs the whole object. The
-    ///   change may have expired with the rest of the key, and its reply depends on what existed before.
-    /// - After a delete it needs the whole object to count what was deleted.
-    /// - After a change of elements it needs the whole object if the replica knows more about the same elements, an
-    ///   expiry of the whole key, or a value of another type. Otherwise it needs nothing.
+    /// Normally the sender needs only the causal history, which it may have to supersede. There are three exceptions:
     ///
-    /// @param after the object as the replica now holds it
-    /// @param applied the events of `sent` that are new, and those they superseded
+    /// - After an increment of the key or an addition to a HyperLogLog, the sender needs the whole object. The change
+    ///   may have expired with the rest of the key, and its reply depends on the earlier contents.
+    /// - After a delete, the sender needs the whole object to count the deleted values.
+    /// - After a change of elements, the sender needs the whole object if the replica has unseen events of the same
+    ///   elements, an expiry of the whole key, or a value of another type. Otherwise the sender needs nothing.
+    ///
+    /// @param after the object that the replica holds after the merge
+    /// @param applied the new events of `sent`, and the events that they superseded
     public static StoredObject of(StoredObject after, StoredObject sent, Collection<Dot> applied) {
         for (Sibling sibling : after.siblings()) {
             if (!sent.context().covers(sibling.dot())) {
@@ -56,7 +58,8 @@ public final class UnseenBySender {
         return StoredObject.of(past.context(), List.of(), past.totals());
     }
 
-    /// The elements that this message changes; empty for a repair and for changes of other types.
+    /// Returns the elements that the message changes. The list is empty for a repair, and for a change of anything
+    /// but elements.
     private static List<Element> changedBy(StoredObject sent, Collection<Dot> applied) {
         Set<Dot> events = new TreeSet<>(applied);
         return sent.siblings().stream()
@@ -65,8 +68,9 @@ public final class UnseenBySender {
                 .toList();
     }
 
-    /// Whether an increment needs the whole object. Its result must not include increments whose removal or
-    /// superseding was acknowledged before.
+    /// Returns whether the change is an increment of an element, and the replica knows of a removal or overwrite that
+    /// the sender has not seen. The sender then needs the whole object. Its reply must not include increments whose
+    /// removal or overwrite was acknowledged earlier.
     private static boolean hasSuperseded(
             List<Element> changed, StoredObject after, StoredObject sent, Collection<Dot> applied) {
         boolean isIncrement = applied.stream()
@@ -81,8 +85,8 @@ public final class UnseenBySender {
                                         && !sent.context().covers(entry.by())));
     }
 
-    /// Whether the replica knows more about the changed elements. A removal no longer names its elements, so it may
-    /// concern any of them.
+    /// Returns whether the replica has unseen events that affect the changed elements. A removal does not name its
+    /// elements, so any element counts as changed by it.
     private static boolean knowsMoreOf(List<Element> changed, StoredObject after, StoredObject sent) {
         boolean isRemoval = changed.stream().anyMatch(Element::isRemoval);
         Set<Value> names = new TreeSet<>();

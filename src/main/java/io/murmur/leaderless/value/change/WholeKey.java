@@ -60,8 +60,8 @@ final class WholeKey {
         return new Sibling(events.first(), events.hybridTime(), terms.operation(), value, expiry);
     }
 
-    /// When an expiry event counts as issued. If it follows an earlier one that has not passed yet, it takes over the
-    /// time of that one: the values have not expired in between.
+    /// Returns the time at which a new expiry event counts as issued. If the event follows an expiry that has not
+    /// passed yet, it inherits the issue time of that expiry, because the values have not expired in between.
     private static long saidMillis(StoredObject current, VersionVector appliesTo, long wallMillis) {
         long said = wallMillis;
         for (Sibling sibling : current.siblings()) {

@@ -1,6 +1,6 @@
-/// The changes that clients make to a key, and the rules for values, deletes and expiries.
+/// The changes that clients make to a key, and the rules for plain values, deletes and expiries.
 ///
-/// Entry class: [io.murmur.leaderless.value.change.Mutation]. The rules of all other data types are in
+/// Start with [io.murmur.leaderless.value.change.Mutation]. The rules of all other data types are in
 /// `leaderless.value.type`. `leaderless.replica` decides whether a write is accepted.
 @NullMarked
 package io.murmur.leaderless.value.change;

@@ -19,14 +19,14 @@ public final class DataTypes {
 
     private DataTypes() {}
 
-    /// Reads an object from exactly `encoded`. The object keeps this array as its encoded form.
+    /// Decodes an object that fills the whole array `encoded`. The object keeps this array as its encoded form.
     ///
     /// @throws MalformedBytes when the bytes are not an object or a checksum does not match
     public static StoredObject readObject(byte[] encoded) {
         return ObjectCodec.decode(encoded, DataTypes::readPart);
     }
 
-    /// Reads what [io.murmur.leaderless.value.Part#writeTo] has written.
+    /// Reads a part that [io.murmur.leaderless.value.Part#writeTo] has written.
     private static Sibling readPart(int kind, Sibling event, BytesReader in) {
         return switch (kind) {
             case Amount.KIND, Amount.KIND_WITH_EXPIRY -> Amount.read(kind, event, in);
@@ -37,10 +37,10 @@ public final class DataTypes {
         };
     }
 
-    /// Reads a change that [TypeChange#writeTo] has written. Counter changes are not read here: messages mark
-    /// them with flags of their own.
+    /// Reads a change that [TypeChange#writeTo] has written. Increments of a whole key are not read here, because
+    /// messages mark them with separate flags.
     ///
-    /// @throws MalformedBytes when the bytes are not a change, or its type is not known to this version
+    /// @throws MalformedBytes when the bytes are not a change, or this version does not know its type
     public static TypeChange readChange(BytesReader in) {
         int kind = in.u8();
         return switch (kind) {

@@ -23,11 +23,11 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Increments the number in an element. A missing element counts as 0.
+/// Increments the number in a hash field or a score (`HINCRBY`, `ZINCRBY`). A missing element counts as 0.
 ///
-/// @param type a hash or a sorted set
-/// @param amount negative to subtract
-/// @param before as in [CounterAdd]
+/// @param type the type of the collection, which is a hash or a sorted set
+/// @param amount the number to add, which may be negative
+/// @param before the event of the first round, or null in the first round (see [CounterAdd])
 public record AddToElement(
         KeyType type, Value name, long amount, @Nullable Dot before) implements ElementChange {
 
@@ -38,7 +38,7 @@ public record AddToElement(
         this(type, name, amount, null);
     }
 
-    /// The incremented element.
+    /// Returns the element that is incremented.
     public Element element() {
         return new Element(type, name);
     }
@@ -67,13 +67,15 @@ public record AddToElement(
         return noNumber == null ? CollectionStep.refusalOfRoom(names(), current, terms) : noNumber;
     }
 
-    /// An increment replaces only the previous running total of the same actor. The rest of the element stays.
+    /// Returns true only for the previous running total of the same writer. An increment leaves the other events of
+    /// the element in place.
     @Override
     public boolean replaces(Sibling sibling, Terms terms) {
         return sibling.amountInElement() != null && sibling.isOf(terms.self());
     }
 
-    /// The new running total. A second attempt adds the amount again only if the first one is no longer counted.
+    /// Returns the sibling with the new running total. A second round adds the amount again only if the increment of
+    /// the first round is not counted any more.
     @Override
     public List<Sibling> written(StoredObject current, NewEvents events, Terms terms) {
         RunningTotal own = ElementSum.countOf(current, element(), terms.self(), terms.wallMillis());
@@ -103,7 +105,7 @@ public record AddToElement(
         return CollectionEffect.isOtherThan(type, others, rule, wallMillis);
     }
 
-    /// The new number as [ElementSum#shownAs] encodes it.
+    /// Returns the element's new number, encoded as by [ElementSum#shownAs].
     @Override
     public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
         return ElementSum.shownAs(type, CollectionView.find(effect.inTurn(), element(), effect.wallMillis()));

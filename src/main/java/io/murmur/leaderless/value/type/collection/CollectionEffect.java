@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// The effect of a change of elements, judged by what the replicas that store it know.
+/// The [Effect] of a change of elements, according to the combined state of the replicas that have stored it.
 record CollectionEffect(ElementChange change, Effect effect) {
 
-    /// Whether other events of the changed elements remain beside the new ones.
+    /// Returns whether other events of the changed elements remain beside the new events.
     boolean isLeftOver() {
         return !heldElsewhere(_ -> true).isEmpty()
                 || !heldBefore(effect.object(), _ -> true).isEmpty();
@@ -24,27 +24,29 @@ record CollectionEffect(ElementChange change, Effect effect) {
         return effect.hasExpired(sibling -> sibling.isValue() && sibling.amount() == null);
     }
 
-    /// The changed elements that existed before.
+    /// Returns the changed elements that existed before the change.
     ///
-    /// @param found those that the coordinator's replica held
-    /// @param counts which events precede the change, among those that the coordinator's replica had not received
+    /// @param found the changed elements that the coordinator's replica already held
+    /// @param counts selects the events that precede the change, among those that the coordinator's replica had not
+    ///     received
     Set<Value> before(Collection<Value> found, Predicate<Sibling> counts) {
         Set<Value> before = heldElsewhere(counts);
         before.addAll(found);
-        // An element that had expired at the coordinator's replica may have had its expiry extended at another one.
+        // An element may have expired on the coordinator's replica although another replica has extended its expiry.
         before.addAll(heldBefore(effect.known(), element -> effect.known().endOf(element) > effect.wallMillis()));
         return before;
     }
 
-    /// The changed elements in `from` whose events the coordinator's replica knew. For that replica they had expired.
+    /// Returns the changed elements in `from` whose older events the coordinator's replica still holds. That replica
+    /// considered these events expired.
     private Set<Value> heldBefore(StoredObject from, Predicate<Sibling> counts) {
         return held(
                 from,
                 sibling -> effect.object().holds(sibling.dot()) && !effect.isOfThis(sibling) && counts.test(sibling));
     }
 
-    /// The changed elements that exist at other replicas through events that the coordinator's replica had not
-    /// received.
+    /// Returns the changed elements that exist on other replicas because of events that the coordinator's replica had
+    /// not received.
     private Set<Value> heldElsewhere(Predicate<Sibling> counts) {
         return held(
                 effect.beyond(),

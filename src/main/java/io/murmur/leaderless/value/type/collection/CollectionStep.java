@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Carries out a change of elements at the replica that creates its events.
+/// Executes a change of elements on the replica that creates its events. [ElementChange] describes the rules.
 record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
 
     Changed applyTo(NewEvents events) {
@@ -57,21 +57,21 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         return found;
     }
 
-    /// The name of the sibling's element if it is one of `names`; otherwise null.
+    /// Returns the name of the sibling's element if it is one of `names`, and otherwise null.
     static @Nullable Value nameIn(Set<Value> names, KeyType type, Sibling sibling) {
         Element element = sibling.element();
         Value name = element == null || element.type() != type ? null : element.name();
         return name != null && names.contains(name) ? name : null;
     }
 
-    /// Whether a sibling has expired and may be removed. Increments of the key are kept: their actor may not know of
-    /// the removal and would continue the count.
+    /// Returns whether a sibling has expired and may be removed. Increments of the whole key are kept, because their
+    /// writer may not know of the removal and would continue the count.
     private boolean hasExpired(Sibling sibling) {
         return sibling.isValue() && sibling.amount() == null && current.endOf(sibling) <= terms.wallMillis();
     }
 
-    /// Under last-writer-wins, selects the plain values and deletes that the last writer hides. Every write removes
-    /// them, because they would become visible again if the last writer's event were removed later.
+    /// Selects the plain values and deletes that are hidden under last-writer-wins. Every write removes them, because
+    /// they would become visible again if the last writer's event were removed later.
     private Predicate<Sibling> lostToLastWriter() {
         if (terms.conflict() != ConflictRule.LAST_WRITER) {
             return _ -> false;
@@ -94,8 +94,9 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         return element != null && element.type() == type;
     }
 
-    /// The current expiry of the elements, for one that is added to them; null if they do not expire. All elements
-    /// share their expiry, but not the expiry of a value of another type. An expiry event applies to the whole key.
+    /// Returns the expiry that a new element inherits from the existing elements, or null if they do not expire. All
+    /// elements share one expiry, which is independent of any value of another type. An expiry event applies to the
+    /// whole key.
     static @Nullable Expiry expiryOfElements(KeyType type, StoredObject current, Terms terms) {
         List<Sibling> elements = current.siblings().stream()
                 .filter(sibling -> sibling.isExpiry() || isElementOf(type, sibling))
@@ -103,8 +104,8 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         return terms.expiryOf(elements.size() == current.siblings().size() ? current : current.only(elements));
     }
 
-    /// Why the collection has no room for these elements; null if it has. Counts distinct names, because one element
-    /// may have several events: from concurrent writers and from increments.
+    /// Returns a refusal if adding these elements would exceed the size limit of the collection, and otherwise null.
+    /// It counts distinct names, because concurrent writes and increments can give one element several events.
     static @Nullable Refusal refusalOfRoom(Collection<Value> names, StoredObject current, Terms terms) {
         int elementsMax = terms.rules().elementsMax();
         if (current.siblings().size() + names.size() <= elementsMax) {

@@ -9,15 +9,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The elements of a collection as readers see them.
+/// Computes the elements of a collection as readers see them.
 public final class CollectionView {
 
     private CollectionView() {}
 
-    /// The elements by name, in byte order. If an element was written concurrently, the last writer's version is
-    /// shown, with all increments applied ([ElementSum]).
+    /// Returns the elements by name, in byte order. If an element was written concurrently, the result has the last
+    /// writer's version, with all increments applied ([ElementSum]).
     ///
-    /// @param wallMillis the time at which expiry is judged
+    /// @param wallMillis the time that decides whether an element has expired
     public static SortedMap<Value, Sibling> of(StoredObject object, KeyType type, long wallMillis) {
         TreeMap<Value, Sibling> elements = new TreeMap<>();
         TreeMap<Value, ElementSum> added = new TreeMap<>();
@@ -37,9 +37,9 @@ public final class CollectionView {
         return elements;
     }
 
-    /// One element; null if it is not in the collection.
+    /// Returns one element, or null if it is not in the collection.
     ///
-    /// @param wallMillis the time at which expiry is judged
+    /// @param wallMillis the time that decides whether an element has expired
     public static @Nullable Sibling find(StoredObject object, Element wanted, long wallMillis) {
         Sibling found = null;
         ElementSum added = new ElementSum(wanted);

@@ -11,8 +11,8 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.type.counter.Amount;
 import io.murmur.machine.Value;
 
-/// The running total of one actor's increments of an element. It exists beside the element's value or without one, as
-/// an [Amount] does for a whole key (`src/docs/design-types.md`, "Counters in fields and scores").
+/// The running total of one writer's increments of an element. It exists beside the element's value, or without a
+/// value. [Amount] is the equivalent for a whole key (`src/docs/design-types.md`, "Counters in fields and scores").
 public record CountedElement(Element element, Amount amount) implements RunningTotal {
 
     public static final int KIND = 8;
@@ -50,7 +50,7 @@ public record CountedElement(Element element, Amount amount) implements RunningT
         amount.writeTo(element.writeContent(sibling, out.u8(KIND)));
     }
 
-    /// Reads the content of `event`.
+    /// Reads an encoded increment, and returns `event` with that content.
     public static Sibling read(Sibling event, BytesReader in) {
         int flags = in.u8();
         KeyType type = Element.typeOf(flags & TYPE);

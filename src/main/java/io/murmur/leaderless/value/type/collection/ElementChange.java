@@ -18,33 +18,33 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Changes some elements of a collection and leaves the others as they are (`src/docs/design-types.md`, "Hashes, sets
-/// and sorted sets").
+/// A change of some elements of a collection, which leaves the other elements as they are
+/// (`src/docs/design-types.md`, "Hashes, sets and sorted sets").
 ///
-/// The change supersedes what this replica holds of the same elements. It also supersedes deletes and removals, which
-/// no longer hide anything here.
+/// The change supersedes the events of the same elements that this replica holds. It also supersedes the events of
+/// earlier deletes and removals, which hide nothing on this replica any more.
 ///
-/// Expired elements stay in the first round, because other replicas may know of an extended expiry. The second round
-/// knows the combined state of several replicas and removes them. If the key turns out to be of another type, the
-/// second round reverts the change instead.
+/// The first round keeps expired elements, because other replicas may know of an extended expiry. The second round
+/// knows the combined state of several replicas, and removes the expired elements. If the key turns out to have
+/// another type, the second round reverts the change instead.
 public sealed interface ElementChange extends TypeChange permits PutElements, AddToElement, RemoveElements {
 
-    /// The type that the key must have if it exists.
+    /// Returns the type that the key must have if it exists.
     KeyType type();
 
-    /// The names of the changed elements, without duplicates.
+    /// Returns the names of the changed elements, without duplicates.
     List<Value> names();
 
-    /// Why the change must be refused on a collection of the right type; null if it may be carried out.
+    /// Returns why the change must be refused although the key has the right type, or null if it may be executed.
     @Nullable
     Refusal refusalOfElements(StoredObject current, Terms terms);
 
-    /// Whether the change supersedes `sibling`, an event of one of its elements.
+    /// Returns whether the change supersedes `sibling`, which is an event of one of the changed elements.
     default boolean replaces(Sibling sibling, Terms terms) {
         return true;
     }
 
-    /// The siblings that the change adds.
+    /// Returns the siblings that the change adds.
     List<Sibling> written(StoredObject current, NewEvents events, Terms terms);
 
     @Override
@@ -66,14 +66,14 @@ public sealed interface ElementChange extends TypeChange permits PutElements, Ad
         return new CollectionStep(this, current, terms).applyTo(events);
     }
 
-    /// The causal history without totals. The totals of all elements would be as large as the key, and clients do not
-    /// send back the history that they receive for a change of elements.
+    /// Returns the causal history without totals. The totals of all elements would be as large as the key. They are
+    /// not needed, because clients do not send back the history that they receive for a change of elements.
     @Override
     default CausalPast told(StoredObject object) {
         return CausalPast.of(object.context());
     }
 
-    /// Reads the change that follows `kind`, which also holds the type of the collection.
+    /// Reads the change that follows the byte `kind`. That byte also encodes the type of the collection.
     static ElementChange read(int kind, BytesReader in) {
         if ((kind & AddToElement.ADDED) != 0) {
             return AddToElement.read(kind, in);

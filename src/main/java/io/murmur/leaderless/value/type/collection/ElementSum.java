@@ -13,20 +13,20 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// Adds the increments of one element to its value and subtracts their superseded part (`src/docs/design-types.md`,
-/// "Counters in fields and scores").
+/// Computes the number that readers see in an incremented element. It adds the increments to the element's value, and
+/// subtracts the part of them that has been superseded (`src/docs/design-types.md`, "Counters in fields and scores").
 ///
-/// The result is a 64-bit integer in a hash and a score in a sorted set. The whole sum is added to a score at once, so
-/// the order of increments does not affect rounding.
+/// The result is a 64-bit integer in a hash, and a score in a sorted set. The whole sum is added to a score at once,
+/// so the order of the increments does not affect rounding.
 ///
-/// Mutable: use one instance per read.
+/// This class is mutable. Use a new instance for each read.
 public final class ElementSum {
 
     private final Element element;
     private long sum;
     private @Nullable Sibling last;
 
-    /// A sum without increments.
+    /// Creates a sum without increments.
     ElementSum(Element element) {
         this.element = element;
     }
@@ -35,7 +35,7 @@ public final class ElementSum {
         return last == null;
     }
 
-    /// Adds the running total of one actor.
+    /// Adds the running total of one writer.
     void add(StoredObject object, Sibling sibling) {
         RunningTotal amount = sibling.amountInElement();
         if (amount != null) {
@@ -45,9 +45,9 @@ public final class ElementSum {
         }
     }
 
-    /// The element as readers see it. A value that is not a number stays as it is.
+    /// Returns the element as readers see it. A value that is not a number stays as it is.
     ///
-    /// @param put the value without increments; null if there is none
+    /// @param put the element's value without increments, or null if there is none
     @Nullable
     Sibling addedTo(@Nullable Sibling put) {
         Sibling shown = put == null ? last : put;
@@ -71,8 +71,8 @@ public final class ElementSum {
         return value == null ? 0 : Double.longBitsToDouble(new BytesReader(value.bytes()).i64());
     }
 
-    /// The visible number of an element in 64 bits. In a hash it is the integer, or 0 if the value is not a number. In
-    /// a sorted set it is the bit pattern of the score.
+    /// Returns the visible number of an element as a long. For a hash, this is the integer, or 0 if the value is not
+    /// a number. For a sorted set, it is the bit pattern of the score.
     public static long shownAs(KeyType type, @Nullable Sibling shown) {
         Value value = shown == null ? null : shown.value();
         if (type == KeyType.SORTED_SET) {
@@ -82,8 +82,8 @@ public final class ElementSum {
         return number == null ? 0 : number;
     }
 
-    /// The actor's latest count that has not expired. The next increment continues it. Null if the next increment
-    /// starts a new count.
+    /// Returns the writer's latest count that has not expired, which the next increment continues. Returns null if
+    /// the next increment starts a new count.
     public static @Nullable RunningTotal countOf(StoredObject object, Element element, ActorId self, long wallMillis) {
         RunningTotal last = null;
         for (Sibling sibling : object.siblings()) {
@@ -94,7 +94,8 @@ public final class ElementSum {
         return last;
     }
 
-    /// Whether the increment of `event` is included in the actor's current count and not superseded.
+    /// Returns whether the increment of `event` is included in the writer's current count and has not been
+    /// superseded.
     public static boolean isCounted(
             StoredObject object, Element element, @Nullable RunningTotal own, @Nullable Dot event) {
         return own != null

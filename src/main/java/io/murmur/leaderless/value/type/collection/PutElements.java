@@ -21,18 +21,19 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Adds elements to a collection or overwrites them.
+/// Adds elements to a collection or overwrites them (`SADD`, `HSET`, `ZADD`).
 ///
-/// @param entries at least one, without duplicate names
-/// @param expiresAt wall milliseconds, for the elements of a new key; [Lifetime#KEPT] to share the expiry of the others
+/// @param entries one or more elements, without duplicate names
+/// @param expiresAt the expiry time for the elements of a new key, in wall-clock milliseconds. With [Lifetime#KEPT],
+///     the elements share the expiry of the existing elements
 public record PutElements(KeyType type, List<Entry> entries, long expiresAt) implements ElementChange {
 
-    /// A flag in the kind of an encoded change: an expiry time follows the elements.
+    /// A flag in the kind byte of an encoded change. It means that an expiry time follows the elements.
     static final int EXPIRING = 32;
 
     /// An element and its value.
     ///
-    /// @param value null for a member of a set
+    /// @param value the value of a field or the score of a member. Null for a member of a set
     public record Entry(Value name, @Nullable Value value) {}
 
     public PutElements {
@@ -73,7 +74,7 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
         return written;
     }
 
-    /// Whether a second round is needed. Remaining events of the same element do not matter in a set, because its
+    /// Returns whether a second round is needed. In a set, leftover events of the same element do not matter, because
     /// members have no values.
     @Override
     public boolean isIncomplete(Effect effect) {
@@ -86,8 +87,8 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
         return CollectionEffect.isOtherThan(type, others, rule, wallMillis);
     }
 
-    /// The number of elements that did not exist before. If concurrent changes add the same element and see each
-    /// other, only the one with the earliest time counts it as new.
+    /// Returns the number of elements that did not exist before. If concurrent changes add the same element and see
+    /// each other, only the change with the earliest timestamp counts the element as new.
     @Override
     public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
         return (long) entries.size()

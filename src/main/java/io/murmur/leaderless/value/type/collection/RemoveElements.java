@@ -18,9 +18,9 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Removes elements from a collection.
+/// Removes elements from a collection (`SREM`, `HDEL`, `ZREM`).
 ///
-/// @param names at least one, without duplicates
+/// @param names one or more names, without duplicates
 public record RemoveElements(KeyType type, List<Value> names) implements ElementChange {
 
     static final int REMOVED = 4;
@@ -55,14 +55,14 @@ public record RemoveElements(KeyType type, List<Value> names) implements Element
         return new CollectionEffect(this, effect).isLeftOver();
     }
 
-    /// The number of removed elements.
+    /// Returns the number of removed elements.
     @Override
     public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
         return new CollectionEffect(this, effect).before(found, _ -> true).size();
     }
 
-    /// In the second round the coordinator's replica has also found the elements that only others had held, unless
-    /// another removal came first.
+    /// Returns the number of elements that the coordinator's replica has found in both rounds. In the second round it
+    /// also finds the elements that only other replicas held, unless another removal came first.
     @Override
     public long numberAgain(long first, Effect effect, ConflictRule rule, Collection<Value> found) {
         return found.size();

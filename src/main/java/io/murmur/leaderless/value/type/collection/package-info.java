@@ -1,9 +1,9 @@
-/// Collections: sets, hashes and sorted sets. All consist of named elements. Elements of hashes and sorted sets can
-/// also be counters.
+/// The collections: sets, hashes and sorted sets. They all consist of named elements. The elements of hashes and
+/// sorted sets can also be counters.
 ///
-/// Entry classes: [io.murmur.leaderless.value.type.collection.ElementChange] for the changes that clients make, and
-/// [io.murmur.leaderless.value.type.collection.CollectionView] for what readers see. Elements of different replicas are
-/// merged in [io.murmur.leaderless.value.ObjectMerge].
+/// [io.murmur.leaderless.value.type.collection.ElementChange] describes the changes that clients make, and
+/// [io.murmur.leaderless.value.type.collection.CollectionView] computes the elements that readers see.
+/// [io.murmur.leaderless.value.ObjectMerge] merges the elements of different replicas.
 @NullMarked
 package io.murmur.leaderless.value.type.collection;
 

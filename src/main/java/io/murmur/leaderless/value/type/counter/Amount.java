@@ -12,7 +12,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// The running total of one actor's increments of a key.
+/// The running total of one writer's increments of a key. [RunningTotal] explains the fields.
 public record Amount(long total, long since, long sinceMillis) implements RunningTotal {
 
     public static final int KIND = 4;
@@ -39,7 +39,7 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
         return 0;
     }
 
-    /// False, because a key has at most one per actor, just as it has one value per concurrent writer.
+    /// Returns false. A key has at most one running total per writer, just as it has one value per concurrent writer.
     @Override
     public boolean isOneOfMany() {
         return false;
@@ -62,14 +62,14 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
         writeTo(out);
     }
 
-    /// Writes the numbers without the kind.
+    /// Writes the three numbers without the kind.
     public void writeTo(BytesWriter out) {
         out.i64(total).varint(since).i64(sinceMillis);
     }
 
-    /// Reads the numbers of the increment `event`.
+    /// Reads the three numbers of the increment `event`.
     ///
-    /// @throws MalformedBytes when the count began after the event
+    /// @throws MalformedBytes when the count would have begun after the event
     public static Amount readFrom(Dot event, BytesReader in) {
         Amount amount = new Amount(in.i64(), in.varint(), in.i64());
         if (amount.since == 0 || amount.since > event.counter()) {
@@ -78,15 +78,15 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
         return amount;
     }
 
-    /// Reads the content of `event`.
+    /// Reads an encoded increment, and returns `event` with that content.
     public static Sibling read(int kind, Sibling event, BytesReader in) {
         Expiry expiry = kind == KIND ? null : Expiry.at(in.i64());
         return event.with(null, expiry, readFrom(event.dot(), in));
     }
 
-    /// The running total after `event` has added `more`.
+    /// Returns the running total after `event` has added `more`.
     ///
-    /// @param before the count to continue; null to start a new one
+    /// @param before the count to continue, or null to start a new count
     public static Amount after(@Nullable RunningTotal before, long more, Dot event, long wallMillis) {
         return before == null
                 ? new Amount(more, event.counter(), wallMillis)

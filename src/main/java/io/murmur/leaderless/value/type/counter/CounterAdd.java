@@ -22,11 +22,12 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Increments a key. A missing key counts as 0 (`src/docs/design-types.md`, "Counters").
+/// Increments the number in a key (`INCR`, `DECRBY` and similar commands). A missing key counts as 0
+/// (`src/docs/design-types.md`, "Counters").
 ///
-/// @param amount negative to subtract
-/// @param before the event with which the first attempt added the amount; null on the first attempt. The amount is
-///     added again only if that event is no longer counted.
+/// @param amount the number to add, which may be negative
+/// @param before the event with which the first round added the amount, or null in the first round. The second round
+///     adds the amount again only if that event is not counted any more
 public record CounterAdd(long amount, @Nullable Dot before) implements TypeChange {
 
     public CounterAdd(long amount) {
@@ -58,9 +59,9 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
         return refusalOf(shown, isAdded(current, terms) ? 0 : amount);
     }
 
-    /// Why `amount` must not be added to `number`; null if it may be.
+    /// Returns why `amount` must not be added to `number`, or null if it may be added.
     ///
-    /// @param number the visible number; null if the value is not a number
+    /// @param number the visible number, or null if the value is not a number
     public static @Nullable Refusal refusalOf(@Nullable Long number, long amount) {
         if (number == null) {
             return Refusal.NOT_A_NUMBER;
@@ -82,7 +83,7 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
         return new Changed(current, terms.merge().add(standing, added, terms.wallMillis()));
     }
 
-    /// Whether an earlier attempt has added the amount and is still counted.
+    /// Returns whether the first round has added the amount, and that increment is still counted.
     private boolean isAdded(StoredObject current, Terms terms) {
         Sibling own = before == null ? null : countOf(current, terms);
         RunningTotal total = own == null ? null : own.amount();
@@ -94,7 +95,8 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
                 && (superseded == null || superseded.dot().counter() < before.counter());
     }
 
-    /// The actor's latest count; null if it has expired, so that the next increment starts a new one.
+    /// Returns this writer's latest count. Returns null if there is none or it has expired, so that the next
+    /// increment starts a new count.
     private static @Nullable Sibling countOf(StoredObject current, Terms terms) {
         Sibling last = null;
         for (Sibling sibling : current.siblings()) {
@@ -103,8 +105,8 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
         return last == null || current.endOf(last) <= terms.wallMillis() ? null : last;
     }
 
-    /// Removes the expired count that includes the first attempt. Otherwise the increment would count twice if the
-    /// expiry of that count were extended later.
+    /// Removes the expired count that includes the increment of the first round. Otherwise the increment would count
+    /// twice if the expiry of that count were extended later.
     private static StoredObject without(@Nullable Dot event, StoredObject current) {
         if (event == null) {
             return current;
@@ -119,14 +121,14 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
         return effect.isCountedIn(sibling);
     }
 
-    /// The visible sum; 0 if the value is not a number.
+    /// Returns the number that readers see, or 0 if the value is not a number.
     @Override
     public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
         Long shown = CounterView.shown(effect.inTurn(), rule, effect.wallMillis());
         return shown == null ? 0 : shown;
     }
 
-    /// Writes no kind, because messages mark counter changes with flags of their own.
+    /// Writes the change without a kind, because messages mark increments with separate flags.
     @Override
     public void writeTo(BytesWriter out) {
         out.i64(amount);

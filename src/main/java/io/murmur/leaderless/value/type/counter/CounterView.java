@@ -10,17 +10,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The value of a counter as readers see it. It is the sum of all actors' running totals without their superseded
-/// part, added to the plain value of the key if that is a number.
+/// Computes the value of a counter as readers see it. The value is the sum of all writers' running totals, minus the
+/// parts that have been superseded. If the key also has a plain value that is a number, the sum is added to that
+/// number.
 public final class CounterView {
 
     private static final int DIGITS_MAX = 20;
 
     private CounterView() {}
 
-    /// The sum of the increments.
+    /// Returns the sum of the increments that have neither expired nor been superseded.
     ///
-    /// @param wallMillis the time at which expiry is judged
+    /// @param wallMillis the time that decides whether an increment has expired
     public static long sum(StoredObject object, long wallMillis) {
         long sum = 0;
         for (Sibling sibling : object.siblings()) {
@@ -37,13 +38,14 @@ public final class CounterView {
         return superseded == null || superseded.dot().counter() < amount.since() ? 0 : superseded.total();
     }
 
-    /// The number that a reader sees: 0 if the key does not exist, null if its value is not a number.
+    /// Returns the number that a reader sees. It is 0 if the key does not exist, and null if its value is not a
+    /// number.
     public static @Nullable Long shown(StoredObject object, ConflictRule rule, long wallMillis) {
         List<Sibling> visible = object.visible(rule, wallMillis);
         return visible.isEmpty() ? Long.valueOf(0) : numberOf(visible.getFirst().value());
     }
 
-    /// The value as a number; null unless it has exactly the form that `Long.toString` writes.
+    /// Parses the value as a number. Returns null unless the value has exactly the form that `Long.toString` writes.
     public static @Nullable Long numberOf(@Nullable Value value) {
         if (value == null || value.length() == 0 || value.length() > DIGITS_MAX) {
             return null;

@@ -22,17 +22,19 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Adds elements to a HyperLogLog (`src/docs/design-types.md`, "HyperLogLogs").
+/// Adds elements to a HyperLogLog (`PFADD`; see `src/docs/design-types.md`, "HyperLogLogs").
 ///
-/// The first event holds only the added elements and stays beside the existing ones, because other replicas may
-/// have deleted some of those. The second event knows the combined state of several replicas. It replaces all
-/// existing additions, expired ones included, with the union of those that remain. If the key turns out to be
-/// of another type, the second event reverts the first instead.
+/// The first event holds only the added elements. It is not combined with the existing additions, because other
+/// replicas may have deleted some of them. A second round, if there is one, knows the combined state of several
+/// replicas. Its event replaces all existing additions, including the expired ones, with the union of those that are
+/// still valid. If the key turns out to have another type, the second event reverts the first instead.
+///
+/// @param seen the sketch of the added elements
 public record HyperLogLogAdd(HyperLogLog seen) implements TypeChange {
 
     public static final int KIND = 0;
 
-    /// An addition merges all existing ones when their number reaches a multiple of this.
+    /// An addition combines all additions of the key when their number reaches a multiple of this constant.
     public static final int UNITED_AFTER = 8;
 
     @Override
@@ -57,8 +59,8 @@ public record HyperLogLogAdd(HyperLogLog seen) implements TypeChange {
         HyperLogLog all =
                 unites ? HyperLogLog.union(List.of(seen, HyperLogLogAddition.in(current, terms.wallMillis()))) : seen;
         Part part = takesBack ? Element.TAKEN_BACK : new HyperLogLogAddition(all);
-        // The event must be later than all elements of collections. Otherwise a hidden collection would
-        // determine the type of the key.
+        // The event must be later than all elements of collections. Otherwise a hidden collection would determine the
+        // type of the key.
         NewEvents later = events.laterThan(current, sibling -> sibling.element() != null && sibling.isValue());
         Sibling written = new Sibling(
                 later.first(),
@@ -73,8 +75,8 @@ public record HyperLogLogAdd(HyperLogLog seen) implements TypeChange {
                         .change(current, sibling -> sibling.isRemoval() || superseded.test(sibling), List.of(written)));
     }
 
-    /// The key without collections and counters, whose expiry does not apply to a HyperLogLog. An expiry event
-    /// applies to the whole key.
+    /// Returns the object without collections and counters, whose expiry does not apply to a HyperLogLog. Expiry
+    /// events stay, because they apply to the whole key.
     private static StoredObject withoutOthers(StoredObject current) {
         List<Sibling> left = current.siblings().stream()
                 .filter(sibling -> sibling.element() == null && sibling.amount() == null)
@@ -82,8 +84,8 @@ public record HyperLogLogAdd(HyperLogLog seen) implements TypeChange {
         return left.size() == current.siblings().size() ? current : current.only(left);
     }
 
-    /// Whether a second round is needed to merge the additions. Only one in [#UNITED_AFTER] additions does so,
-    /// or one that finds an expired addition.
+    /// Returns whether a second round must combine the additions. That is the case for one in [#UNITED_AFTER]
+    /// additions, and for an addition that finds an expired one.
     @Override
     public boolean isIncomplete(Effect effect) {
         long standing = effect.object().siblings().stream()
@@ -98,7 +100,7 @@ public record HyperLogLogAdd(HyperLogLog seen) implements TypeChange {
         return HyperLogLogView.isSomethingElse(others, rule, wallMillis);
     }
 
-    /// 1 if the change created the key or altered the sketch, otherwise 0.
+    /// Returns 1 if the change created the key or altered the sketch, and otherwise 0.
     @Override
     public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
         StoredObject before = effect.before();

@@ -15,24 +15,24 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One addition to a HyperLogLog. It holds the added elements, and also those of earlier additions if its writer
-/// merged them. Readers see the union of all additions.
+/// One addition to a HyperLogLog. It holds the sketch of the added elements. If its writer combined earlier
+/// additions, the sketch includes them too. Readers see the union of all additions.
 ///
-/// @param seen the sketch; empty if the key was created without an element
+/// @param seen the sketch, which is empty if the key was created without an element
 public record HyperLogLogAddition(HyperLogLog seen) implements Part {
 
     public static final int KIND = 7;
 
     private static final int EXPIRES = 1;
 
-    /// The sketch of a sibling; null if the sibling is not an addition to a HyperLogLog.
+    /// Returns the sketch of a sibling, or null if the sibling is not an addition to a HyperLogLog.
     public static @Nullable HyperLogLog of(Sibling sibling) {
         return sibling.part() instanceof HyperLogLogAddition(var seen) ? seen : null;
     }
 
-    /// The union of all additions that have not expired.
+    /// Returns the union of all additions in the object that have not expired.
     ///
-    /// @param wallMillis the time at which expiry is judged
+    /// @param wallMillis the time that decides whether an addition has expired
     public static HyperLogLog in(StoredObject object, long wallMillis) {
         List<HyperLogLog> all = new ArrayList<>();
         for (Sibling sibling : object.siblings()) {
@@ -85,7 +85,7 @@ public record HyperLogLogAddition(HyperLogLog seen) implements Part {
         seen.writeTo(out);
     }
 
-    /// Reads the content of `event`.
+    /// Reads an encoded addition, and returns `event` with that content.
     public static Sibling read(Sibling event, BytesReader in) {
         int flags = in.u8();
         if ((flags & ~EXPIRES) != 0) {

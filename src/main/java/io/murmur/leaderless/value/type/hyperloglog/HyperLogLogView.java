@@ -10,16 +10,16 @@ import io.murmur.machine.Value;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A HyperLogLog as readers see it.
+/// Computes a HyperLogLog as readers see it.
 public final class HyperLogLogView {
 
     private HyperLogLogView() {}
 
-    /// The union of all additions and of the plain value, if that is a HyperLogLog, too. Empty if the key does
-    /// not exist; null if it is of another type.
+    /// Returns the union of all additions, and of the plain value if that is also a HyperLogLog. The result is empty
+    /// if the key does not exist, and null if the key has another type.
     ///
-    /// @param rule which of several plain values readers see
-    /// @param wallMillis the time at which expiry is judged
+    /// @param rule decides which of several plain values readers see
+    /// @param wallMillis the time that decides whether a value has expired
     public static @Nullable HyperLogLog of(StoredObject object, ConflictRule rule, long wallMillis) {
         if (!hasOthers(object)) {
             return HyperLogLogAddition.in(object, wallMillis);
@@ -33,10 +33,11 @@ public final class HyperLogLogView {
         return value == null ? null : RedisForm.read(value.bytes());
     }
 
-    /// Whether the key exists and is of another type. Fast if the key holds only HyperLogLog additions.
+    /// Returns whether the key exists and has another type. The check is fast if the key holds only HyperLogLog
+    /// additions.
     ///
-    /// @param rule which of several plain values readers see
-    /// @param wallMillis the time at which expiry is judged
+    /// @param rule decides which of several plain values readers see
+    /// @param wallMillis the time that decides whether a value has expired
     public static boolean isSomethingElse(StoredObject object, ConflictRule rule, long wallMillis) {
         return hasOthers(object) && of(object, rule, wallMillis) == null;
     }
