@@ -5,13 +5,15 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.NodeId;
 import java.util.HexFormat;
 
-/// Who writes: a node in one incarnation.
+/// Identifies a *writer*, which is one incarnation of a node in its role as the creator of events. The name "actor"
+/// comes from the literature on version vectors, and has nothing to do with Pekko actors.
 ///
-/// The incarnation is 64 random bits and changes whenever data of the node may have been lost or rolled back, so that
-/// a counter that started again can never name an old event (riak_kv #679). Ordered unsigned, node first.
+/// The incarnation is 64 random bits. It changes whenever the node's data may have been lost or rolled back. So a
+/// counter that starts again can never reuse the id of an old event (see riak_kv issue 679). Ids are ordered by node
+/// and then by incarnation, both unsigned.
 public record ActorId(NodeId node, long incarnation) implements Comparable<ActorId> {
 
-    /// Bytes of the binary form.
+    /// The length of the binary form in bytes.
     public static final int BYTES = 16;
 
     public void writeTo(BytesWriter out) {
@@ -28,7 +30,8 @@ public record ActorId(NodeId node, long incarnation) implements Comparable<Actor
         return byNode != 0 ? byNode : Long.compareUnsigned(incarnation, other.incarnation);
     }
 
-    /// Written out like the hash code, since the JVM does not inline these methods of records within records.
+    /// Compares the fields directly. This method and `hashCode` are written by hand, because the JVM does not inline
+    /// the generated methods of nested records.
     @Override
     public boolean equals(Object other) {
         return other instanceof ActorId that && incarnation == that.incarnation && node.equals(that.node);

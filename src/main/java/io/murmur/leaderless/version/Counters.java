@@ -3,7 +3,7 @@ package io.murmur.leaderless.version;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.MalformedBytes;
 
-/// Decodes counters from untrusted bytes.
+/// Decodes and validates event counters from untrusted bytes.
 final class Counters {
 
     private Counters() {}

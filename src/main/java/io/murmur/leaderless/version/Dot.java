@@ -4,9 +4,9 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Invariant;
 
-/// Identifies one write event of a partition. A dot is never reused.
+/// The unique id of one write event in a partition. It consists of the writer and a counter, and is never reused.
 ///
-/// @param counter 1 for the first event of `actor` in the partition
+/// @param counter the number of the event among the events of `actor` in the partition, starting at 1
 public record Dot(ActorId actor, long counter) implements Comparable<Dot> {
 
     public Dot {
@@ -31,7 +31,7 @@ public record Dot(ActorId actor, long counter) implements Comparable<Dot> {
         return byActor != 0 ? byActor : Long.compare(counter, other.counter);
     }
 
-    /// Written out like those of [ActorId].
+    /// Compares the fields directly. This method and `hashCode` are written by hand for speed, as in [ActorId].
     @Override
     public boolean equals(Object other) {
         return other instanceof Dot that && counter == that.counter && actor.equals(that.actor);

@@ -6,17 +6,18 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Invariant;
 import java.util.Arrays;
 
-/// A set of positive counters, stored as sorted, disjoint intervals that do not touch. Immutable.
+/// An immutable set of positive counters, stored as sorted intervals that neither overlap nor touch.
 ///
-/// The counters of a replica that has missed nothing are one interval. Each gap adds one, whatever its length.
+/// The counters of a replica that has missed no event form one interval. Each gap adds one interval, regardless of
+/// its length.
 public final class IntervalSet {
 
-    /// Two numbers of at least one byte each.
+    /// The minimum size of an encoded interval, which has two numbers of at least one byte each.
     private static final int INTERVAL_BYTES_MIN = 2;
 
     public static final IntervalSet EMPTY = new IntervalSet(new long[0]);
 
-    /// from0, to0, from1, to1, ... with to(i) + 1 < from(i + 1).
+    /// The inclusive bounds of the intervals: from0, to0, from1, to1, and so on. Always `to(i) + 1 < from(i + 1)`.
     private final long[] bounds;
 
     private IntervalSet(long[] bounds) {
@@ -31,7 +32,7 @@ public final class IntervalSet {
         return bounds.length / 2;
     }
 
-    /// The number of counters in the set.
+    /// Returns the number of counters in the set.
     public long size() {
         long size = 0;
         for (int i = 0; i < intervals(); i++) {
@@ -48,12 +49,12 @@ public final class IntervalSet {
         return bounds[2 * interval + 1];
     }
 
-    /// The largest n such that 1..n are all in the set; 0 if 1 is missing.
+    /// Returns the largest n such that the set contains all counters from 1 to n, or 0 if it does not contain 1.
     public long contiguousTo() {
         return bounds.length > 0 && bounds[0] == 1 ? bounds[1] : 0;
     }
 
-    /// The greatest counter; 0 if empty.
+    /// Returns the greatest counter, or 0 if the set is empty.
     public long max() {
         return bounds.length == 0 ? 0 : bounds[bounds.length - 1];
     }
@@ -67,7 +68,7 @@ public final class IntervalSet {
         return at >= 0 || (-at - 1) % 2 == 1;
     }
 
-    /// This set with `from` to `to` added, both inclusive.
+    /// Returns this set with the counters `from` to `to` added, both inclusive.
     public IntervalSet with(long from, long to) {
         Invariant.check(from > 0 && from <= to, "an interval goes from a positive counter upwards");
         if (bounds.length > 0 && from == max() + 1) {
@@ -99,7 +100,7 @@ public final class IntervalSet {
         return new IntervalSet(joined);
     }
 
-    /// The union of both sets.
+    /// Returns the union of this set and `other`.
     public IntervalSet union(IntervalSet other) {
         if (isEmpty() || other.isEmpty()) {
             return isEmpty() ? other : this;
@@ -123,7 +124,7 @@ public final class IntervalSet {
         return new IntervalSet(Arrays.copyOf(joined, size));
     }
 
-    /// The counters of this set that are not in `other`.
+    /// Returns the counters of this set that are not in `other`.
     public IntervalSet minus(IntervalSet other) {
         long[] left = new long[bounds.length + other.bounds.length];
         int size = 0;
@@ -138,7 +139,7 @@ public final class IntervalSet {
                     left[size++] = from;
                     left[size++] = other.from(j) - 1;
                 }
-                // No counter can follow the greatest long.
+                // No counter can follow `Long.MAX_VALUE`, so 0 marks the end.
                 from = other.to(j) == Long.MAX_VALUE ? 0 : other.to(j) + 1;
             }
             if (from > 0 && from <= to(i)) {
@@ -149,7 +150,7 @@ public final class IntervalSet {
         return size == 0 ? EMPTY : new IntervalSet(Arrays.copyOf(left, size));
     }
 
-    /// The counters up to `last`, inclusive.
+    /// Returns the counters of this set up to and including `last`.
     public IntervalSet upTo(long last) {
         if (max() <= last) {
             return this;

@@ -8,22 +8,24 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The dots of one partition that a replica has durably applied: a set of counters for each actor.
+/// The events of one partition that a replica has durably applied, as a set of counters for each writer ([ActorId]).
 ///
-/// A gap means that the replica has missed events. A void, which is a counter that will never be used, is added like
-/// an applied event, so that gaps close. Mutable, owned by the state of one replica; not thread-safe.
+/// A gap in the counters means that the replica has missed events. A *void* counter, which no event will ever use, is
+/// added like an applied event, so that such gaps close. A clock is mutable and not thread-safe. It belongs to the
+/// state of one replica.
 public final class PartitionClock {
 
-    /// No actor creates so many events. This counter in a clock means that the actor creates no more events, and that
-    /// all events of it that no replica had are void.
+    /// A counter that no writer ever reaches. If a clock contains it, the writer creates no more events, and all of
+    /// its events that no replica had are void.
     public static final long LAST_COUNTER = 1L << 44;
 
     private static final int ACTORS_MAX = 1 << 16;
 
     private static final IntervalSet ALL = IntervalSet.EMPTY.with(1, LAST_COUNTER);
 
-    /// The actors in their order, and the counters of each. Every write looks at the clock of another partition, which
-    /// is seldom in the processor's cache, so the search reads only `ids`: node and incarnation of each actor.
+    /// The node and the incarnation of each writer, as pairs of longs in the order of [#actors]. [#applied] holds the
+    /// counters in the same order. The binary search reads only this array. That saves cache misses, because
+    /// consecutive writes usually go to different partitions, whose clocks are rarely in the processor's cache.
     private long[] ids = {};
 
     private ActorId[] actors = {};
@@ -50,7 +52,8 @@ public final class PartitionClock {
         return at >= 0 ? applied[at] : IntervalSet.EMPTY;
     }
 
-    /// As [Arrays#binarySearch(long[], long)].
+    /// Returns the index of the writer. If the writer is absent, the result is negative as in
+    /// [Arrays#binarySearch(long[], long)].
     private int indexOf(ActorId actor) {
         int from = 0;
         int to = count - 1;
@@ -67,7 +70,7 @@ public final class PartitionClock {
         return -from - 1;
     }
 
-    /// The counters of all actors that have any, sorted by actor.
+    /// Returns the counters of each writer that has any, sorted by writer.
     public Map<ActorId, IntervalSet> byActor() {
         Map<ActorId, IntervalSet> all = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
@@ -80,7 +83,7 @@ public final class PartitionClock {
         return count == 0;
     }
 
-    /// For each actor the last counter before the first gap.
+    /// Returns a version vector that has, for each writer, the last counter before the first gap.
     public VersionVector withoutGaps() {
         ActorId[] begun = new ActorId[count];
         long[] counters = new long[count];
@@ -97,12 +100,13 @@ public final class PartitionClock {
                 : VersionVector.of(Arrays.copyOf(begun, size), Arrays.copyOf(counters, size));
     }
 
-    /// The counters of `actor` that are missing here, future ones included.
+    /// Returns the counters of `actor` that this clock lacks, including future counters.
     public IntervalSet missingOf(ActorId actor) {
         return ALL.minus(appliedOf(actor));
     }
 
-    /// The number of dots. Those of an actor that creates no more events do not count once all of them are here.
+    /// Returns the number of dots. The dots of a writer that creates no more events are not counted once all of them
+    /// are in the clock.
     public long size() {
         long size = 0;
         for (int i = 0; i < count; i++) {
@@ -111,7 +115,7 @@ public final class PartitionClock {
         return size;
     }
 
-    /// Whether this clock contains every dot of `other`.
+    /// Returns whether this clock contains every dot of `other`.
     public boolean coversAll(PartitionClock other) {
         return other.minus(this).isEmpty();
     }
@@ -126,7 +130,7 @@ public final class PartitionClock {
         other.byActor().forEach(this::addAll);
     }
 
-    /// The dots of this clock that are not in `other`.
+    /// Returns the dots of this clock that are not in `other`.
     public PartitionClock minus(PartitionClock other) {
         PartitionClock left = new PartitionClock();
         for (int i = 0; i < count; i++) {
@@ -135,7 +139,7 @@ public final class PartitionClock {
         return left;
     }
 
-    /// The dots up to `last` in their order.
+    /// Returns the dots up to and including `last`, in the sort order of dots.
     public PartitionClock upTo(Dot last) {
         PartitionClock head = new PartitionClock();
         for (int i = 0; i < count && actors[i].compareTo(last.actor()) <= 0; i++) {
@@ -144,7 +148,7 @@ public final class PartitionClock {
         return head;
     }
 
-    /// Removes the counters of all other incarnations of the same node.
+    /// Removes the counters of all other incarnations of the actor's node.
     public void forgetOthersOf(ActorId actor) {
         Map<ActorId, IntervalSet> kept = byActor();
         kept.keySet().removeIf(other -> other.node().equals(actor.node()) && !other.equals(actor));
@@ -198,7 +202,7 @@ public final class PartitionClock {
         }
     }
 
-    /// Equal for equal clocks.
+    /// Returns a hash of this clock. Equal clocks have equal hashes.
     public long digest() {
         BytesWriter out = new BytesWriter(128);
         writeTo(out);

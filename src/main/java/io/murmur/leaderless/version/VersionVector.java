@@ -6,13 +6,15 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Invariant;
 import java.util.Arrays;
 
-/// The causal context of a key: the highest counter seen of each actor. Immutable, sorted by actor.
+/// The causal context of a key: the highest event counter that has been seen of each writer ([ActorId]). A vector is
+/// immutable and sorted by writer.
 ///
-/// `covers(dot)` means that whoever has this context knows what became of that event of this key. This is correct
-/// because a state that includes an actor's n-th event of a key includes all earlier ones.
+/// If a context *covers* the dot of an event of this key, its holder either has that event or knows that it was
+/// superseded. One counter per writer is enough, because a state that includes one of a writer's events of a key also
+/// includes all earlier ones.
 public final class VersionVector {
 
-    /// Maximum number of actors in a decoded context. Contexts are never pruned because of their size.
+    /// The maximum number of writers in a decoded context. Contexts are never pruned to reduce their size.
     public static final int ACTORS_MAX = 1024;
 
     public static final VersionVector EMPTY = new VersionVector(new ActorId[0], new long[0]);
@@ -25,12 +27,12 @@ public final class VersionVector {
         this.counters = counters;
     }
 
-    /// The context that covers `dot` and all earlier events of its actor.
+    /// Returns the context that covers `dot` and all earlier events of its writer.
     public static VersionVector of(Dot dot) {
         return new VersionVector(new ActorId[] {dot.actor()}, new long[] {dot.counter()});
     }
 
-    /// The context with these counters; `actors` must be sorted.
+    /// Returns the context with these counters. `actors` must be sorted.
     static VersionVector of(ActorId[] actors, long[] counters) {
         return actors.length == 0 ? EMPTY : new VersionVector(actors, counters);
     }
@@ -51,7 +53,7 @@ public final class VersionVector {
         return counters[index];
     }
 
-    /// The highest counter of `actor`; 0 if there is none.
+    /// Returns the highest counter of `actor`, or 0 if there is none.
     public long counterOf(ActorId actor) {
         int index = Arrays.binarySearch(actors, actor);
         return index >= 0 ? counters[index] : 0;
@@ -61,7 +63,7 @@ public final class VersionVector {
         return counterOf(dot.actor()) >= dot.counter();
     }
 
-    /// Whether this context covers every event that `other` covers.
+    /// Returns whether this context covers every event that `other` covers.
     public boolean dominates(VersionVector other) {
         for (int i = 0; i < other.actors.length; i++) {
             if (counterOf(other.actors[i]) < other.counters[i]) {
@@ -84,7 +86,7 @@ public final class VersionVector {
         return merge(of(dot));
     }
 
-    /// The smallest context that covers both.
+    /// Returns the smallest context that covers both this context and `other`.
     public VersionVector merge(VersionVector other) {
         if (other.actors.length == 0 || equals(other)) {
             return this;
@@ -114,7 +116,7 @@ public final class VersionVector {
         return j == other.actors.length ? -1 : actors[i].compareTo(other.actors[j]);
     }
 
-    /// Equal vectors have equal bytes.
+    /// Writes the canonical binary form. Equal vectors have equal bytes.
     public void writeTo(BytesWriter out) {
         out.varint(actors.length);
         for (int i = 0; i < actors.length; i++) {

@@ -1,8 +1,10 @@
-/// Version metadata: dots, version vectors, partition clocks and the hybrid logical clock. All types are values unless
-/// their comment says otherwise.
+/// The version metadata of the leaderless protocols. All types are immutable values unless their comment says
+/// otherwise.
 ///
-/// A dot identifies one write event and is never reused. A version vector is the causal context of a key. A partition
-/// clock contains the dots that a replica has durably applied.
+/// - A [Dot] identifies one write event, and is never reused. It consists of a writer ([ActorId]) and a counter.
+/// - A [VersionVector] is the causal context of a key, which says which events of that key have been seen.
+/// - A [PartitionClock] contains the dots that a replica has durably applied.
+/// - [HybridTime] provides the timestamps that order concurrent events.
 ///
 /// Sources: Almeida, Baquero, Gonçalves, Preguiça, Fonte, "Scalable and Accurate Causality Tracking for Eventually
 /// Consistent Stores" (DVVSet); Gonçalves et al., "DottedDB" (node-wide clocks); Kulkarni et al., "Logical Physical
