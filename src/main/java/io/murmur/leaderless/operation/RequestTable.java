@@ -45,7 +45,7 @@ final class RequestTable {
     ///
     /// @param asker identifies this table in its correlation ids, see [DialogueTable#askerOf]
     RequestTable(int capacity, long asker) {
-        Invariant.check(capacity > 0 && capacity <= PLACES_MAX, "a table has 1 to 65536 places");
+        Invariant.check(capacity > 0 && capacity <= PLACES_MAX, "the capacity of a request table must be 1 to 65536");
         this.asker = DialogueTable.prefixOf(asker);
         this.machines = new RequestMachine[capacity];
         this.generations = new int[capacity];

@@ -86,7 +86,8 @@ final class ScanMachine implements RequestMachine {
             case ClientOperation.List(_, var fromHash, var limit, var database, _) ->
                 new ReplicaRequest.ListRows(target.routing(0), fromHash, limit, wallMillis, database);
             case ClientOperation.Count _ -> new ReplicaRequest.Count(target.routing(0));
-            case ClientOperation.OfKey _, ClientOperation.Confirm _ -> throw new IllegalStateException("not a look");
+            case ClientOperation.OfKey _, ClientOperation.Confirm _ ->
+            throw new IllegalStateException("a scan can only list or count keys");
         };
         out.send(replica, request, ticket.waitsMillis(now));
     }

@@ -30,20 +30,20 @@ public final class TracedOutputs implements Outputs<Outcome> {
 
     private Outputs<Outcome> sink() {
         if (sink == null) {
-            throw new InvariantViolation("outputs outside of a step");
+            throw new InvariantViolation("an output was produced before its receiver was set");
         }
         return sink;
     }
 
     @Override
-    public void send(NodeId to, Message message, int waitsMillis) {
+    public void send(NodeId receiver, Message message, int waitsMillis) {
         OperationTrace noted = trace;
         if (noted != null && message instanceof ReplicaRequest request) {
-            noted.ask(to, request.routing().correlation(), false);
+            noted.ask(receiver, request.routing().correlation(), false);
         } else if (noted != null && message instanceof PeerMessage.Forward forward) {
-            noted.ask(to, forward.correlation(), true);
+            noted.ask(receiver, forward.correlation(), true);
         }
-        sink().send(to, message, waitsMillis);
+        sink().send(receiver, message, waitsMillis);
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class LaneState {
     void evolve(ReplicaEvent event) {
         ReplicaState replica = replica(event.partition());
         if (replica == null) {
-            throw new InvariantViolation("an event of a partition this lane does not have: " + event);
+            throw new InvariantViolation("the event's partition does not belong to this lane: " + event);
         }
         replica.evolve(event);
     }

@@ -148,8 +148,8 @@ final class MergeStep {
         CountChange count =
                 new CountChange(request.key().database(), (after.isAlive() ? 1 : 0) - (damage.isLiving() ? 1 : 0));
         long digest = after.isKnown() ? ObjectDigest.contentOf(after) : 0;
-        DigestChange change = new DigestChange(true, damage.digest(), digest);
-        record(replica, row, news, new Effects(count, change, true), now);
+        DigestChange digestChange = new DigestChange(true, damage.digest(), digest);
+        record(replica, row, news, new Effects(count, digestChange, true), now);
         if (!unknown.isEmpty()) {
             lose(partition, request.key(), unknown, now);
         }

@@ -55,7 +55,7 @@ public final class OperationWindow {
     ///
     /// @param capacity the number of ids to remember, at least 1
     public OperationWindow(int capacity) {
-        Invariant.check(capacity > 0, "a window remembers at least one operation");
+        Invariant.check(capacity > 0, "the capacity of an operation window must be at least 1");
         this.capacity = capacity;
     }
 

@@ -256,7 +256,7 @@ public final class ReplicaState {
     private static boolean readFlag(BytesReader in) {
         int flag = in.u8();
         if (flag > 1) {
-            throw new MalformedBytes("a flag of a replica is " + flag + ", not 0 or 1");
+            throw new MalformedBytes("a flag in the state of a replica is " + flag + ", but must be 0 or 1");
         }
         return flag == 1;
     }

@@ -117,7 +117,7 @@ public final class ObjectCodec {
             checksum.reset();
             checksum.update(encoded, start, in.position() - start);
             if (in.i32() != (int) checksum.getValue()) {
-                throw new MalformedBytes("the checksum of sibling " + dot + " does not fit its bytes");
+                throw new MalformedBytes("the checksum of sibling " + dot + " does not match its bytes");
             }
             if (!context.covers(dot) || (i > 0 && siblings.get(i - 1).dot().compareTo(dot) >= 0)) {
                 throw new MalformedBytes("sibling " + dot + " is out of order or outside of its context");
@@ -133,10 +133,10 @@ public final class ObjectCodec {
         CRC32C checksum = new CRC32C();
         checksum.update(encoded, start, in.position() - start);
         if (in.i32() != (int) checksum.getValue()) {
-            throw new MalformedBytes("the checksum of what was superseded of a counter does not fit its bytes");
+            throw new MalformedBytes("the checksum of a counter's superseded totals does not match their bytes");
         }
         if (superseded.isEmpty()) {
-            throw new MalformedBytes("an object has totals of nobody, which are not written");
+            throw new MalformedBytes("an object is flagged as having superseded totals, but they are empty");
         }
         return CausalPast.said(context, superseded).totals();
     }

@@ -75,7 +75,7 @@ public final class StoredObject {
                                             .dot()
                                             .compareTo(siblings.get(i).dot())
                                     < 0,
-                    "siblings are ordered by dot");
+                    "the siblings of an object must be ordered by dot");
         }
         return new StoredObject(context, List.copyOf(siblings), superseded);
     }

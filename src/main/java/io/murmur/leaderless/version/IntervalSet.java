@@ -70,7 +70,7 @@ public final class IntervalSet {
 
     /// Returns this set with the counters `from` to `to` added, both inclusive.
     public IntervalSet with(long from, long to) {
-        Invariant.check(from > 0 && from <= to, "an interval goes from a positive counter upwards");
+        Invariant.check(from > 0 && from <= to, "an interval must start above 0 and must not end before its start");
         if (bounds.length > 0 && from == max() + 1) {
             long[] grown = bounds.clone();
             grown[grown.length - 1] = to;

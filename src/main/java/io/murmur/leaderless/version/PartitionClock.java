@@ -223,7 +223,7 @@ public final class PartitionClock {
 
     private void append(ActorId actor, IntervalSet counters) {
         if (counters.isEmpty()) {
-            throw new MalformedBytes("a clock has no dot of " + actor + ", which it names");
+            throw new MalformedBytes("a clock lists the actor " + actor + " without any counters");
         }
         if (count > 0 && actors[count - 1].compareTo(actor) >= 0) {
             throw new MalformedBytes("the actors of a clock are not in order");

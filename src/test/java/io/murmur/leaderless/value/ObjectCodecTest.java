@@ -117,7 +117,7 @@ class ObjectCodecTest {
         assertRefused("out of order or outside", "0100" + CONTEXT_BYTES + "02" + DELETE_BYTES + VALUE_BYTES);
         assertRefused("out of order or outside", "0100" + CONTEXT_BYTES + "02" + VALUE_BYTES + VALUE_BYTES);
         assertRefused("out of order or outside", "0100" + "00" + "01" + VALUE_BYTES);
-        assertRefused("does not fit its bytes", "0100" + CONTEXT_BYTES + "01" + VALUE_BYTES.replace("0176", "0177"));
+        assertRefused("does not match its bytes", "0100" + CONTEXT_BYTES + "01" + VALUE_BYTES.replace("0176", "0177"));
     }
 
     @Test

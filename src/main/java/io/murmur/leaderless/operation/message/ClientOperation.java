@@ -66,7 +66,7 @@ public sealed interface ClientOperation extends Message {
         public Put {
             Invariant.check(
                     tries == AttemptCount.ONLY || mutation.isOfWholeKey(),
-                    "increments and changes of elements are sent once");
+                    "an increment or a change of elements must be sent only once");
         }
 
         @Override
@@ -97,7 +97,7 @@ public sealed interface ClientOperation extends Message {
     record InSession(OfKey operation, VersionVector seen) implements OfKey {
 
         public InSession {
-            Invariant.check(!(operation instanceof InSession), "an operation is in one session");
+            Invariant.check(!(operation instanceof InSession), "an operation cannot be in more than one session");
         }
 
         @Override

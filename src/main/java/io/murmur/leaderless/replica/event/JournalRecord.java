@@ -179,7 +179,7 @@ public final class JournalRecord {
         long from = in.varint();
         long to = in.varint();
         if (from <= 0 || to < from) {
-            throw new MalformedBytes("a void goes from " + from + " to " + to);
+            throw new MalformedBytes("the range of void counters from " + from + " to " + to + " is not valid");
         }
         return new ReplicaEvent.GapVoided(partition, actor, from, to);
     }

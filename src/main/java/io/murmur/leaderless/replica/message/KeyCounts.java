@@ -75,7 +75,8 @@ public record KeyCounts(List<Long> byDatabase) {
             counts.add(in.varint());
         } while (in.remaining() > 0);
         if (counts.size() > Key.DATABASES) {
-            throw new MalformedBytes("keys of " + counts.size() + " databases, there are " + Key.DATABASES);
+            throw new MalformedBytes("the message has key counts for " + counts.size()
+            + " databases, but there are only " + Key.DATABASES);
         }
         return new KeyCounts(counts);
     }

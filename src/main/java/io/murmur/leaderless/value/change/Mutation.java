@@ -72,7 +72,7 @@ public sealed interface Mutation permits Mutation.OfWholeKey, TypeChange {
         if (value != null) {
             return new Set(value, end);
         }
-        Invariant.check(end != Lifetime.KEPT, "an expiry says when");
+        Invariant.check(end != Lifetime.KEPT, "a write without a value cannot keep the existing expiry");
         return end == Lifetime.PLAIN ? new Delete() : new Expire(end);
     }
 

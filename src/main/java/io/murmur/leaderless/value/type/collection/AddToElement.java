@@ -123,7 +123,7 @@ public record AddToElement(
     static AddToElement read(int kind, BytesReader in) {
         KeyType type = Element.typeOf(kind & ~(ADDED | ADDED_BEFORE));
         if (type == KeyType.SET) {
-            throw new MalformedBytes("a member of a set holds no number to add to");
+            throw new MalformedBytes("a member of a set cannot be incremented");
         }
         Value name = Value.ofOwned(in.bytes());
         return new AddToElement(type, name, in.i64(), (kind & ADDED_BEFORE) == 0 ? null : Dot.readFrom(in));

@@ -83,7 +83,7 @@ public sealed interface ElementChange extends TypeChange permits PutElements, Ad
                 : PutElements.read(kind, in);
         if (change.names().isEmpty()
                 || new TreeSet<>(change.names()).size() < change.names().size()) {
-            throw new MalformedBytes("a change names no element, or one of them twice");
+            throw new MalformedBytes("a change of elements names no element, or names an element twice");
         }
         return change;
     }

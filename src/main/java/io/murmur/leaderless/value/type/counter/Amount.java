@@ -73,7 +73,8 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
     public static Amount readFrom(Dot event, BytesReader in) {
         Amount amount = new Amount(in.i64(), in.varint(), in.i64());
         if (amount.since == 0 || amount.since > event.counter()) {
-            throw new MalformedBytes("increment " + event + " is of a count that began at " + amount.since);
+            throw new MalformedBytes(
+                    "increment " + event + " belongs to a count with the invalid start " + amount.since);
         }
         return amount;
     }
