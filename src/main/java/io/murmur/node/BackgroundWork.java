@@ -57,11 +57,12 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
-/// The work of a node that no client waits for: puts together the jobs of the [BackgroundActor], and offers their
-/// statistics.
+/// Runs the background work of leaderless namespaces, which no client waits for: anti-entropy, purging, hinted
+/// handoff, copying moved partitions, scrubbing and audits. This class assembles these jobs for the [BackgroundActor]
+/// and exposes their statistics.
 final class BackgroundWork {
 
-    /// How long another replica may take to fetch announced writes before they are announced again.
+    /// How long another replica may take to fetch announced writes before this node announces them again.
     private static final long TELL_AGAIN_MILLIS = 1_000;
 
     private final Supplier<ClusterState> cluster;
@@ -73,10 +74,11 @@ final class BackgroundWork {
     private final ScrubStatistics scrub;
     private volatile Filling.Progress moves = Filling.Progress.NONE;
 
-    /// Starts the work beside the operations of clients.
+    /// Starts the background actor.
     ///
-    /// @param boot a random number for each start of the process
-    /// @param catchesUpAll whether quorums change, so that this node has to catch up in all its partitions
+    /// @param boot the random number that identifies this start of the process
+    /// @param catchesUpAll whether a plan is changing quorums, in which case this node must catch up in all its
+    ///     partitions
     BackgroundWork(
             ActorRef<NodeGuardian.Command> guardian,
             long boot,
@@ -137,7 +139,7 @@ final class BackgroundWork {
                 DispatcherSelector.fromConfig(PekkoSettings.BACKGROUND_DISPATCHER));
     }
 
-    /// The partition map has changed.
+    /// Updates the statistics after the partition map has changed.
     void follow() {
         ClusterState known = cluster.get();
         exchanges.follow(sharedWithPeers(known));
@@ -145,7 +147,7 @@ final class BackgroundWork {
         scrub.follow(known.partitions());
     }
 
-    /// How far the moves of this node are.
+    /// Returns the progress of the partition moves that involve this node.
     Filling.Progress moves() {
         return moves;
     }
@@ -160,19 +162,19 @@ final class BackgroundWork {
         return shared;
     }
 
-    /// Checks whether the replicas of some partitions agree.
+    /// Checks whether the replicas of the given partitions agree.
     ///
     /// @param reads whether the replicas also read and check every row
-    /// @param away unreachable nodes, which are not asked
+    /// @param away the unreachable nodes, which are not asked
     CompletionStage<AuditReport> verify(List<Integer> partitions, boolean reads, Set<NodeId> away) {
         CompletableFuture<AuditReport> report = new CompletableFuture<>();
         AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), partitions, reads, away);
         return ask(new BackgroundActor.Command.Verify(plan, report), report);
     }
 
-    /// Collects what each replica of a key knows about it.
+    /// Collects the state of a key from each of its replicas.
     ///
-    /// @param away unreachable nodes, which are not asked
+    /// @param away the unreachable nodes, which are not asked
     CompletionStage<KeyReport> explain(Key key, Set<NodeId> away) {
         CompletableFuture<KeyReport> report = new CompletableFuture<>();
         AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), List.of(), false, away);
@@ -181,7 +183,7 @@ final class BackgroundWork {
 
     private <R> CompletionStage<R> ask(BackgroundActor.Command question, CompletableFuture<R> report) {
         if (!inbox.offer(question)) {
-            report.completeExceptionally(new AuditRefused("this node has too much to do; try again later"));
+            report.completeExceptionally(new AuditRefused("this node is overloaded; try again later"));
         }
         return report;
     }

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Gives the broker of this node its way to the other nodes, and its file in the data directory.
+/// Connects this node's publish/subscribe [Broker] to the other nodes and to its file in the data directory.
 final class BrokerHost implements Broker.Host {
 
     private final Outbox outbox;
     private final StateFile<EventSetting> file;
 
-    /// @param outbox for the broker only
+    /// @param outbox an outbox that only the broker uses
     BrokerHost(Outbox outbox, DataDirectory data) {
         this.outbox = outbox;
         this.file = new StateFile<>(
@@ -29,11 +29,13 @@ final class BrokerHost implements Broker.Host {
                         EventSetting.UNSET,
                         EventSetting::encode,
                         EventSetting::decode,
-                        "this node asks the others which keyspace events are published"));
+                        "this node asks the other nodes which keyspace events are published"));
     }
 
-    /// Tells a broker what membership knows of the other nodes.
-    /// @param before the previous view; null if there was none
+    /// Notifies the broker of which other members are reachable. A member that has left the cluster is reported as
+    /// unreachable.
+    ///
+    /// @param before the previous view, or null if there was none
     static void show(MembershipView view, @Nullable MembershipView before, NodeId self, Broker broker) {
         for (MemberView member : before == null ? List.<MemberView>of() : before.members()) {
             Introduction peer = member.peer();

@@ -9,16 +9,18 @@ import io.murmur.shard.BusyNodes;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Moves the traffic of a node from its links to Pekko's remoting, in both directions, while a long command occupies
-/// their thread. So heartbeats and leaderless namespaces go on.
+/// Reroutes a node's traffic while a long command occupies the thread that runs both the shard and the links (the
+/// direct TCP connections between nodes). Frames in both directions then use Pekko remoting, so that heartbeats and
+/// leaderless namespaces keep working.
 ///
-/// @param outbox for the thread of the [ShardWatch] only
-/// @param others the members to tell
+/// @param outbox an outbox that only the thread of the [ShardWatch] uses
+/// @param others the members to notify that this node is busy
 record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> others) implements ShardWatch.Bypass {
 
     private static final ShardFrame OCCUPIED = new ShardFrame(Value.ofOwned(new byte[] {BusyNodes.OCCUPIED}));
 
-    /// Several announcements come within this time.
+    /// How long this node avoids the link to a busy node after an announcement. A node that stays busy sends several
+    /// more announcements within this time.
     private static final long PAUSE_MILLIS = 500;
 
     @Override
@@ -32,7 +34,8 @@ record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> others
         outbox.flush();
     }
 
-    /// Looks at a frame of another node's shard. On any thread.
+    /// Pauses the link to another node if the frame announces that this other node's shard is busy. May be called
+    /// from any thread.
     void note(NodeId from, ShardFrame frame) {
         if (frame.content().length() == 1 && frame.equals(OCCUPIED)) {
             actors.pauseLink(from, PAUSE_MILLIS);

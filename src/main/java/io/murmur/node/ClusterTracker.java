@@ -37,9 +37,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This node's current view of its cluster. Outboxes find the addresses of other nodes here, coordinators the
-/// reachable replicas, and servers the topology for clients. Thread-safe: membership and new epochs write, all
-/// others read.
+/// Maintains this node's current view of its cluster. The view gives outboxes the addresses of other nodes,
+/// coordinators the reachable replicas, and servers the topology that they show to clients.
+///
+/// Thread-safe. The membership actor and new epochs update the view. All other code only reads it.
 final class ClusterTracker implements ClusterView {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterTracker.class);
@@ -48,7 +49,7 @@ final class ClusterTracker implements ClusterView {
     private static final double MICROS_PER_SECOND = 1e6;
     private static final double MILLIS_PER_SECOND = 1e3;
 
-    /// Whether a member is reachable, and since when it has been so or not.
+    /// Whether a member is reachable, and the time at which its reachability last changed.
     private record Contact(boolean reachable, long sinceNanos) {}
 
     private final NodeId self;
@@ -68,9 +69,10 @@ final class ClusterTracker implements ClusterView {
     private volatile Consumer<ClusterSnapshot> snapshotListener = _ -> {};
     private volatile Consumer<MembershipView> listener = _ -> {};
 
-    /// @param cluster follows this view, as do `peers` and `clock`
-    /// @param mailboxes finds the mailbox of a member by its name; null if the configuration has no address for it
-    /// @param gossip what the members report about themselves
+    /// @param cluster the cluster state, which this class updates with each membership view, together with `peers`
+    ///     and `clock`
+    /// @param mailboxes finds the mailbox of a member by name, and returns null if the member has no known address
+    /// @param gossip the reports that the members gossip about themselves
     ClusterTracker(
             NodeId self,
             FormedCluster formed,
@@ -92,23 +94,23 @@ final class ClusterTracker implements ClusterView {
         this.snapshot = snapshotOf(null);
     }
 
-    /// The servers of this node accept connections now.
+    /// Records the endpoints on which this node's servers accept client connections.
     void opened(ClientEndpoints endpoints) {
         ownEndpoints = endpoints;
         refresh();
     }
 
-    /// The cluster is in a later epoch.
+    /// Switches to a later epoch of the cluster.
     void follow(FormedCluster later) {
         formed = later;
         MembershipView view = members;
         if (view != null) {
-            // Addresses may have changed.
+            // Apply the last view again, because the epoch may have changed addresses.
             update(view);
         }
     }
 
-    /// Applies a new view from membership.
+    /// Applies a new view from the membership actor.
     synchronized void update(MembershipView view) {
         clock.follow(view.time());
         noteContacts(view);
@@ -128,7 +130,8 @@ final class ClusterTracker implements ClusterView {
         refresh();
     }
 
-    /// Passes each later view to `action`, once messages can be sent to its members.
+    /// Registers `action` to receive each later view. The action runs when messages can already be sent to the
+    /// members of that view.
     void whenUpdated(Consumer<MembershipView> action) {
         listener = action;
     }
@@ -166,21 +169,21 @@ final class ClusterTracker implements ClusterView {
 
     private void sayContact(MemberView member, boolean reachable, boolean wasKnown) {
         if (reachable && !member.node().equals(self)) {
-            LOG.info("{} is in touch", member.name());
+            LOG.info("{} is reachable", member.name());
         } else if (!reachable && wasKnown) {
-            LOG.warn("{} is out of touch: it is not heard, or does not hear this node", member.name());
+            LOG.warn("{} is unreachable: its heartbeats do not arrive, or it does not receive this node's", member.name());
         }
     }
 
     private static void sayClock(MembershipView.Clock clock) {
         if (clock.isOff()) {
             LOG.warn(
-                    "This node's clock is {} ms {} most others': it names no writes until they agree, others carry out"
-                            + " what its clients ask",
+                    "This node's clock is {} ms {} the clocks of most other nodes. Until the clocks agree, this node"
+                    + " creates no leaderless writes, and other nodes execute the writes of its clients",
                     Math.abs(clock.leadMillis()),
                     clock.leadMillis() > 0 ? "ahead of" : "behind");
         } else {
-            LOG.info("This node's clock agrees with the others' again");
+            LOG.info("This node's clock agrees with the clocks of the other nodes again");
         }
     }
 
@@ -211,8 +214,8 @@ final class ClusterTracker implements ClusterView {
                 shown(order.former()));
     }
 
-    /// Where one leader has all keys of the default namespace, clients of Redis Cluster are sent to it for every
-    /// slot.
+    /// Returns the nodes of each partition as Redis Cluster clients see them. If the default namespace is a single
+    /// Raft group (`together`), every slot points to the nodes of that group.
     private List<List<NodeId>> shown(List<List<NodeId>> contacts) {
         boolean isTogether = cluster.current().fallback().together();
         return isTogether && !contacts.isEmpty() ? Collections.nCopies(contacts.size(), contacts.getFirst()) : contacts;
@@ -237,36 +240,37 @@ final class ClusterTracker implements ClusterView {
         return formed;
     }
 
-    /// The latest view from membership; null before the first one.
+    /// Returns the latest view from the membership actor, or null before the first view.
     @Nullable
     MembershipView members() {
         return members;
     }
 
-    /// Whether this node's clock differs so much from the others' that it must not create events.
+    /// Returns whether this node's clock differs from the other nodes' clocks by more than the clock guard. This node
+    /// must then not create events.
     boolean isClockOff() {
         MembershipView view = members;
         return view != null && view.clock().isOff();
     }
 
-    /// Whether this node's replicas may answer reads and acknowledge writes. They may not until the other members
-    /// had a chance to object, nor while the data directory lacks data.
+    /// Returns whether this node's replicas may serve reads and acknowledge writes. They may not until the other
+    /// members have had a chance to object to this node's start, or while the data directory is being rebuilt.
     boolean answers() {
         MembershipView view = members;
         MemberView own = view == null ? null : view.member(self);
         return own != null && own.answers();
     }
 
-    /// Whether another member has confirmed that no other process runs as this node. Before that it decides nothing
-    /// by itself.
+    /// Returns whether another member has confirmed that no other process runs as this node. Until then, this node
+    /// makes no decisions on its own.
     boolean isConfirmed() {
         MembershipView view = members;
         return view != null && view.isConfirmed();
     }
 
-    /// The addresses of the members that are unreachable.
+    /// Returns the addresses of the unreachable members.
     ///
-    /// @param configured the configured addresses; members without one are left out
+    /// @param configured the configured addresses. A member without an address is left out.
     List<InetSocketAddress> silent(ClusterSettings configured) {
         return formed.members().stream()
                 .filter(member -> !member.node().equals(self))
@@ -276,14 +280,14 @@ final class ClusterTracker implements ClusterView {
                 .toList();
     }
 
-    /// Whether this node and a member reach each other.
+    /// Returns whether this node and the given member can reach each other.
     boolean isHeard(NodeId node) {
         MembershipView view = members;
         MemberView seen = view == null ? null : view.member(node);
         return seen != null && seen.reachable();
     }
 
-    /// Whether this node cannot reach any other member.
+    /// Returns whether the cluster has other members and this node can reach none of them.
     boolean isAlone() {
         MembershipView view = members;
         return formed.members().size() > 1
@@ -293,12 +297,12 @@ final class ClusterTracker implements ClusterView {
                                         member.reachable() && !member.node().equals(self)));
     }
 
-    /// How many of `replicas` are reachable, including this node.
+    /// Returns how many of `replicas` are reachable, including this node.
     int reachableOf(List<NodeId> replicas) {
         return cluster.get().reachableOf(replicas);
     }
 
-    /// The members as `/status` shows them.
+    /// Returns the members as `/status` shows them.
     ///
     /// @param configured the configured addresses
     List<NodeView.Member> describe(ClusterSettings configured) {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Holds the latest [ClusterState] of this node, and the namespaces in force. Membership and new epochs replace them,
-/// and every actor reads them for each message. Thread-safe.
+/// Holds this node's latest [ClusterState] and the namespaces that are in effect. Membership updates and new epochs
+/// replace these values, and every actor reads them for each message. Thread-safe.
 final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
 
     private volatile SlotOrder order;
@@ -28,7 +28,8 @@ final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
                 .with(Map.of(self.node(), own));
     }
 
-    /// Puts a later epoch in force. The namespaces go first: who sees the epoch must not use older quorums.
+    /// Applies a later epoch. The namespaces are replaced first, because a thread that sees the new epoch must not
+    /// use the old quorums.
     synchronized void follow(FormedCluster formed, Namespaces agreed) {
         namespaces = agreed;
         order = order.of(formed.partitionMap());
@@ -41,7 +42,7 @@ final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
         return namespaces;
     }
 
-    /// Applies the latest known state of the nodes.
+    /// Applies the latest known state of the members.
     synchronized void update(Map<NodeId, ClusterState.Member> members) {
         ClusterState before = state;
         state = before.with(members);
@@ -51,7 +52,7 @@ final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
         }
     }
 
-    /// How often the epoch has changed so far, or any other node has become reachable or unreachable.
+    /// Returns a counter that increases whenever the epoch changes or another node becomes reachable or unreachable.
     long changes() {
         return changes;
     }

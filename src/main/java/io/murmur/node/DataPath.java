@@ -44,10 +44,11 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 
-/// The actors that carry out operations: coordinators, lanes and readers. Created when the node joins its cluster.
+/// Creates and starts the actors that execute operations in leaderless namespaces: coordinators, lanes and readers.
+/// It also starts the gossip actor. [ServingNode] creates this class once the node is a member of its cluster.
 final class DataPath {
 
-    /// What this node needs to report its condition to others by gossip.
+    /// The dependencies that this node needs to gossip its condition to other nodes.
     ///
     /// @param every the length of a gossip round
     /// @param operationsPerSecond the rate of client operations
@@ -58,7 +59,7 @@ final class DataPath {
             DoubleSupplier operationsPerSecond,
             LongSupplier freeDiskBytes) {
 
-        /// @param boot a random number for each start of the process
+        /// @param boot the random number that identifies this start of the process
         GossipMachine machine(NodeId self, long boot) {
             Members members = new Members(formed.nodes());
             return new GossipMachine(
@@ -70,9 +71,11 @@ final class DataPath {
         }
     }
 
-    /// The queue limit for gossip. Messages beyond it are dropped; later rounds repeat them.
+    /// The maximum number of queued gossip messages. Further messages are dropped, and later rounds send their
+    /// content again.
     private static final int GOSSIP_WAITING_MAX = 1_024;
-    /// The same for work that no client waits for. Messages beyond it are requested again.
+    /// The maximum number of queued messages for background work. Further messages are dropped and requested again
+    /// later.
     private static final int BACKGROUND_WAITING_MAX = 65_536;
 
     private static final Props READER_DISPATCHER = DispatcherSelector.fromConfig(PekkoSettings.READER_DISPATCHER);
@@ -95,7 +98,7 @@ final class DataPath {
 
     /// @param laneCount the number of lanes
     /// @param coordinatorCount the number of coordinators
-    /// @param condition how this node reports its condition to others
+    /// @param condition the dependencies for gossiping this node's condition
     DataPath(
             int laneCount,
             ReplicaActorSettings actors,
@@ -120,9 +123,11 @@ final class DataPath {
         }
     }
 
-    /// @param transfers receives messages that are too large for one frame
+    /// Creates the dispatcher that delivers incoming messages to the actors of this node.
+    ///
+    /// @param transfers receives the pieces of messages that are too large for one frame
     /// @param users receives messages about users
-    /// @param partitions receives messages about `raft` namespaces
+    /// @param partitions receives the frames for the shard, which runs the `raft` and `paxos` namespaces
     MessageDispatcher dispatcher(
             Inbox<TransferActor.Command> transfers,
             Inbox<UserActor.Command> users,
@@ -147,7 +152,7 @@ final class DataPath {
         return coordinators;
     }
 
-    /// What the actors share.
+    /// Returns the dependencies that the actors share.
     ReplicaSupplies replicas() {
         return replicas;
     }
@@ -156,21 +161,22 @@ final class DataPath {
         return namespaces;
     }
 
-    /// Receives what other nodes, and the lanes of this one, have to say to [BackgroundWork].
+    /// Returns the inbox of the [BackgroundWork], which receives messages from other nodes and from this node's
+    /// lanes.
     Inbox<BackgroundActor.Command> background() {
         return background;
     }
 
-    /// What the lanes say of their replicas.
+    /// Returns the object through which other actors query the lanes about their replicas.
     LaneSurveys surveys() {
         return surveys;
     }
 
-    /// Starts all actors. Completes when every lane has recovered.
+    /// Starts all actors. The result completes when every lane has replayed its journal.
     ///
-    /// @param clean whether the node was stopped cleanly before
-    /// @param lost whether the node must catch up with others after a loss of data
-    /// @param boot a random number for each start of the process
+    /// @param clean whether the node's previous run ended with a clean shutdown
+    /// @param lost whether the node has lost data and must catch up with other nodes
+    /// @param boot the random number that identifies this start of the process
     CompletableFuture<Void> start(ActorRef<NodeGuardian.Command> guardian, boolean clean, boolean lost, long boot) {
         for (int lane = 0; lane < lanes.size(); lane++) {
             var described =
@@ -199,7 +205,8 @@ final class DataPath {
                 replicas.clock());
     }
 
-    /// The lanes answer asynchronously, so the checksum of the replicas is one gossip round old.
+    /// Returns the condition to gossip. The lanes reply asynchronously, so the checksum of the replicas is one gossip
+    /// round old.
     private NodeCondition condition() {
         surveys.sum(cluster().partitions(), sum -> replicasSum = sum);
         long epoch = cluster().partitionMap().epoch();
@@ -216,7 +223,8 @@ final class DataPath {
         return replicas.cluster().get();
     }
 
-    /// This includes the partitions of other nodes: they may come here, or this node may store hints for them.
+    /// Returns the partitions that belong to a lane. The list includes the partitions of other nodes, because such a
+    /// partition may move to this node, or this node may store its writes for hinted handoff.
     private List<Integer> partitionsOf(int lane) {
         return IntStream.range(0, cluster().partitionMap().partitions().count())
                 .filter(partition -> partition % lanes.size() == lane)
@@ -224,7 +232,7 @@ final class DataPath {
                 .toList();
     }
 
-    /// The cluster is in a later epoch.
+    /// Notifies the gossip and background actors of a later epoch.
     void follow(FormedCluster formed) {
         gossip.offer(new GossipActor.Command.FollowMembers(new Members(formed.nodes())));
         background.offer(new BackgroundActor.Command.FollowEpoch());
@@ -250,14 +258,15 @@ final class DataPath {
         return CoordinatorActor.create(supplies, coordinators, index, boot, tick);
     }
 
-    /// Running client operations at a node, as far as this one knows.
+    /// Returns the number of client operations in progress at a node. For another node, this is the last gossiped
+    /// number.
     int clientsOf(NodeId node) {
         return node.equals(replicas.self().node())
                 ? inFlight()
                 : condition.view().waitingAt(node);
     }
 
-    /// The number of client operations in progress.
+    /// Returns the number of client operations in progress at this node.
     int inFlight() {
         return inFlight.stream().mapToInt(AtomicInteger::get).sum();
     }

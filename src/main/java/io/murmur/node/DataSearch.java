@@ -11,15 +11,15 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the data directory of a relative path.
+/// Finds the data directory when the configuration names it with a relative path.
 ///
-/// The path starts from the folder of the configuration file, so that every start finds the same directory. Earlier
-/// versions resolved it from the working directory. If they left data there, it is used, and a symbolic link to it is
-/// created at the new location. Without the link, a start from a third folder would find nothing and begin a new
-/// cluster.
+/// A relative path is resolved against the directory of the configuration file, so that every start finds the same
+/// data directory. Earlier versions resolved it against the working directory. If such a version left data there,
+/// this class uses that data and creates a symbolic link to it at the new location. Without the link, a start from
+/// yet another working directory would find no data and form a new cluster.
 ///
-/// A directory that was found at the new location is marked. So a later start with its parent as working directory
-/// does not mistake it for data of an earlier version.
+/// A data directory at the new location gets a marker file. A later start may resolve the same directory from its
+/// working directory, and the marker keeps that start from mistaking it for the data of an earlier version.
 public final class DataSearch {
 
     private static final Logger LOG = LoggerFactory.getLogger(DataSearch.class);
@@ -27,9 +27,9 @@ public final class DataSearch {
 
     private DataSearch() {}
 
-    /// The directory to open, which may not exist yet.
+    /// Returns the directory to open, which may not exist yet.
     ///
-    /// @throws BadSettings when there is data at both locations
+    /// @throws BadSettings if both locations contain data
     public static Path find(DataLocation folder) throws IOException, BadSettings {
         Path path = folder.path();
         Path former = folder.former();
@@ -41,8 +41,8 @@ public final class DataSearch {
         }
         if (DataDirectory.isIn(path)) {
             throw new BadSettings(List.of("murmur.node.data is a relative path and means " + path
-                    + ", but versions before looked in " + former + ", and there is data in both; write the whole path"
-                    + " of the right one"));
+            + ", but earlier versions looked in " + former + ", and both directories contain data; configure the"
+            + " absolute path of the right one"));
         }
         leaveLink(path, former);
         return former;
@@ -53,25 +53,26 @@ public final class DataSearch {
     }
 
     private static void leaveLink(Path path, Path former) {
-        String advice = "murmur.node.data means {}. The data is in {}, where versions before looked for it, and is used"
-                + " there; ";
+        String advice = "murmur.node.data means {}. This node uses the data in {} instead, where earlier versions"
+        + " looked for it; ";
         try {
-            // An empty folder can be replaced by the link. Deleting any other content fails, and no link is created.
+            // The link may replace an empty directory. If the directory has content, the deletion fails and no link
+            // is created.
             if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
                 Files.delete(path);
             }
             Files.createDirectories(path.resolveSibling(""));
             Files.createSymbolicLink(path, former);
-            LOG.warn(advice + "a link leads to it now", path, former);
+            LOG.warn(advice + "a symbolic link to that directory was created", path, former);
         } catch (IOException | UnsupportedOperationException failed) {
             LOG.warn(
-                    advice + "write that path into the configuration: a start from another folder will not find it",
+                    advice + "write that path into the configuration, or a start from another directory will not find it",
                     path,
                     former);
         }
     }
 
-    /// Marks a directory that is in use.
+    /// Creates the marker file if the opened directory is at the new location of a relative path.
     ///
     /// @param opened the result of [#find]
     public static void found(DataLocation folder, Path opened) throws IOException {

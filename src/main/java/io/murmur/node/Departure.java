@@ -7,11 +7,11 @@ import io.murmur.node.watch.NodeLife;
 import io.murmur.server.http.NodeView;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// The end of a node's membership. Thread-safe.
+/// Takes a node through the end of its membership. Thread-safe.
 ///
-/// A node that is to leave and holds nothing any more first sends its clients away, while the others still talk to it.
-/// Then it takes itself out of the cluster, and its process stays without serving: one that ended would be started
-/// again, and might join again.
+/// When a leaving node has handed over all its data, it first disconnects its clients, while the other nodes still
+/// accept its messages. Then it removes itself from the cluster. The process keeps running without serving, because a
+/// process that exited would be restarted and might join again.
 final class Departure {
 
     private final NodeId self;
@@ -21,7 +21,7 @@ final class Departure {
     private final AtomicBoolean hasBegun = new AtomicBoolean();
     private volatile boolean isDrained;
 
-    /// @param drain closes the Redis server when its commands are answered; blocks
+    /// @param drain closes the Redis server after the commands in progress have been answered. It blocks until then.
     /// @param beginAnew restarts the node
     Departure(NodeId self, NodeLife life, Runnable drain, Runnable beginAnew) {
         this.self = self;
@@ -30,15 +30,16 @@ final class Departure {
         this.beginAnew = beginAnew;
     }
 
-    /// Whether the node serves no clients any more, or is about to stop that.
+    /// Returns whether the node has stopped serving clients or is about to stop.
     boolean hasBegun() {
         return hasBegun.get();
     }
 
-    /// Whether this node is leaving, and still has clients. If it has nothing left but to leave, they are sent away.
+    /// Returns whether this node is leaving and has not yet disconnected its clients. If the node holds no more
+    /// replicas, this method also starts to disconnect them.
     boolean waitsForClients(FormedCluster formed) {
         if (isLeaving(formed) && !formed.partitionMap().names(self) && !hasBegun()) {
-            life.retire("has handed over its data, and leaves the cluster");
+            life.retire("this node has handed over its data and is leaving the cluster");
             begin();
         }
         return isLeaving(formed) && !isDrained;
@@ -58,14 +59,15 @@ final class Departure {
         }
     }
 
-    /// An epoch in which this node is still a member. If its plan was aborted at the last moment, it serves again.
+    /// Handles an epoch in which this node is still a member. If the plan to remove the node was aborted at the last
+    /// moment, the node restarts in order to serve again.
     void follow(FormedCluster formed) {
         if (hasBegun() && !isLeaving(formed)) {
             beginAnew.run();
         }
     }
 
-    /// An epoch in which this node is no member.
+    /// Handles an epoch in which this node is not a member.
     void ended(FormedCluster formed) {
         String reason = BootstrapStatus.outside(self, formed);
         if (formed.lostNodes().contains(self)) {

@@ -8,7 +8,7 @@ import io.murmur.storage.DataDirectory;
 import io.murmur.storage.StateFile;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// When `bin/murmur backup` last told this node that a backup of the cluster is complete. Thread-safe.
+/// Records when `bin/murmur backup` last notified this node of a completed backup of the cluster. Thread-safe.
 final class LastBackup {
 
     private static final int FORMAT = 1;
@@ -44,7 +44,8 @@ final class LastBackup {
         show(now);
     }
 
-    /// The metric exists only once there is a backup, so that an alert can tell the two cases apart.
+    /// Publishes the time for the metric of the backup's age. The metric is registered only once a backup exists, so
+    /// that an alert can distinguish a missing backup from an old one.
     private void show(long millis) {
         if (millis != NEVER && wallMillis.getAndSet(millis) == NEVER) {
             metrics.bindBackup(() -> Math.max(0, System.currentTimeMillis() - wallMillis.get()) / 1e3);

@@ -33,8 +33,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The `active` and `passive` namespaces at this node: the actors that serve clients, and their background work.
-/// Thread-safe.
+/// The [ReplicationModel] for `active` and `passive` namespaces. It consists of the actors that execute client
+/// operations ([DataPath]) and their [BackgroundWork]. Thread-safe.
 final class LeaderlessModel implements ReplicationModel {
 
     private final DataDirectory data;
@@ -52,11 +52,12 @@ final class LeaderlessModel implements ReplicationModel {
         this.rebuild = Rebuild.of(() -> cluster.current().writeQuorumMin(), Safeguards.ALL);
     }
 
-    /// Starts the actors. Completes when every lane has replayed its journal.
+    /// Starts the actors. The result completes when every lane has replayed its journal.
     ///
-    /// @param isClean whether the node was stopped cleanly before
-    /// @param exchanged is told the result of each exchange with another replica
-    /// @param catchesUpAll whether quorums change, so that this node has to catch up in all its partitions
+    /// @param isClean whether the node's previous run ended with a clean shutdown
+    /// @param exchanged receives the result of each anti-entropy exchange with another replica
+    /// @param catchesUpAll whether a plan is changing quorums, in which case this node must catch up in all its
+    ///     partitions
     CompletableFuture<Void> start(
             NodeActors actors,
             NodeSettings settings,
@@ -91,7 +92,7 @@ final class LeaderlessModel implements ReplicationModel {
         }
     }
 
-    /// How many other nodes this one must still catch up with; 0 without a loss of data.
+    /// Returns how many other nodes this node must still catch up with, or 0 if it has lost no data.
     private int sourcesNeeded() {
         return data.isRebuilding() ? rebuild.sourcesNeeded(cluster.get()) : 0;
     }
@@ -102,7 +103,8 @@ final class LeaderlessModel implements ReplicationModel {
                 cluster.get().partitionMap(), cluster.current().writeQuorumMin());
     }
 
-    /// How far the moves of this node are. A replica that leaves hands its rows over only in this model.
+    /// Returns the progress of the partition moves that involve this node. Only in this model does a leaving replica
+    /// hand over its rows.
     Filling.Progress moves() {
         return background().moves();
     }
@@ -136,7 +138,8 @@ final class LeaderlessModel implements ReplicationModel {
         return !data.isRebuilding() || rebuild.isDone(cluster.get());
     }
 
-    /// Replicas that have only missed writes count for quorums at once, so only a rebuild is waited for.
+    /// Reports only a rebuild after data loss. A replica that has merely missed writes counts towards quorums
+    /// immediately.
     @Override
     public synchronized @Nullable String catchingUp() {
         ClusterState known = cluster.get();
@@ -150,12 +153,12 @@ final class LeaderlessModel implements ReplicationModel {
 
     @Override
     public void recovered(Set<NodeId> left) {
-        // A further rebuild begins only with a new process.
+        // Nothing to reset: another rebuild can begin only in a new process.
     }
 
     @Override
     public void acceptLossOfSoleReplicas() {
-        // The rebuild of a partition without other replicas waits for nothing.
+        // Nothing to do: the rebuild does not wait for a partition that has no other replicas.
     }
 
     @Override
@@ -163,7 +166,7 @@ final class LeaderlessModel implements ReplicationModel {
         return replicas.newest();
     }
 
-    /// An actor that fails stops the node, and none runs code of clients.
+    /// Always returns null. A failing actor stops the node, and no actor runs code that clients supply.
     @Override
     public @Nullable String stuck() {
         return null;
@@ -171,7 +174,7 @@ final class LeaderlessModel implements ReplicationModel {
 
     @Override
     public void prepare(FormedCluster later, AgreedSettings agreed) {
-        // The lanes hold all partitions at all times.
+        // Nothing to prepare: the lanes always cover all partitions.
     }
 
     @Override
@@ -264,6 +267,6 @@ final class LeaderlessModel implements ReplicationModel {
 
     @Override
     public void close() {
-        // The actors end with their system, and the node closes the data directory.
+        // Nothing to close: the actors stop with the actor system, and the node closes the data directory.
     }
 }

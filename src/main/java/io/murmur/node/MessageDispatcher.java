@@ -31,10 +31,10 @@ import io.murmur.wire.Timing;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/// Passes each received message to the actor of this node that handles it. Thread-safe.
+/// Delivers each incoming message to the actor of this node that handles it. Thread-safe.
 ///
-/// @param partitions takes what concerns `raft` namespaces
-/// @param lanes partition p belongs to lane p modulo their number
+/// @param partitions receives the frames for the shard, which runs the `raft` and `paxos` namespaces
+/// @param lanes the inboxes of the lanes. Partition p belongs to lane p modulo the number of lanes.
 record MessageDispatcher(
         Coordinators coordinators,
         List<Inbox<LaneActor.Command>> lanes,
@@ -99,13 +99,13 @@ record MessageDispatcher(
                 yield true;
             }
             case ReplicaNotice notice -> background.offer(new BackgroundActor.Command.TakeNotice(notice));
-            default -> throw new IllegalArgumentException("nobody handles " + message.getClass());
+            default -> throw new IllegalArgumentException("there is no handler for " + message.getClass());
         };
     }
 
-    /// Adds a change to the queue of a lane. If the queue is long, large objects are dropped as if the network had
-    /// lost them: senders repeat them, and the copies would fill the memory. Objects that an exchange has fetched
-    /// are kept, because they are sent only once.
+    /// Adds a change to the queue of a lane. If the queue is long, a large object is dropped as if the network had
+    /// lost it. The sender retries such a change, and the queued copies would otherwise fill the memory. An object
+    /// that anti-entropy has fetched is not dropped, because it is sent only once.
     private static boolean change(Inbox<LaneActor.Command> lane, LaneActor.Command.Change change) {
         boolean isSentAgain = change.request() instanceof ReplicaRequest.Merge merge
                 && merge.askedAt() == ReplicaRequest.Merge.UNASKED;
@@ -118,7 +118,8 @@ record MessageDispatcher(
         return coordinators.areBehind();
     }
 
-    /// Reads the clock only for requests with a time limit. Most requests are merges, which have none.
+    /// Returns the deadline of a request. Reads the clock only if the request has a timeout. Most requests are
+    /// merges, which have none.
     private Deadline deadline(Timing timing) {
         return timing.isLimited() ? Deadline.of(timing.remainingMillis(), clock.now()) : Deadline.NEVER;
     }

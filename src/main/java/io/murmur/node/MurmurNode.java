@@ -57,14 +57,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One running node. Thread-safe.
+/// One running node. The command `murmur node` creates it with [#start]. This class opens the data directory and
+/// finds the cluster. It then creates a [ServingNode] for the work of a member. Thread-safe.
+///
+/// The node goes through these states:
 ///
 /// - Opening -> Forming: the data directory is open, the node accepts frames, and the HTTP server reports the
 ///   progress.
-/// - Forming -> Recovering: the node is a member of its cluster, and the lanes read their journals.
-/// - Recovering -> Ready: the Redis server is open, and the replicas have caught up or lack a majority to do so. They
-///   answer when [io.murmur.actor.replica.ReplicaGate] lets them, which may be later.
-/// - Any -> Stopping: the servers drain, the actors stop, and the data directory is closed and marked as clean.
+/// - Forming -> Recovering: the node is a member of its cluster, and the lanes replay their journals.
+/// - Recovering -> Ready: the Redis server is open, and the replicas have caught up or lack the majority to do so.
+///   The replicas serve requests once [io.murmur.actor.replica.ReplicaGate] allows it, which may be later.
+/// - Any state -> Stopping: the servers drain, the actors stop, and the data directory is closed and marked as clean.
 public final class MurmurNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MurmurNode.class);
@@ -82,13 +85,13 @@ public final class MurmurNode implements AutoCloseable {
     private final NodeLife life = new NodeLife();
     private final NodeMetrics metrics = new NodeMetrics();
     private final NodeReport report;
-    /// For clients; null if their connections are not encrypted.
+    /// The TLS setup for client connections, or null if they are not encrypted.
     private final @Nullable ServerTls tls;
     private final ActorSystem<NodeGuardian.Command> system;
     private final NodeActors actors;
     private final WaitingReport waiting;
     private final RecoveryState recoveries;
-    /// Runs the blocking steps of the start, one after the other.
+    /// The executor that runs the blocking steps of startup in sequence.
     private final ExecutorService steps = Executors.newSingleThreadExecutor(Thread.ofPlatform()
             .name("murmur-node")
             .daemon(true)
@@ -96,13 +99,14 @@ public final class MurmurNode implements AutoCloseable {
             .factory());
     private final AtomicBoolean joining = new AtomicBoolean();
     private final AtomicBoolean stopping = new AtomicBoolean();
-    /// Reached when [#open] has returned or failed.
+    /// The latch that opens when [#open] has returned or failed.
     private final CountDownLatch isOpen = new CountDownLatch(1);
     private @Nullable HttpServer httpServer;
     private volatile @Nullable ServingNode serving;
     private volatile boolean anew;
 
-    /// Whether the bootstrap leaves this node outside of a cluster, so that only a member can let it in.
+    /// Whether the bootstrap has left this node outside any cluster. The node can then join only if a member admits
+    /// it.
     private volatile boolean isOutside;
 
     private MurmurNode(
@@ -143,14 +147,14 @@ public final class MurmurNode implements AutoCloseable {
 
     /// Starts a node. Returns when the data directory is open and the search for the cluster has begun.
     ///
-    /// @param acceptLoss continue with a data directory that has lost data, under a new incarnation
+    /// @param acceptLoss whether to continue, under a new incarnation, with a data directory that has lost data
     /// @throws StartRefused with a message for the operator if the node must not or cannot run
     public static MurmurNode start(NodeSettings settings, boolean acceptLoss) throws StartRefused {
         OpenFiles.Allowance files = OpenFiles.Allowance.own();
         if (files.free() < OpenFiles.FREE_MIN) {
-            throw new StartRefused("this process may have " + files.limit() + " files open; a node needs "
-                    + (files.open() + OpenFiles.FREE_MIN)
-                    + " at least. Raise the limit (ulimit -n, LimitNOFILE of systemd)");
+            throw new StartRefused("this process may have " + files.limit() + " files open, but a node needs at least "
+            + (files.open() + OpenFiles.FREE_MIN)
+            + ". Raise the limit (ulimit -n, LimitNOFILE of systemd)");
         }
         return start(settings.within(files), acceptLoss, new Fatal());
     }
@@ -221,7 +225,8 @@ public final class MurmurNode implements AutoCloseable {
                 .scheduleWithFixedDelay(JOIN_EVERY, JOIN_EVERY, this::askToJoin, system.executionContext());
     }
 
-    /// Also without a token: the node may be the heir of a lost one.
+    /// Asks the members to admit this node. Asks even without a join token, because this node may be the replacement
+    /// of a lost node.
     private void askToJoin() {
         if (!isOutside || joining.get()) {
             return;
@@ -236,7 +241,8 @@ public final class MurmurNode implements AutoCloseable {
         }
     }
 
-    /// Whether this node is not among those of its configuration, whose cluster it joins.
+    /// Returns whether this node wants to join an existing cluster. That is the case if `murmur.cluster.nodes` does
+    /// not list this node.
     private boolean isApplicant() {
         return !settings.cluster().terms().nodes().contains(settings.place().name());
     }
@@ -261,13 +267,14 @@ public final class MurmurNode implements AutoCloseable {
     private void watchPorts() {
         NodePlace place = settings.place();
         if (PortWatch.isFree(place.bindHost(), place.internalListenPort())) {
-            lost("nobody listens on its port for other nodes any more (murmur.ports.internal)");
+            lost("it has stopped listening on its port for other nodes (murmur.ports.internal)");
         } else if (PortWatch.isFree(place.bindHost(), httpPort())) {
-            lost("its HTTP server does not listen any more");
+            lost("its HTTP server has stopped listening");
         }
     }
 
-    /// Runs on the thread of the actor, so slow work is passed to another thread.
+    /// Handles a new status of the bootstrap. Runs on the bootstrap actor's thread, so it passes slow work to another
+    /// thread.
     private void bootstrapChanged(BootstrapStatus status) {
         isOutside = status instanceof BootstrapStatus.Refused;
         switch (status) {
@@ -276,9 +283,10 @@ public final class MurmurNode implements AutoCloseable {
             case BootstrapStatus.WaitingFor _
             when settings.cluster().terms().members().size() == 1 ->
                 waiting.waitFor(
-                        "listening for members of an existing cluster; a new one is formed when none has called for"
-                                + " murmur.formation.founder-wait. A call that TLS refuses counts, too: then name the"
-                                + " other members in murmur.cluster.nodes, or stop the nodes that want to join",
+                        "listening for members of an existing cluster; this node forms a new cluster if no member"
+                        + " contacts it for murmur.formation.founder-wait. A connection that TLS refuses also counts"
+                        + " as contact. In that case, list the other members in murmur.cluster.nodes, or stop the"
+                        + " nodes that are trying to join",
                         List.of());
             case BootstrapStatus.WaitingFor(var names) ->
                 waiting.waitFor(
@@ -315,12 +323,12 @@ public final class MurmurNode implements AutoCloseable {
         }
         Departure departure = new Departure(actors.self().node(), life, this::sendClientsAway, this::beginAnew);
         try {
-            // A member that starts again knows its cluster before it listens for the others.
+            // A restarted member knows its cluster before it listens for other nodes, so wait for open() to finish.
             isOpen.await();
             ServingNode node = new ServingNode(
                     settings, opened, users, actors, recoveries, report, metrics, tls, fatal, departure, formed);
             serving = node;
-            node.open(this::awaitMembers, () -> lost("its Redis server does not listen any more"));
+            node.open(this::awaitMembers, () -> lost("its Redis server has stopped listening"));
             ReadinessGate.awaitNone(
                     node::obstacleToReadiness, obstacle -> life.become(NodeView.State.RECOVERING, obstacle));
             if (departure.hasBegun()) {
@@ -350,8 +358,8 @@ public final class MurmurNode implements AutoCloseable {
     private void awaitMembers(List<InetSocketAddress> running) {
         life.become(
                 NodeView.State.RECOVERING,
-                "its replicas are read; waiting until it is in touch with " + listed(running)
-                        + ", where somebody listens who does not hear this node, or is not heard by it");
+                "its replicas are loaded; waiting for contact with " + listed(running)
+                + ", where a process is listening but heartbeats do not get through in both directions");
     }
 
     private static String listed(List<InetSocketAddress> members) {
@@ -360,7 +368,8 @@ public final class MurmurNode implements AutoCloseable {
                 .collect(Collectors.joining(", "));
     }
 
-    /// Marks the data directory, so that the next start refuses it, too.
+    /// Stops this node because an operator has declared its data directory lost. Marks the directory first, so that
+    /// the next start also refuses it.
     private void stopDeclaredLost(String sentence) {
         try {
             opened.dataDirectory().markOldCopy(sentence);
@@ -368,18 +377,19 @@ public final class MurmurNode implements AutoCloseable {
             LOG.error("The data directory could not be marked as lost: {}", failed.getMessage());
         }
         fatal.accept(
-                sentence + ". Start this node once with --accept-loss: it fetches what the others hold, and drops what"
-                        + " they have seen deleted");
+                sentence + ". Start this node once with --accept-loss. It then fetches the data of the other nodes, and"
+                + " drops the keys that they have deleted");
     }
 
-    /// Stops the node for a restart: its data directory has taken over the identity of another node, or it stays in
-    /// a cluster that it was about to leave.
+    /// Stops the node so that it is restarted. This happens when its data directory has taken over the identity of
+    /// another node, or when it stays in a cluster that it was about to leave.
     private void beginAnew() {
         anew = true;
         // Use a thread that close() does not interrupt.
         Thread.ofPlatform().name("murmur-begins-anew").start(() -> {
             try {
-                // Others may answer before all actors are started, and a system that has ended starts none.
+                // Other nodes may reply before all actors have started, and a terminated actor system cannot start
+                // actors. So wait for open() to finish.
                 isOpen.await();
                 close();
             } catch (IOException failed) {
@@ -390,30 +400,30 @@ public final class MurmurNode implements AutoCloseable {
         });
     }
 
-    /// Whether the node has stopped in order to be restarted.
+    /// Returns whether the node has stopped in order to be restarted.
     public boolean beginsAnew() {
         return anew;
     }
 
-    /// Stops the process because an essential part has failed.
+    /// Halts the process because an essential component has failed. Does nothing during a shutdown.
     private void lost(String sentence) {
         if (!stopping.get()) {
             fatal.accept(sentence);
         }
     }
 
-    /// The state of the node and its view of the cluster.
+    /// Returns the state of the node and its view of the cluster.
     public NodeView view() {
         return report;
     }
 
-    /// The port of the HTTP server.
+    /// Returns the port of the HTTP server, or 0 before the server has started.
     public int httpPort() {
         HttpServer server = httpServer;
         return server == null ? 0 : server.port();
     }
 
-    /// The port of the Redis server; 0 while it is closed.
+    /// Returns the port of the Redis server, or 0 before the server is bound.
     public int redisPort() {
         ServingNode node = serving;
         return node == null ? 0 : node.redisPort();
@@ -426,14 +436,15 @@ public final class MurmurNode implements AutoCloseable {
         return life.awaitEnd();
     }
 
-    /// Completes accepted requests, stops the actors and closes the data directory as clean. May be called twice.
+    /// Completes the accepted requests, stops the actors, and closes the data directory cleanly. A second call does
+    /// nothing.
     @Override
     public void close() throws IOException {
         if (!stopping.compareAndSet(false, true)) {
             return;
         }
         waiting.close();
-        life.become(NodeView.State.STOPPING, "finishing what was taken in");
+        life.become(NodeView.State.STOPPING, "finishing the requests in progress");
         ServingNode node = serving;
         try {
             if (node != null) {
@@ -447,7 +458,7 @@ public final class MurmurNode implements AutoCloseable {
             }
             terminate();
             if (node != null) {
-                // On the thread of the links, which ends with them.
+                // This runs on the thread of the links. It must precede actors.close(), which ends that thread.
                 node.close();
             }
             actors.close();
@@ -460,7 +471,8 @@ public final class MurmurNode implements AutoCloseable {
         }
     }
 
-    /// Goes on serving while those who send clients here learn that the node is not ready.
+    /// Keeps serving for `murmur.shutdown.leave`, so that load balancers have time to notice that the node is not
+    /// ready.
     private void leave() {
         long until = System.nanoTime()
                 + TimeUnit.MILLISECONDS.toNanos(settings.shutdown().leaveMillis());

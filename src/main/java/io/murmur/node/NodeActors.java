@@ -77,12 +77,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The actors that run even before the node is a member of a cluster, and what they share with later ones.
+/// Starts and connects the actors that handle communication between nodes: bootstrap, incoming frames, large
+/// transfers and membership. All but the membership actor run before the node is a member of a cluster. This class
+/// also holds the transport objects that the actors of a [ServingNode] share with them.
 final class NodeActors {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeActors.class);
     private static final int TRANSFERS_WAITING_MAX = 4_096;
-    /// One is enough. The others allow for broken connections that have not been detected yet.
+    /// The maximum number of incoming links per node. A node needs only one. The others allow for broken connections
+    /// that have not been detected yet.
     private static final int LINKS_PER_NODE = 4;
 
     private final ActorSystem<NodeGuardian.Command> system;
@@ -111,9 +114,9 @@ final class NodeActors {
     private volatile @Nullable DuplicateNodes duplicates;
     private @Nullable FrameLinks links;
 
-    /// @param recoveries what this node reports with each heartbeat
+    /// @param recoveries holds the last recovery, which this node reports with each heartbeat
     /// @param tls null if connections between nodes are not encrypted
-    /// @param fatal stops the process with a message
+    /// @param fatal halts the process with a message
     NodeActors(
             ActorSystem<NodeGuardian.Command> system,
             NodeSettings settings,
@@ -146,7 +149,7 @@ final class NodeActors {
         return statistics;
     }
 
-    /// Tells `teller` which nodes this one waits for.
+    /// Creates a report that passes messages to `teller` about the nodes that this node is waiting for.
     WaitingReport reportWaiting(Consumer<String> teller) {
         return new WaitingReport(teller, settings.cluster(), answering, Network.OF_SYSTEM);
     }
@@ -175,7 +178,8 @@ final class NodeActors {
         return transfers;
     }
 
-    /// The view of a cluster of which the node is a member now. It shows others once membership has started.
+    /// Creates the tracker for the cluster of which this node has become a member. The tracker knows the state of
+    /// other members only after [#startMembership].
     ClusterTracker track(FormedCluster formed, CurrentCluster cluster, GossipView gossip, ClusterClock clock) {
         return new ClusterTracker(self.node(), formed, cluster, peers, this::mailboxOf, transport, gossip, clock);
     }
@@ -188,10 +192,10 @@ final class NodeActors {
                 .orElse(null);
     }
 
-    /// Accepts messages of other nodes and starts to look for this node's cluster.
+    /// Starts to accept messages from other nodes and to search for this node's cluster.
     ///
-    /// @param lost called when the listener for links of other nodes has failed
-    /// @throws IOException when it cannot listen
+    /// @param lost called with a message if the listener for links from other nodes fails
+    /// @throws IOException if the port for links cannot be bound
     void startForming(Consumer<BootstrapStatus> changed, Consumer<String> lost) throws IOException {
         var plan = new BootstrapActor.Plan(
                 new QuestionSender(self, settings.place().address().target()),
@@ -217,7 +221,7 @@ final class NodeActors {
         listen(() -> new FrameIntake(
                 new FrameIntake.Ways(localIdentity, exchange, greetings, statistics), newOutbox(), settings.frames()));
         if (links != null) {
-            links.whenBroken(() -> lost.accept("nobody listens for the links of other nodes any more"));
+            links.whenBroken(() -> lost.accept("it has stopped listening for links from other nodes"));
         }
         var messages = new LargeMessages(
                 settings.frames(), settings.transfer(), localIdentity.self().boot());
@@ -242,7 +246,8 @@ final class NodeActors {
                         tls),
                 () -> intakes.get()::take);
         boolean isProxied = place.behindProxy().links() != 0;
-        // Nodes behind proxies may share a host, so the port of one says nothing about the others.
+        // Nodes behind proxies may share a host, so the other nodes cannot be assumed to use the same port as this
+        // node.
         greeter.use(
                 opened,
                 Network.seenByOthers(place.bindHost()),
@@ -255,7 +260,7 @@ final class NodeActors {
         return new Outbox(ways, settings.frames());
     }
 
-    /// The thread of the connections to other nodes.
+    /// Returns the thread that serves the links to other nodes.
     LinkThread linkThread() {
         return Objects.requireNonNull(links, "the links are open before the node serves")
                 .thread();
@@ -272,7 +277,7 @@ final class NodeActors {
         return Objects.requireNonNull(current);
     }
 
-    /// The cluster is in a later epoch.
+    /// Switches to a later epoch, and removes former members from the Pekko cluster.
     void follow(FormedCluster later) {
         for (FormedCluster.Member member : formed().members()) {
             if (later.nameOf(member.node()) == null && later.nameOf(self.node()) != null) {
@@ -286,7 +291,8 @@ final class NodeActors {
         Objects.requireNonNull(membershipActor).tell(new MembershipActor.Command.FollowEpoch(later));
     }
 
-    /// Records a start of the data directory, by which members tell it from a copy.
+    /// Records this start in the data directory. Other members use the recorded starts to distinguish the directory
+    /// from a copy.
     void noteStart(ReplicationModels models) throws IOException {
         starts = new StartsFile(dataDirectory.file(StartsFile.NAME))
                 .add(self.incarnation(), new DataDirectoryStarts.Start(self.boot(), models.openedProgress()));
@@ -296,24 +302,25 @@ final class NodeActors {
         return new OwnProgress(starts, models.durableProgress(), !dataDirectory.isRebuilding());
     }
 
-    /// Marks the data directory, so that the next start refuses it, too. At that time, the nodes that know the
-    /// newer state may be unreachable.
+    /// Stops this node because its data directory is an outdated copy. Marks the directory first, so that the next
+    /// start also refuses it. The nodes that know the newer state may be unreachable at that start.
     void stopOldCopy(String sentence) {
         try {
             dataDirectory.markOldCopy(sentence);
         } catch (IOException failed) {
-            LOG.error("The data directory could not be marked as put back: {}", failed.getMessage());
+            LOG.error("The data directory could not be marked as an outdated copy: {}", failed.getMessage());
         }
-        fatal.accept(sentence + ". Bring back the newer one, or start this node with --accept-loss to go on with"
-                + " what is left");
+        fatal.accept(sentence + ". Restore the newer data directory, or start this node with --accept-loss to continue"
+        + " with the remaining data");
     }
 
     /// Starts to exchange heartbeats with the other members.
     ///
-    /// @param tracker receives each new view of the members, as does `outages`
-    /// @param features learns from heartbeats what the members support
-    /// @param models report their progress with each heartbeat
-    /// @param known tells the epoch of this node with each heartbeat
+    /// @param tracker receives each new view of the members
+    /// @param outages also receives each new view of the members
+    /// @param features learns from heartbeats which features the members support
+    /// @param models supply the durable progress that each heartbeat reports
+    /// @param known supplies the message with this node's epoch that accompanies each heartbeat
     void startMembership(
             FormedCluster formed,
             ClientEndpoints endpoints,
@@ -329,7 +336,7 @@ final class NodeActors {
                         PeerProgressTable.NONE,
                         PeerProgressTable::encode,
                         PeerProgressTable::decode,
-                        "this node does not know how far the other data directories had come"));
+                        "this node does not know the last progress of the other nodes' data directories"));
         MembershipSettings pace = settings.membership();
         var plan = new MembershipActor.Plan(
                 self,
@@ -348,7 +355,7 @@ final class NodeActors {
                     stuck.listenFor(portsOfSilent(view));
                 },
                 this::followTransport,
-                refused -> LOG.warn("Not talked to: {}", refused.sentence()),
+                refused -> LOG.warn("Ignoring a peer: {}", refused.sentence()),
                 memories::keep,
                 oldCopy -> stopOldCopy(oldCopy.sentence()));
         ActorRef<MembershipActor.Command> membership = NodeGuardian.start(
@@ -377,7 +384,8 @@ final class NodeActors {
         transport.watch(joined -> membership.tell(new MembershipActor.Command.NoteTransport(joined)));
     }
 
-    /// Whether an operator has declared the data directories of all others lost, so that nobody is left to ask.
+    /// Returns whether an operator has declared the data directories of all other members lost. No member is then
+    /// left to confirm this node's start.
     private boolean isLastOne() {
         Recovery known = recoveries.known();
         return known != null && known.leavesOnly(self.node(), formed().nodes());
@@ -416,7 +424,7 @@ final class NodeActors {
         return watch;
     }
 
-    /// Whether other nodes expect this node at another address and cannot reach it.
+    /// Returns whether other nodes expect this node at another address and cannot reach it.
     boolean isMisplaced() {
         DuplicateNodes watch = duplicates;
         return watch != null && watch.isMisplaced();
@@ -460,12 +468,12 @@ final class NodeActors {
         }
     }
 
-    /// Runs a short action again and again, until the actors stop.
+    /// Runs a short action periodically until the actor system stops.
     void every(Duration pause, Runnable action) {
         var _ = system.scheduler().scheduleWithFixedDelay(pause, pause, action, system.executionContext());
     }
 
-    /// Closes the connections to other nodes, except those of Pekko.
+    /// Closes the links to other nodes. Pekko closes its own connections.
     void close() {
         FrameLinks all = links;
         if (all != null) {

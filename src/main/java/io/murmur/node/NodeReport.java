@@ -49,20 +49,23 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What the node reports at `/status`, `/health` and `/metrics`. Reads the state of other objects. Thread-safe.
+/// Provides the data that the node reports at `/status`, `/health` and `/metrics`. It collects this data from the
+/// other components of the node. Thread-safe.
 final class NodeReport implements NodeView {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final double MILLIS_PER_SECOND = 1_000;
 
-    /// What a node does that has reached no other one since its start.
-    static final String UNCONFIRMED = "decides nothing by itself until another node has confirmed that no copy of it"
-            + " runs; start another one, or set murmur.membership.start-alone = on if all others stay away";
+    /// The description of a node that has reached no other node since its start. It continues a sentence whose
+    /// subject is the node.
+    static final String UNCONFIRMED = "does not serve from its own replicas until another node has confirmed that no"
+    + " copy of it is running; start another node, or set murmur.membership.start-alone = on if all other"
+    + " nodes will stay down";
 
-    /// What a node can report once it is a member of its cluster.
+    /// The sources of the report that exist only once the node is a member of its cluster.
     ///
-    /// @param inForce the settings in force
-    /// @param addresses of the members
+    /// @param inForce the settings that are in effect
+    /// @param addresses the addresses of the members
     /// @param connections the number of open client connections
 
     record Membership(
@@ -111,7 +114,7 @@ final class NodeReport implements NodeView {
     private volatile int httpPort;
     private volatile int singlePort;
 
-    /// @param certificates null if the node has none
+    /// @param certificates null if the node has no certificates
     NodeReport(
             NodeSettings settings,
             DataDirectory dataDirectory,
@@ -130,7 +133,7 @@ final class NodeReport implements NodeView {
         bind();
     }
 
-    /// Sets the port of the HTTP server, which is open now.
+    /// Sets the port of the HTTP server, once the server is open.
     void httpPort(int port) {
         httpPort = port;
     }
@@ -139,7 +142,7 @@ final class NodeReport implements NodeView {
         return httpPort;
     }
 
-    /// Sets the port for clients that do not support Redis Cluster, which is open now.
+    /// Sets the plain port, once it is bound. The plain port serves clients that do not support Redis Cluster.
     void singlePort(int port) {
         singlePort = port;
     }
@@ -149,7 +152,7 @@ final class NodeReport implements NodeView {
         return singlePort;
     }
 
-    /// Adds what the node can report once it is a member of its cluster.
+    /// Adds the sources that exist once the node is a member of its cluster.
     void serving(Membership now) {
         now.models().bindMetrics(metrics);
         inCluster = now;
@@ -171,7 +174,7 @@ final class NodeReport implements NodeView {
         metrics.bindDisk(this::damaged, this::freeBytes, settings.storage()::reserveBytes);
     }
 
-    /// Requests that had expired on arrival or while they were queued.
+    /// Returns the number of requests that had expired on arrival or while they were queued.
     private long expired() {
         Membership now = inCluster;
         long late = now == null ? 0 : now.replicas().expiredCount();
@@ -261,7 +264,7 @@ final class NodeReport implements NodeView {
         return now == null ? null : now.models().stuck();
     }
 
-    /// Why other nodes refuse the certificate of this one; null if it knows no reason.
+    /// Returns why other nodes refuse this node's certificate, or null if no reason is known.
     @Nullable
     String refusedCertificate() {
         return certificates == null
@@ -269,11 +272,11 @@ final class NodeReport implements NodeView {
                 : certificates.refusalByNodes(settings.tls().nodes());
     }
 
-    /// Why this node does not answer from its own disk; null if it does.
+    /// Returns why this node does not serve requests from its own disk, or null if it does.
     private @Nullable String reservation() {
         Membership now = inCluster;
         if (dataDirectory.isRebuilding()) {
-            return "lost data, and forwards what clients ask of it until it has fetched that from the others";
+            return "has lost data, and forwards client requests until it has fetched that data from the other nodes";
         }
         return now == null || now.tracker().isConfirmed() ? null : UNCONFIRMED;
     }
@@ -309,7 +312,7 @@ final class NodeReport implements NodeView {
                 now.agreed().overruled());
     }
 
-    /// The Redis server is bound.
+    /// Sets the source of the client activity, once the Redis server is bound.
     void sample(Supplier<Activity> source) {
         activity = source;
     }
@@ -325,7 +328,8 @@ final class NodeReport implements NodeView {
         return now == null ? declared() : now.tracker().describe(now.addresses().get());
     }
 
-    /// The configured nodes. Before the cluster is formed, nothing else is known of the members.
+    /// Returns the configured nodes. Before the cluster is formed, the configuration is the only information about
+    /// the members.
     private List<Member> declared() {
         String self = settings.place().name();
         return settings.cluster().addresses().stream()
@@ -359,7 +363,7 @@ final class NodeReport implements NodeView {
         return now == null ? 0 : now.models().partitionsShort();
     }
 
-    /// Partitions with fewer reachable replicas than a write in the default namespace needs.
+    /// Returns the number of partitions with fewer reachable replicas than a write in the default namespace needs.
     long partitionsShort() {
         Membership now = inCluster;
         if (now == null) {

@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Collects what clients are told about members, replicas and leaders. Thread-safe.
+/// Builds the topology that this node shows to clients: members, replicas and leaders. `KV.TOPOLOGY` and `SENTINEL`
+/// use it. Thread-safe.
 final class NodeTopology implements TopologyView {
 
     private final ClusterTracker tracker;
@@ -45,7 +46,8 @@ final class NodeTopology implements TopologyView {
 
     @Override
     public Topology topology() {
-        // The tracker is the last to follow an epoch. So nothing that is read after it is older than its epoch.
+        // The tracker is the last to switch to a new epoch. Reading it first ensures that none of the following
+        // values is older than its epoch.
         FormedCluster formed = tracker.formed();
         SlotOrder order = cluster.order();
         GroupPlan plan = raft.plan();
@@ -75,13 +77,16 @@ final class NodeTopology implements TopologyView {
                 .toList();
     }
 
-    /// The group that has all keys of the default namespace; null if there is none.
+    /// Returns the group that holds all keys of the default namespace, or null if there is no such group.
     private static @Nullable GroupId defaultGroupOf(GroupPlan plan) {
         return plan.namespaces().getFirst().together() ? plan.groupsAt(0).getFirst() : null;
     }
 
-    /// Where the keys are spread, a majority of the members counts as enough even if some partitions lack replicas,
-    /// since no other node can do better. A minority is enough if the namespace has small or sloppy quorums.
+    /// Returns whether this node reaches too few other nodes to serve the default namespace.
+    ///
+    /// If the keys are spread over partitions, a majority of the members is enough even if some partitions lack
+    /// replicas, because no other node could do better. A minority is enough if the namespace has small or sloppy
+    /// quorums.
     @Override
     public boolean isCutOff() {
         ClusterState state = cluster.get();

@@ -21,17 +21,17 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An open data directory that matches the settings of the node.
+/// An open data directory that has been checked against the settings of the node.
 ///
-/// @param clean whether it was closed cleanly
-/// @param lanes how many lanes it has, whatever is configured
+/// @param clean whether the previous run closed the directory cleanly
+/// @param lanes the number of lanes in the directory, which may differ from the configured number
 record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenDataDirectory.class);
 
     /// Opens the node's data directory.
     ///
-    /// @param fatal called with a message when a write has failed
+    /// @param fatal called with a message if a write to the directory fails
     static OpenDataDirectory open(NodeSettings settings, boolean acceptLoss, Consumer<String> fatal)
             throws StartRefused {
         DataLocation folder = settings.place().folder();
@@ -43,8 +43,8 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
                     acceptLoss || AcceptLossFile.isIn(found),
                     new SecureRandom(),
                     failure -> fatal.accept(
-                            "a write to the data directory failed, and what the disk holds is unknown until the log"
-                                    + " has been read again: " + failure.getMessage()));
+                            "a write to the data directory failed, and the state of the disk is unknown until the log"
+                            + " has been read again: " + failure.getMessage()));
             return switch (opening) {
                 case Opening.Refused(_, var sentence) ->
                     throw new StartRefused(AcceptLossFile.addTo(sentence, found));
@@ -85,13 +85,15 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
                 dataDirectory.identity().node(),
                 opened.fresh() ? "new" : opened.clean() ? "stopped cleanly" : "was not stopped cleanly, recovering");
         if (dataDirectory.isRebuilding()) {
-            LOG.warn("This data directory lost data: it takes part in writes, but neither acknowledges nor answers"
-                    + " reads");
+            LOG.warn("This data directory lost data: until it is rebuilt, this node stores writes, but neither"
+            + " acknowledges them nor answers reads");
         }
         return new OpenDataDirectory(dataDirectory, opened.clean(), lanes);
     }
 
-    /// Raises the level of the directory now if new data can arrive before [FeatureTracker] would raise it.
+    /// Refuses a directory whose cluster uses a higher feature level than this release has. Also raises the feature
+    /// level of the directory immediately if data in a newer format can arrive before [FeatureTracker] would raise
+    /// it.
     private static void guardAgainstOtherReleases(DataDirectory directory) throws StartRefused, IOException {
         int common = new StateFile<>(directory.file(FeatureTracker.FILE), FeatureTracker.FORM)
                 .read()
@@ -101,12 +103,13 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
                     + common + ", but this release has level " + Feature.ownLevel()
                     + ". Start the release that the other nodes run.");
         }
-        // This release writes data that those before 520e5395 cannot read, whatever the level of the cluster is.
+        // This release writes data that releases before 520e5395 cannot read, regardless of the cluster's feature
+        // level.
         boolean mayBeOlder = directory.level() == Identity.LEVEL_OF_FORMAT_1 && common < directory.level();
         if (mayBeOlder) {
             RowFiles.requireRoomToMigrate(directory.folder());
         }
-        // A restored directory does not know which level the cluster has reached since.
+        // A restored directory does not know which level the cluster has reached since the backup.
         if (mayBeOlder || directory.isRebuilding()) {
             directory.raiseLevel(Feature.ownLevel());
         }

@@ -26,7 +26,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Connects the commands of `raft` namespaces with scripts, subscribers and the places of keys.
+/// Gives the shard access to the rest of the node while it executes commands of `raft` and `paxos` namespaces. This
+/// covers scripts, locks, subscribers, client tracking, feature levels, and the mapping of keys to groups.
 ///
 /// @param hasDatabases whether numbered databases are switched on
 /// @param mayTurnTimeBack see [Surroundings#mayTurnTimeBack]

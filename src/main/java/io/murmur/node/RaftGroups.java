@@ -80,8 +80,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The groups of `raft` and `paxos` namespaces at this node: their thread, their files and their way to the other
-/// nodes. Thread-safe.
+/// Owns the [Shard], which runs this node's groups of `raft` and `paxos` namespaces. This class opens the shard,
+/// supplies its threads, files and network access, and passes calls from other threads to the shard's thread. The
+/// Redis server submits client commands through [#commands]. [RaftModel] makes most other calls. Thread-safe.
 final class RaftGroups implements AutoCloseable {
 
     private static final byte FORMAT = 1;
@@ -93,23 +94,24 @@ final class RaftGroups implements AutoCloseable {
     private static final int PAUSE_MILLIS = 10;
     private static final long SEGMENT_BYTES = 64L << 20;
     private static final int CHECKPOINT_MILLIS = 1_000;
-    /// This part of the heap may hold changes that are only in the log.
+    /// Changes that are in the log but not yet checkpointed may use the heap size divided by this number.
     private static final int DIRTY_PART = 16;
-    /// This part of the heap may hold what followers lack, in the logs of all groups together.
+    /// Log entries that followers still lack may use the heap size divided by this number, for all groups together.
     private static final int LAG_PART = 32;
     private static final int READERS = 8;
     private static final long EXTRA_CACHE_BYTES = 32L << 20;
     private static final long ROW_BUFFER_BYTES = 32L << 20;
-    /// Room in a message for what stands beside the changes of a command.
+    /// The space that a message reserves for everything other than the changes of a command.
     private static final long BESIDE_CHANGE_BYTES = 4L << 20;
     private static final int IN_FLIGHT_MAX = 65_536;
-    /// Enough to keep all replicas busy. With more each large value only waits longer.
+    /// The limit for the total size of commands in flight. It is enough to keep all replicas busy. A higher limit
+    /// would only make each large value wait longer.
     private static final long IN_FLIGHT_BYTES = 4L << 20;
     private static final long CLOSE_SECONDS = 10;
-    /// The shard is stuck when it has stood still for so much longer than a command may run.
+    /// The shard counts as stuck when it has made no progress for the time limit of a command plus this margin.
     private static final long STUCK_MARGIN_MILLIS = 10_000;
 
-    /// Commands that write without being flagged so.
+    /// The commands that may write although they do not have the `write` flag.
     private static final List<String> MAY_WRITE = List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE", "KV.FENCE");
 
     private final BooleanSupplier isConfirmed;
@@ -126,9 +128,10 @@ final class RaftGroups implements AutoCloseable {
     private final RaftStatistics figures = new RaftStatistics();
     private final PaxosStatistics paxosFigures = new PaxosStatistics();
     private final Map<NodeId, String> nodeNames = new ConcurrentHashMap<>();
-    /// The groups as the shard knows them, and as clients do. Those of clients follow when the shard is open.
+    /// The groups as the shard sees them. A new plan is stored here before the shard is opened or updated.
     private volatile GroupPlan plan;
 
+    /// The groups as clients see them. A new plan is stored here only when the shard is open.
     private volatile GroupPlan served;
     private volatile @Nullable Shard shard;
     private volatile @Nullable RowScrub scrub;
@@ -145,10 +148,10 @@ final class RaftGroups implements AutoCloseable {
         this.isConfirmed = isConfirmed;
     }
 
-    /// How this node sees the others.
+    /// The other components of the node that the shard depends on.
     ///
-    /// @param outbox for the thread of the shard only
-    /// @param rolledBack stops the node because its data directory is an old copy
+    /// @param outbox an outbox that only the shard's thread uses
+    /// @param rolledBack stops the node because its data directory is an outdated copy
     record Surroundings(
             Outbox outbox,
             BusyLinks busyLinks,
@@ -163,8 +166,8 @@ final class RaftGroups implements AutoCloseable {
             Consumer<String> fatal,
             Consumer<String> rolledBack) {}
 
-    /// Takes part in the groups of a plan from now on. With the first one that has any, it reads what is on the
-    /// disk. Called by one thread at a time.
+    /// Switches to the groups of a new plan. The first plan that has groups opens the shard, which reads its files
+    /// from disk. Must be called by one thread at a time.
     void follow(GroupPlan next, NodeSettings settings, DataDirectory data, Surroundings around) throws IOException {
         plan = next;
         Shard opened = shard;
@@ -173,15 +176,18 @@ final class RaftGroups implements AutoCloseable {
             boolean hasLostData = data.isRebuilding();
             loop.execute(() -> opened.follow(next.replicas(), changed, hasLostData));
         } else if (!next.isEmpty() || data.file(RowFiles.MARK).read() != null) {
-            // Files of earlier groups are opened even if none is left. A restored backup is noted in them now, or
-            // it would suspend the replicas of a namespace that gets a leader later.
+            // The files of earlier groups are opened even if no group is left. Opening them records a restore from a
+            // backup now. Otherwise that restore would later suspend the replicas of a namespace that changes to
+            // `raft`.
             open(settings, data, around);
         }
         served = next;
     }
 
-    /// Of some partitions of the map, each with its epoch, those in which this node has caught up with all logs. It
-    /// asks the leaders of the others.
+    /// Returns those of the given partitions in which this node has caught up in all groups. For the remaining
+    /// groups, it asks the leaders, so that a later call sees the progress.
+    ///
+    /// @param homes the partitions to check, each with its epoch
     Set<Integer> caughtUp(Map<Integer, Long> homes) {
         Shard opened = shard;
         Set<Integer> done = new TreeSet<>(homes.keySet());
@@ -203,7 +209,7 @@ final class RaftGroups implements AutoCloseable {
     private void open(NodeSettings settings, DataDirectory data, Surroundings around) throws IOException {
         Path folder = data.folder().resolve(RowFiles.PARTITIONS);
         DurableFile mark = data.file(RowFiles.MARK);
-        // Groups that were here and are gone had votes that nobody remembers.
+        // If the marker exists but the group files are gone, this node may have cast votes that it has forgotten.
         boolean isFirstStart = mark.read() == null;
         NodeDisk disk =
                 new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
@@ -249,8 +255,8 @@ final class RaftGroups implements AutoCloseable {
                         damaged);
             }
             throw new IOException(
-                    damaged.getMessage() + ". If a majority of the other nodes is whole, move " + folder
-                            + " away: this node fetches from them what it held",
+                    damaged.getMessage() + ". If a majority of the other nodes has intact data, move " + folder
+                    + " away. This node then fetches its data from the other nodes",
                     damaged);
         }
         if (isFirstStart) {
@@ -274,7 +280,7 @@ final class RaftGroups implements AutoCloseable {
         loop.execute(() -> commands.open(opened::call));
     }
 
-    /// The protocols that the shard runs. Each says which groups are its own.
+    /// Creates the protocols that the shard runs. Each protocol gets a predicate that selects its groups.
     private List<GroupProtocol> protocolsOf(ShardView view, CommandTable table) {
         RaftNames names = new RaftNames(
                 group -> plan.namespaceOf(group).name(), node -> nodeNames.getOrDefault(node, node.toString()));
@@ -319,14 +325,16 @@ final class RaftGroups implements AutoCloseable {
                 settings.exchange().bytesPerSecond());
     }
 
-    /// As much as the leaderless cache has if that is small. Large ones are sized for machines without room for
-    /// that.
+    /// Returns the size of the row cache for the configured size of the leaderless cache. A small size is used as it
+    /// is. A large size is reduced, because it was chosen for a machine that has no memory for a second cache of that
+    /// size.
     private static long cacheBytesOf(long configured) {
         return Math.min(configured, configured / 2 + EXTRA_CACHE_BYTES);
     }
 
-    /// Before another node has confirmed this process, it may be the copy of a running one, or have an older state
-    /// than it had: it neither hears nor says anything.
+    /// Creates the shard's connection to other nodes. The shard neither sends nor receives until another node has
+    /// confirmed this process. Before that, the process may be a copy of a running node, or its data may have been
+    /// rolled back.
     private ShardLinks linksOf(Surroundings around) {
         return new ShardLinks() {
             @Override
@@ -344,7 +352,7 @@ final class RaftGroups implements AutoCloseable {
         };
     }
 
-    /// An operator has declared all data lost but that of these nodes.
+    /// Notifies the shard that an operator has declared the data of all nodes lost, except for the given nodes.
     void recover(Set<NodeId> left) {
         loop.execute(() -> {
             Shard opened = shard;
@@ -354,7 +362,7 @@ final class RaftGroups implements AutoCloseable {
         });
     }
 
-    /// That recovery has filled this node.
+    /// Notifies the shard that the recovery with the given surviving nodes has refilled this node.
     void recovered(Set<NodeId> left) {
         loop.execute(() -> {
             Shard opened = shard;
@@ -374,9 +382,9 @@ final class RaftGroups implements AutoCloseable {
         });
     }
 
-    /// Asks the shard something that it answers on any thread.
+    /// Runs a query that the shard allows from any thread.
     ///
-    /// @param closed the answer until the groups are open
+    /// @param closed the result while the shard is not open
     <T> T ofShard(Function<Shard, T> question, T closed) {
         Shard opened = shard;
         return opened == null ? closed : question.apply(opened);
@@ -389,35 +397,35 @@ final class RaftGroups implements AutoCloseable {
         return opened == null ? null : opened.startObstacle();
     }
 
-    /// Null until the groups are open.
+    /// Returns the statistics of the shard, or null while the shard is not open.
     @Nullable
     ShardStatistics statistics() {
         Shard opened = shard;
         return opened == null ? null : opened.statistics();
     }
 
-    /// Null until the groups are open.
+    /// Returns the scrub of the shard's rows, or null while the shard is not open.
     @Nullable
     RowScrub scrub() {
         return scrub;
     }
 
-    /// For metrics; empty until the groups are open.
+    /// Returns the Raft statistics for metrics. They are empty while the shard is not open.
     RaftStatistics figures() {
         return figures;
     }
 
-    /// The same for Paxos.
+    /// Returns the Paxos statistics for metrics. They are empty while the shard is not open.
     PaxosStatistics paxosFigures() {
         return paxosFigures;
     }
 
-    /// Sets the name of a node in logs and metrics.
+    /// Sets the name under which a node appears in logs and metrics.
     void name(NodeId node, String name) {
         nodeNames.put(node, name);
     }
 
-    /// Every name that was set since the start.
+    /// Returns all node names that have been set since this process started.
     Map<NodeId, String> names() {
         return Map.copyOf(nodeNames);
     }
@@ -430,7 +438,7 @@ final class RaftGroups implements AutoCloseable {
         }
         CompletableFuture<Map<TransactionId, Resolution>> done = new CompletableFuture<>();
         loop.execute(() -> opened.resolve(coordinator, done::complete));
-        // The response is not written on the thread of the shard.
+        // Continue on another thread, so that the shard's thread does not write the HTTP response.
         return done.thenApplyAsync(Map::copyOf, Thread::startVirtualThread);
     }
 
@@ -457,7 +465,7 @@ final class RaftGroups implements AutoCloseable {
                 refused -> CompletableFuture.failedFuture(new AuditRefused(String.valueOf(refused.getMessage()))));
     }
 
-    /// Takes what the shard of another node has sent.
+    /// Passes a frame from another node's shard to this node's shard.
     void receive(NodeId from, ShardFrame frame) {
         BusyLinks links = busyLinks;
         if (links != null) {
@@ -478,12 +486,12 @@ final class RaftGroups implements AutoCloseable {
         return watching == null ? null : watching.stuck();
     }
 
-    /// The thread of the shard.
+    /// Returns the shard's thread.
     LinkThread thread() {
         return thread;
     }
 
-    /// The groups for clients.
+    /// Returns the groups as clients see them.
     GroupPlan plan() {
         return served;
     }
@@ -492,7 +500,7 @@ final class RaftGroups implements AutoCloseable {
         return commands;
     }
 
-    /// Closes the files, when what is under way there is done.
+    /// Waits for the file operations in progress, and closes the files.
     @Override
     public void close() throws IOException {
         ShardWatch watching = watch;
@@ -508,7 +516,7 @@ final class RaftGroups implements AutoCloseable {
                         })
                         .get(CLOSE_SECONDS, TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException failed) {
-                throw new IOException("the partitions of raft and paxos namespaces were not closed: " + failed, failed);
+                throw new IOException("the files of raft and paxos namespaces could not be closed: " + failed, failed);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }

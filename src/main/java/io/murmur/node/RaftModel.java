@@ -40,7 +40,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The `raft` and `paxos` namespaces as the rest of the node sees them. [RaftGroups] runs them. Thread-safe.
+/// The [ReplicationModel] for `raft` and `paxos` namespaces. It adapts [RaftGroups], which runs their groups, to the
+/// rest of the node. Thread-safe.
 final class RaftModel implements ReplicationModel {
 
     private final RaftGroups groups;
@@ -115,7 +116,7 @@ final class RaftModel implements ReplicationModel {
         return parts.isEmpty() ? null : "catches up in " + String.join(" and ", parts);
     }
 
-    /// Whether enough replicas are available for this one to catch up.
+    /// Returns whether enough replicas are available for the given replica to catch up.
     private boolean hasMajority(CatchUp.Behind replica) {
         Replicas replicas = groups.plan().replicas().get(replica.group());
         ClusterState known = cluster.get();
@@ -124,7 +125,8 @@ final class RaftModel implements ReplicationModel {
                         replica.available().contains(node) && (node.equals(known.self()) || known.isReachable(node)));
     }
 
-    /// A replica that has lost data gets its rows from a majority without it.
+    /// Returns the size of a majority. A replica that has lost data needs a majority of other replicas to get its
+    /// rows back.
     @Override
     public int sourcesOfRebuild() {
         return groups.plan().isEmpty()
@@ -166,7 +168,7 @@ final class RaftModel implements ReplicationModel {
 
     @Override
     public void follow(FormedCluster later) {
-        // The groups have adopted the epoch already, before any client could use it.
+        // Nothing to do: prepare() has switched the groups to this epoch, before any client could use it.
     }
 
     @Override

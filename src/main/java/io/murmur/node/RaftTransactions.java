@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
-/// Shows operators the blocked transactions across Raft groups, and resolves them. Thread-safe.
+/// Lists the blocked transactions across Raft groups for operators, and resolves them on request. It serves
+/// `bin/murmur transactions` and takes no part in executing commands. Thread-safe.
 final class RaftTransactions implements TransactionService {
 
     private final RaftGroups groups;
     private final LongSupplier wallMillis;
 
-    /// @param wallMillis the clock of the shard
+    /// @param wallMillis the clock that the shard uses
     RaftTransactions(RaftGroups groups, LongSupplier wallMillis) {
         this.groups = groups;
         this.wallMillis = wallMillis;

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Ends the rebuild of a data directory that lost data, once every replication model has restored its replicas. Then
-/// the node answers and acknowledges again. Thread-safe.
+/// Ends the rebuild of a data directory that has lost data, once every replication model has restored its replicas.
+/// The node then serves reads and acknowledges writes again. Thread-safe.
 final class RebuildWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RebuildWatch.class);
@@ -26,8 +26,8 @@ final class RebuildWatch implements AutoCloseable {
     private boolean hasAcceptedLoss;
     private boolean isClosed;
 
-    /// @param knowsEpoch whether this node can be sure that it has no other partitions than its map says
-    /// @param hasListened whether members that its map does not name have had time to call
+    /// @param knowsEpoch whether this node can be sure that its partition map lists all its partitions
+    /// @param hasListened whether members that are missing from that map have had time to contact this node
     RebuildWatch(
             DataDirectory dataDirectory,
             ReplicationModels models,
@@ -39,7 +39,8 @@ final class RebuildWatch implements AutoCloseable {
         this.knowsEpoch = knowsEpoch;
     }
 
-    /// Ends the rebuild when it is complete. That is at once for a node that shares no partition with others.
+    /// Checks periodically whether the rebuild is complete, and then ends it. For a node that shares no partition
+    /// with other nodes, the rebuild is complete immediately.
     synchronized void watch() {
         if (isClosed || !dataDirectory.isRebuilding()) {
             return;
@@ -58,10 +59,10 @@ final class RebuildWatch implements AutoCloseable {
     private void finish() {
         try {
             dataDirectory.finishRebuilding();
-            LOG.info("This data directory holds again what the other replicas hold: it answers and acknowledges from"
-                    + " now on");
+            LOG.info("This data directory has been rebuilt from the other replicas: this node serves reads and"
+            + " acknowledges writes again");
         } catch (IOException failed) {
-            LOG.error("The data directory is whole again, but its mark cannot be taken away: {}", failed.getMessage());
+            LOG.error("The data directory has been rebuilt, but this could not be recorded: {}", failed.getMessage());
             MUCH_LATER.execute(this::watch);
         }
     }

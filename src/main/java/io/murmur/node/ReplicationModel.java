@@ -16,56 +16,60 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// What a node needs from each way of replicating data. The node asks all models through [ReplicationModels].
+/// One way of replicating data, as the rest of the node sees it. The implementations are [LeaderlessModel] and
+/// [RaftModel]. The node calls all models through [ReplicationModels].
 ///
-/// No method has a default, so a new model does not compile until it handles every duty. Implementations are
-/// thread-safe, and their queries do not block.
+/// No method has a default implementation, so a new model does not compile until it implements every responsibility.
+/// Implementations are thread-safe, and their queries do not block.
 interface ReplicationModel extends AutoCloseable {
 
-    /// Whether this model stores the keys of a namespace.
+    /// Returns whether this model stores the keys of a namespace.
     boolean stores(Namespace namespace);
 
-    /// Adds this model to the operations of clients, including those that list, count or flush all keys.
+    /// Returns the client operations with this model added. They include the operations that list, count or flush all
+    /// keys.
     ///
-    /// @param others the operations of the models before this one; null for the first model
+    /// @param others the operations of the preceding models, or null for the first model
     ClientOperations operations(@Nullable ClientOperations others);
 
     // Durability and recovery.
 
-    /// A number that grows with every synced write, and never falls within one incarnation of the data directory.
-    /// Other nodes remember it, and so notice a disk that was rolled back.
+    /// Returns a number that grows with every synced write and never decreases within one incarnation of the data
+    /// directory. Other nodes remember the number in order to detect a disk that was rolled back.
     long durableProgress();
 
-    /// The [#durableProgress] when this process opened the files.
+    /// Returns the value that [#durableProgress] had when this process opened the files.
     long openedProgress();
 
-    /// Whether every replica here has recovered from a loss of data. The rebuild of the node ends when this is true
-    /// for all models.
+    /// Returns whether all local replicas have recovered from data loss. The rebuild of the node ends when all models
+    /// return true.
     boolean isRebuilt();
 
-    /// What the replicas here still fetch before they count for a quorum, as a verb phrase. Null if they are up to
-    /// date, and also if too few other replicas are available to fetch from. A starting node is not ready until
-    /// this is null for all models.
+    /// Describes what the local replicas must still fetch before they count towards a quorum. The text is a verb
+    /// phrase whose subject is the node. Returns null if the replicas are up to date, or if too few other replicas
+    /// are available to fetch from. A starting node is not ready until all models return null.
     @Nullable
     String catchingUp();
 
-    /// Lets replicas that have lost data, and are the only ones of their partitions, go on with what they have.
-    /// Called when the node is sure that its map is not an old one from a backup.
+    /// Lets each replica that has lost data continue with its remaining data, if it is the only replica of its
+    /// partition. Called when the node is sure that its partition map is not an outdated one from a backup.
     void acceptLossOfSoleReplicas();
 
-    /// How many complete replicas of a partition can rebuild another one without `murmur recover`.
+    /// Returns how many intact replicas of a partition are needed to rebuild another replica without `murmur
+    /// recover`.
     int sourcesOfRebuild();
 
-    /// An operator has declared all data directories lost but those of these nodes.
+    /// Starts a recovery: an operator has declared all data directories lost, except those of the given nodes.
     void recover(Set<NodeId> left);
 
-    /// The last recovery, which has left these nodes, has filled this one. Also called at each later start.
+    /// Reports that the last recovery has refilled this node. The given nodes are the survivors of that recovery.
+    /// Also called at each later start.
     void recovered(Set<NodeId> left);
 
-    /// The hybrid time of the newest write on this node; 0 if there is none.
+    /// Returns the hybrid time of the newest write on this node, or 0 if there is no write.
     long newestWrite();
 
-    /// Why this model makes no progress and needs a restart of the node; null while it works.
+    /// Returns why this model makes no progress and needs a restart of the node, or null while it works.
     @Nullable
     String stuck();
 
@@ -77,29 +81,30 @@ interface ReplicationModel extends AutoCloseable {
     /// Called after the rest of the node has adopted a later epoch.
     void follow(FormedCluster later);
 
-    /// The partitions whose moves may go on as far as this model is concerned.
+    /// Returns the partitions in which this model has caught up, so that their moves may enter the next stage.
     ///
-    /// @param moving partitions in which this node has to catch up, each with its epoch
+    /// @param moving the partitions in which this node has to catch up, each with its epoch
     Set<Integer> caughtUp(Map<Integer, Long> moving);
 
-    // What operators see.
+    // Reports for operators.
 
-    /// Compares the replicas of some partitions, see [NodeView#verify].
+    /// Compares the replicas of the given partitions. See [NodeView#verify].
     ///
-    /// @param away unreachable nodes, which are not asked
+    /// @param away the unreachable nodes, which are not asked
     CompletionStage<NodeView.Audited> verify(List<Integer> partitions, boolean reads, long ticket, Set<NodeId> away);
 
-    /// Asks all replicas of a key that this model [stores][#stores].
+    /// Collects the state of a key from all its replicas. The key must be in a namespace that this model
+    /// [stores][#stores].
     ///
-    /// @param away unreachable nodes, which are not asked
-    /// @param isLocal whether all other nodes count as away, and no leader is waited for
+    /// @param away the unreachable nodes, which are not asked
+    /// @param isLocal whether to treat all other nodes as unreachable and not to wait for a leader
     CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away, boolean isLocal);
 
-    /// This model's part of the node's status.
+    /// Returns this model's part of the node's status.
     Status status();
 
-    /// The partitions of the map in which writes to some namespace of this model fail, because too few replicas are
-    /// available to this node.
+    /// Returns the partitions in which writes to at least one namespace of this model fail because this node reaches
+    /// too few replicas.
     Set<Integer> partitionsShort();
 
     /// Registers the metrics of this model. Called once.
@@ -108,10 +113,10 @@ interface ReplicationModel extends AutoCloseable {
     @Override
     void close() throws IOException;
 
-    /// The figures of one model, or the sum of all.
+    /// The statistics of one model, or the combined statistics of all models.
     ///
-    /// @param storedBytes about how much disk space the rows take
-    /// @param led null without Raft groups
+    /// @param storedBytes the approximate disk space that the rows use
+    /// @param led the state of the Raft and Paxos groups, or null if there are no groups
     record Status(
             NodeStatus.Keys keys, long storedBytes, NodeStatus.Integrity integrity, NodeStatus.@Nullable Led led) {
 

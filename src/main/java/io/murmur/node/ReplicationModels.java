@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// All replication models of a node. Each method combines the method of the same name of every [ReplicationModel].
-/// Thread-safe.
+/// All replication models of a node. Each method calls the method of the same name on every [ReplicationModel] and
+/// combines the results. Thread-safe.
 final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
 
     private final List<ReplicationModel> all;
@@ -38,7 +38,8 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
         return Objects.requireNonNull(operations);
     }
 
-    /// The sum falls when a disk is rolled back, whichever model has written since.
+    /// Returns the sum over all models. If the disk is rolled back, the sum decreases, no matter which model made the
+    /// lost writes.
     long durableProgress() {
         return all.stream().mapToLong(ReplicationModel::durableProgress).sum();
     }
@@ -105,7 +106,7 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
         return done;
     }
 
-    /// The models work at the same time.
+    /// Verifies the partitions in all models concurrently.
     CompletionStage<NodeView.Audited> verify(List<Integer> partitions, boolean reads, long ticket, Set<NodeId> away) {
         return all.stream()
                 .map(model -> model.verify(partitions, reads, ticket, away))

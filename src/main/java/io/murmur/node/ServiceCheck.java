@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// Finds out whether this node serves again after a recovery. It reads from every partition as a client would, so it
-/// covers every kind of namespace. Thread-safe.
+/// Checks whether this node serves again after a recovery (`murmur recover`). It reads from every partition as a
+/// client would, so the check covers every kind of namespace. Thread-safe.
 final class ServiceCheck implements RecoveryOrder.Service {
 
     private static final long READ_MILLIS = 3_000;
@@ -73,7 +73,7 @@ final class ServiceCheck implements RecoveryOrder.Service {
                 && !(isReady.getAsBoolean() && hasQuorums(formed, known::isReachable) && readsEverywhere())) {
             waits.add(self + " to serve all partitions");
         }
-        // A cluster with members of an earlier version decides no epochs.
+        // A cluster that has members of an earlier version cannot decide epochs, so it cannot choose new stewards.
         if (waits.isEmpty()
                 && epochs.obstacle() == null
                 && (formed.stewards().recovery() < recovery.number()
@@ -88,7 +88,8 @@ final class ServiceCheck implements RecoveryOrder.Service {
         return !known.isReachable(node) && (member == null || !epochs.isRunning(member));
     }
 
-    /// Whether these nodes are enough for the reads and writes of every namespace.
+    /// Returns whether the nodes that match `counts` form the read and write quorums of every namespace in every
+    /// partition.
     private boolean hasQuorums(FormedCluster formed, Predicate<NodeId> counts) {
         int needed = namespaces.current().all().stream()
                 .mapToInt(namespace -> Math.max(namespace.writeQuorum(), namespace.readQuorum()))

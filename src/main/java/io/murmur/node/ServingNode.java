@@ -77,7 +77,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A node that is a member of a cluster: its replicas, coordinators, membership and Redis server.
+/// The components of a node that exist once it is a member of a cluster: replicas, coordinators, membership and the
+/// Redis server. [MurmurNode] creates this class and calls [#open]. [EpochHost] passes each later epoch to [#follow].
 final class ServingNode implements AutoCloseable, EpochHost.Member {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServingNode.class);
@@ -114,17 +115,17 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private volatile FormedCluster formed;
     private volatile AgreedSettings agreed;
     private volatile @Nullable PlanService plans;
-    /// Since when this node takes later epochs from other members.
+    /// The time at which this node began to accept later epochs from other members, or null before that.
     private volatile @Nullable Long listeningNanos;
 
     private volatile @Nullable RecoveryService recovery;
     private volatile @Nullable RedisServer server;
     private boolean isDrained;
 
-    /// @param tls for clients; null if their connections are not encrypted
-    /// @param fatal stops the process with a message
-    /// @param departure is told when this node leaves the cluster
-    /// @throws BadSettings when this version does not know a setting that the cluster agreed on
+    /// @param tls the TLS setup for client connections, or null if they are not encrypted
+    /// @param fatal halts the process with a message
+    /// @param departure is notified when this node leaves the cluster
+    /// @throws BadSettings if this version does not know a setting that the cluster has agreed on
     ServingNode(
             NodeSettings settings,
             OpenDataDirectory opened,
@@ -158,7 +159,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         boolean hasServed = Files.exists(data.file(StartsFile.NAME).path());
         this.agreed =
                 AgreedSettings.of(settings.cluster().terms(), settings.place().name(), formed);
-        agreed.overruled().forEach(sentence -> LOG.warn("Goes by what its cluster agreed on: {}", sentence));
+        agreed.overruled().forEach(sentence -> LOG.warn("The configuration differs from the cluster: {}", sentence));
         this.cluster = new CurrentCluster(
                 data.identity().actor(),
                 formed,
@@ -220,8 +221,11 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         });
     }
 
-    /// An old copy of a data directory may have an old map, by which it lacks nothing. Those who confirm a start know
-    /// no later epoch, and most members cannot all have missed one.
+    /// Returns whether this node can be sure that it knows the latest epoch.
+    ///
+    /// An outdated copy of a data directory may have an old partition map, according to which it lacks no data. A
+    /// member confirms a start only if it knows no later epoch, and a majority of the members cannot all have missed
+    /// an epoch.
     private boolean knowsEpoch() {
         List<NodeId> nodes = formed.nodes();
         return nodes.size() == 1
@@ -232,7 +236,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                                         >= Quorums.majorityOf(nodes.size())));
     }
 
-    /// The time of the log stands unless most clocks agree on an earlier one.
+    /// Returns whether a Raft group may set the time in its log back. That is allowed only if a majority of the
+    /// clocks agrees on the earlier time.
     private boolean mayTurnTimeBack() {
         return features.has(Feature.TIME_GOES_BACK)
                 && tracker.isConfirmed()
@@ -250,7 +255,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         });
     }
 
-    /// The backup of a single node may be older than the growth of its cluster, and only a call of a member tells that.
+    /// Returns whether this node has waited long enough for other members to contact it. The backup of a single node
+    /// may date from before its cluster grew, and the node can learn this only when a member contacts it.
     private boolean hasListened() {
         Long since = listeningNanos;
         long waitNanos = formed.nodes().size() == 1
@@ -290,7 +296,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         OutageHistory.NONE,
                         OutageHistory::encode,
                         OutageHistory::decode,
-                        "this node does not know of earlier cuts"));
+                        "this node does not know of earlier network partitions"));
         OutageLog log = new OutageLog(shared, file.read(), System.currentTimeMillis());
         return new OutageWatch(self, log, replicas::namedCount, System::currentTimeMillis, file::keep);
     }
@@ -326,14 +332,15 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         return tracker.answers() && !actors.isMisplaced();
     }
 
-    /// Recovers the replicas, contacts the other members, and opens the Redis server once the node takes part. So
-    /// the first commands do not fail for lack of reachable replicas.
+    /// Recovers the replicas, contacts the other members, and then opens the Redis server. The server opens last, so
+    /// that the first commands do not fail for lack of reachable replicas.
     ///
-    /// @param waiting called with the members that the node waits for, if that takes long
-    /// @param broken called when the Redis server does not listen any more
+    /// @param waiting called with the members that the node is waiting for, if the wait is long
+    /// @param broken called if the Redis server stops listening
     void open(Consumer<List<InetSocketAddress>> waiting, Runnable broken)
             throws IOException, ExecutionException, InterruptedException {
-        // Before the data directory may count as whole again, and may hear that it is filled from what is left.
+        // These three steps must run before a rebuild can end, and before a recovery can start to refill the data
+        // directory.
         models.prepare(formed, agreed);
         actors.noteStart(models);
         Promise promise = epochs.readPromise();
@@ -419,26 +426,27 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         }
     }
 
-    /// Why this node would not count for quorums yet, although it serves clients; null if there is no such reason. An
-    /// operator who restarts one node after the other must wait for that.
+    /// Returns why this node does not count towards quorums yet although it serves clients, or null if it counts.
+    /// During a rolling restart, the operator must wait for null before restarting the next node.
     @Nullable
     String obstacleToReadiness() {
         if (departure.hasBegun()) {
             return null;
         }
-        // Other nodes may trust an authority that this one does not know. Then they talk to it.
+        // Report the certificate only if no member is reachable. The other nodes may trust an authority that this
+        // node does not know.
         String refusal = tracker.isAlone() ? report.refusedCertificate() : null;
         if (refusal != null) {
             return "other nodes refuse its certificate: " + refusal;
         }
         String lacking = models.catchingUp();
         if (lacking == null && isAboutToAnswer()) {
-            lacking = "ends its rebuild";
+            lacking = "finishes its rebuild";
         }
         return lacking == null ? null : "it serves clients, but does not count for a majority while it " + lacking;
     }
 
-    /// Whether the replicas lack nothing, and only the heartbeats do not say so yet.
+    /// Returns whether the replicas are complete, but the heartbeats do not report this yet.
     private boolean isAboutToAnswer() {
         return tracker.isConfirmed() && !tracker.answers() && knowsEpoch() && models.isRebuilt();
     }
@@ -516,7 +524,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         return models.status().storedBytes();
     }
 
-    /// Null while the node is not in contact with the other members.
+    /// Returns the service for `murmur plan`, or null until [#open] has started the heartbeats.
     @Nullable
     PlanService plans() {
         return plans;
@@ -530,7 +538,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 raft.thread());
     }
 
-    /// Tells the operator why this node refuses what needs no other one.
+    /// Logs a warning if no other node has confirmed this start. The warning explains why this node refuses even
+    /// commands that need no other node.
     void sayIfUnconfirmed() {
         if (!tracker.isConfirmed()) {
             LOG.warn("This node {}", NodeReport.UNCONFIRMED);
@@ -551,7 +560,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 .toList();
     }
 
-    /// Null while the node is not in contact with the other members.
+    /// Returns the service for `murmur recover`, or null until [#open] has created it.
     @Nullable
     RecoveryService recovery() {
         return recovery;
@@ -564,12 +573,13 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 () -> formed, recoveries, tracker::members, models::newestWrite, models::sourcesOfRebuild, check);
     }
 
-    /// The addresses of the unreachable members.
+    /// Returns the addresses of the unreachable members.
     private List<InetSocketAddress> silent() {
         return tracker.silent(actors.addresses().current());
     }
 
-    /// Checks for another process with this node's identity. Members in contact with others learn it from them.
+    /// Checks whether another process runs with this node's identity. Only an isolated node needs this check. A node
+    /// that reaches other members learns of a duplicate from them.
     void lookForDuplicate() {
         if (tracker.isAlone() && !departure.hasBegun()) {
             Introduction self = actors.self();
@@ -592,7 +602,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         return opened == null ? 0 : opened.port();
     }
 
-    /// Accepts no new commands and completes those in progress.
+    /// Stops accepting commands, and waits up to `millis` for the commands in progress.
     synchronized void drain(long millis) {
         RedisServer opened = server;
         if (opened != null && !isDrained) {
@@ -601,7 +611,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         }
     }
 
-    /// Closes what is not closed with the actors.
+    /// Closes the components that do not stop with the actor system.
     @Override
     public void close() throws IOException {
         rebuilding.close();

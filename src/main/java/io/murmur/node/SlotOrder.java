@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// The order in which clients are directed to the replicas of each partition. All nodes must use the same order. So
-/// the order of the first release stays in use until every member supports the new one. Thread-safe.
+/// The order in which clients are directed to the replicas of each partition. All nodes must use the same order, so
+/// the order of the first release stays in use until every member supports the new order. Thread-safe.
 ///
-/// - Before -> Changing: every member supports the new order. Clients list the keys of a cluster node by node. If a
-///   partition moved from a node that such a client has yet to ask to one it has already asked, the client would miss
-///   its keys. So for an hour each node lists the partitions of both orders.
-/// - Changing -> Settled: the hour has passed. A cluster that never served clients in the old order is settled at
-///   once.
+/// - Before -> Changing: every member supports the new order. Clients list the keys of a cluster node by node. Such a
+///   client would miss the keys of a partition that moved from a node it has not yet scanned to a node it has already
+///   scanned. Therefore each node lists the partitions of both orders for an hour.
+/// - Changing -> Settled: the hour has passed. A cluster that never served clients in the old order is settled
+///   immediately.
 public final class SlotOrder {
 
     private static final long SCANS_LAST_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    /// The progress of the change.
+    /// The progress of the change from the old order to the new order.
     public enum Phase {
         BEFORE,
         CHANGING,
@@ -35,7 +35,7 @@ public final class SlotOrder {
     private volatile boolean isSettled;
     private volatile long changedNanos;
 
-    /// The order for a partition map.
+    /// Creates the order for a partition map.
     ///
     /// @param hasServed whether an earlier process of this node may have served clients
     public SlotOrder(PartitionMap partitionMap, CommonFeatures features, boolean hasServed, LongSupplier nanos) {
@@ -48,17 +48,17 @@ public final class SlotOrder {
         this.isSettled = !hasServed || features.has(Feature.SLOTS_IN_RUNS);
     }
 
-    /// The order for the map of a later epoch.
+    /// Returns the order for the partition map of a later epoch.
     SlotOrder of(PartitionMap later) {
         return new SlotOrder(later, features, false, nanos);
     }
 
-    /// The features that all members support.
+    /// Returns the features that all members support.
     public CommonFeatures features() {
         return features;
     }
 
-    /// The current progress of the change.
+    /// Returns the current phase of the change.
     public Phase phase() {
         if (!features.has(Feature.SLOTS_IN_RUNS)) {
             return Phase.BEFORE;
@@ -71,12 +71,12 @@ public final class SlotOrder {
         return isSettled ? Phase.SETTLED : Phase.CHANGING;
     }
 
-    /// The replicas of each partition in the order in use.
+    /// Returns the replicas of each partition, in the order that is in use.
     public List<List<NodeId>> contacts() {
         return features.has(Feature.SLOTS_IN_RUNS) ? contacts : former;
     }
 
-    /// The same in the old order; empty unless the change is in progress.
+    /// Returns the replicas of each partition in the old order, or an empty list unless the change is in progress.
     public List<List<NodeId>> former() {
         return phase() == Phase.CHANGING ? former : List.of();
     }

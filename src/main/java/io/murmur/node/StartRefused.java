@@ -3,7 +3,7 @@ package io.murmur.node;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// A node cannot start. The message tells the operator what is wrong and what to do.
+/// Thrown when a node cannot start. The message tells the operator what is wrong and what to do.
 public final class StartRefused extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -16,7 +16,8 @@ public final class StartRefused extends Exception {
         super(sentence, cause);
     }
 
-    /// The message of the first `IOException`, which is written for operators, or else of the root cause.
+    /// Returns the message of the first `IOException` in the chain of causes, because such messages are written for
+    /// operators. If there is none, returns the message of the root cause.
     static @Nullable String causeOf(Throwable failure) {
         Throwable root = failure;
         while (!(root instanceof IOException) && root.getCause() != null) {

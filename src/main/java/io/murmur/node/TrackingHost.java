@@ -10,7 +10,8 @@ import io.murmur.tracking.Tracking;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Connects the tracking of this node with the other nodes, through the streams of the broker.
+/// Connects this node's [Tracking], which invalidates the caches of clients, to the other nodes. Its messages travel
+/// through the streams of the publish/subscribe broker.
 record TrackingHost(Broker broker, CommonFeatures features, NodeClock clock) implements Tracking.Host {
 
     @Override

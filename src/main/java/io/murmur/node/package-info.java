@@ -1,8 +1,10 @@
-/// One node as a whole: creates its parts in order, connects them and stops them.
+/// Assembles a node: creates its components in order, connects them and stops them.
 ///
-/// Entry: [io.murmur.node.MurmurNode]. A start opens the data directory, forms or joins the cluster, recovers the
-/// lanes and opens the servers. A stop does the reverse. Only the command line depends on this package. Protocols are
-/// in `cluster`, `leaderless` and `consensus`, actors in `actor` and servers in `server`.
+/// The entry point is [io.murmur.node.MurmurNode]. At startup, it opens the data directory, forms or joins the
+/// cluster, recovers the replicas and opens the servers. At shutdown, it does the reverse.
+///
+/// Only the command line depends on this package. The protocols are in `cluster`, `leaderless` and `consensus`, the
+/// actors are in `actor`, and the servers are in `server`.
 @NullMarked
 package io.murmur.node;
 

@@ -28,7 +28,7 @@ final class RecoverIT {
     private static final int SECONDS = 180;
     private static final int MILLIS = 5_000;
     private static final String ACCEPT_LOSS = "--accept-loss";
-    private static final String WHOLE_AGAIN = "it answers and acknowledges from now on";
+    private static final String WHOLE_AGAIN = "serves reads and acknowledges writes again";
 
     @TempDir
     private Path folder;

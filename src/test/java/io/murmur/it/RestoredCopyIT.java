@@ -51,7 +51,7 @@ final class RestoredCopyIT {
 
             fleet.start(0);
             Tools.await("it stops", SECONDS, () -> !fleet.isRunning(0));
-            assertSaid(fleet, "it was put back to an older state. Bring back the newer one");
+            assertSaid(fleet, "it was put back to an older state. Restore the newer data directory");
             fleet.start(0);
             Tools.await("it is refused", SECONDS, () -> !fleet.isRunning(0));
             assertSaid(fleet, "it was put back to an older state. Start the node with --accept-loss");
@@ -121,7 +121,7 @@ final class RestoredCopyIT {
 
     private static boolean hasCaughtUp(MurmurFleet fleet) {
         try {
-            return fleet.lastWords(0).contains("it answers and acknowledges from now on");
+            return fleet.lastWords(0).contains("serves reads and acknowledges writes again");
         } catch (IOException unreadable) {
             return false;
         }

@@ -170,13 +170,13 @@ final class RunningNodesAdviceTest {
     @Test
     void recoverTakesTheNamesThatItAsksFor() throws Exception {
         String wouldDo = "Nothing was done. To go on with these nodes, say --accept-loss, too";
-        String needless = "nothing needs to be given up";
-        awaitRecoverSays("n9 is no node of this cluster; its nodes are n0, n1, n2", "--nodes", "n0,n9");
-        awaitRecoverSays("n2 is there: name it, too, or stop it", "--nodes", "n0,n1");
+        String needless = "no recovery is needed";
+        awaitRecoverSays("n9 is not a node of this cluster; its nodes are n0, n1, n2", "--nodes", "n0,n9");
+        awaitRecoverSays("n2 is running: name it, too, or stop it", "--nodes", "n0,n1");
         awaitRecoverSays(needless, "--nodes", "n0,n1,n2");
         stop(2);
         awaitRecoverSays(wouldDo, "--nodes", "n0,n1");
-        awaitRecoverSays("n2 is not in touch with this node; start it", "--nodes", "n0,n1,n2");
+        awaitRecoverSays("n2 is not reachable from this node; start it", "--nodes", "n0,n1,n2");
         start(2);
         awaitRecoverSays(needless, "--nodes", "n0,n1,n2");
     }
@@ -215,7 +215,7 @@ final class RunningNodesAdviceTest {
         bytes[bytes.length / 2] ^= 1;
         Files.write(kept, bytes);
         start(1);
-        assertStops("copy it from the data directory of another node");
+        assertStops("Copy it from the data directory of another node");
         stop(1);
         Files.delete(kept);
         Files.copy(data(0).resolve("recovery"), kept);
@@ -232,7 +232,7 @@ final class RunningNodesAdviceTest {
         awaitAllInTouch();
         MurmurNode original = node(2);
         nodes.put(2, start(2, copied, ports.get(NODES), ""));
-        assertStops("Delete the copy; to move a node, stop it before its data folder is copied");
+        assertStops("Delete the copy; to move a node, stop it before you copy its data directory");
         stop(2);
         nodes.put(2, original);
         awaitAllInTouch();
@@ -260,7 +260,7 @@ final class RunningNodesAdviceTest {
         Path newer = Files.move(data(2), folder.resolve("newer"));
         Files.move(older, data(2));
         start(2);
-        assertStops("Bring back the newer one, or start this node with --accept-loss");
+        assertStops("Restore the newer data directory, or start this node with --accept-loss");
         stop(2);
         Files.move(data(2), folder.resolve("refused"));
         Files.move(newer, data(2));
@@ -272,7 +272,7 @@ final class RunningNodesAdviceTest {
 
     @Test
     void aStartThatNobodyConfirmsIsConfirmedByAnotherNodeOrByTheOperator() throws Exception {
-        String advice = "start another one, or set murmur.membership.start-alone = on if all others stay away";
+        String advice = "start another node, or set murmur.membership.start-alone = on if all other nodes will stay down";
         for (int node = 0; node < NODES; node++) {
             stop(node);
         }

@@ -16,15 +16,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Refuses a data directory that was protected when the configuration does not protect it any more, unless it says so
-/// in so many words.
+/// Refuses to start a node whose data directory was protected by passwords or TLS, if the configuration has lost that
+/// protection. The configuration can switch a protection off, but it must do so explicitly.
 final class LostProtectionCheck {
 
     private LostProtectionCheck() {}
 
-    /// Checks the settings against what the data directory remembers.
+    /// Checks the settings against the protections that the data directory has recorded.
     ///
-    /// @param isLocal whether only this machine reaches the node; certificates are not asked for there
+    /// @param isLocal whether the node is reachable only from this machine. In that case only the password is
+    ///     checked.
     static void require(NodeSettings settings, boolean isLocal) throws BadSettings {
         Path folder = folderOf(settings.place().folder());
         Set<Protection> lost = EnumSet.noneOf(Protection.class);
@@ -61,7 +62,7 @@ final class LostProtectionCheck {
         return lost;
     }
 
-    /// Whether commands have given the user a password, or taken something from it.
+    /// Returns whether ACL commands have given the user `default` a password or restricted its permissions.
     private static boolean isDefaultUserClosed(UserTable table) {
         var record = table.records().get(User.DEFAULT);
         String text = record == null ? null : record.text();
@@ -69,10 +70,10 @@ final class LostProtectionCheck {
     }
 
     private static String sentence(Path folder, Set<Protection> lost) {
-        return "the data directory " + folder + " was protected, and the configuration does not protect it any more: "
-                + lost.stream().map(Protection::before).collect(Collectors.joining(", "))
-                + ". Look for a variable that is not set, or a line or an included file that is gone. To go on without"
-                + " protection, write: "
+        return "the data directory " + folder + " was protected, but the configuration no longer protects it: "
+        + lost.stream().map(Protection::before).collect(Collectors.joining(", "))
+        + ". Check for an unset variable, a deleted line or a missing included file. To continue without"
+        + " protection, write: "
                 + lost.stream().map(Protection::waiver).collect(Collectors.joining(", "));
     }
 }

@@ -12,7 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Finds nodes that everybody in their network could use, and those that have lost their protection.
+/// Checks at startup whether a node is open to everybody in its network, or has lost the protection that it had
+/// before.
 public final class OpenNodeCheck {
 
     private static final String KEY = "murmur.access." + AccessReader.MAY_BE_OPEN;
@@ -21,9 +22,10 @@ public final class OpenNodeCheck {
 
     /// Checks the settings of a node.
     ///
-    /// @return warnings for a node that has data: it must start after an upgrade, whatever was usual before
-    /// @throws BadSettings for a new node, unless the operator accepts the danger; and for one that was protected
-    ///     before
+    /// @return a warning if the node is open and already has data. Such a node must still start after an upgrade from
+    ///     a version without this check.
+    /// @throws BadSettings if a new node is open and the operator has not accepted that risk, or if the node has lost
+    ///     its earlier protection
     public static List<String> require(NodeSettings settings, Network network) throws BadSettings {
         boolean isLocal = isLoopback(settings.place().bindHost(), network);
         LostProtectionCheck.require(settings, isLocal);
@@ -32,21 +34,21 @@ public final class OpenNodeCheck {
             return List.of();
         }
         String sentence = "murmur.node.bind is " + settings.place().bindHost()
-                + ", and whoever reaches this node there can read and change everything: " + String.join("; ", gaps);
+                + ", and anybody who can reach this node there can read and change all data: " + String.join("; ", gaps);
         if (hasData(settings.place().folder())) {
             return List.of(sentence);
         }
         throw new BadSettings(
-                List.of(sentence + "; or, in a network that something else protects, set " + KEY + " = true"));
+                List.of(sentence + "; or, if the network is protected by other means, set " + KEY + " = true"));
     }
 
     private static List<String> gapsOf(NodeSettings settings) {
         List<String> gaps = new ArrayList<>();
         if (settings.tls().nodes() != TlsMode.REQUIRED) {
-            gaps.add("set murmur.tls.nodes = required, so that only nodes of this cluster are let in as such");
+            gaps.add("set murmur.tls.nodes = required, so that only nodes of this cluster can connect as nodes");
         }
         if (settings.access().isOpen()) {
-            gaps.add("give the user default a password in murmur.access.users, or set it off there");
+            gaps.add("give the user default a password in murmur.access.users, or disable that user there");
         }
         return gaps;
     }
@@ -56,7 +58,7 @@ public final class OpenNodeCheck {
         return !bound.isEmpty() && bound.stream().allMatch(InetAddress::isLoopbackAddress);
     }
 
-    /// Whether a node has been there before.
+    /// Returns whether a data directory exists at the location.
     public static boolean hasData(DataLocation folder) {
         Path former = folder.former();
         return DataDirectory.isIn(folder.path()) || (former != null && DataDirectory.isIn(former));

@@ -11,23 +11,24 @@ import java.nio.file.AccessDeniedException;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// How a data directory was protected, in a file of it. A node whose configuration has lost its passwords or
-/// certificates would else serve everybody after a restart, without a word.
+/// The file in the data directory that records which protections (passwords and TLS) the node has had. Without this
+/// file, a node whose configuration has lost its passwords or certificates would silently serve everybody after a
+/// restart.
 ///
-/// Versions that do not know the file leave it alone.
+/// Versions that do not know the file ignore it.
 public final class ProtectionFile {
 
-    /// The name of the file.
+    /// The name of the file in the data directory.
     public static final String NAME = "protection";
 
     private static final int FORMAT = 1;
 
     private ProtectionFile() {}
 
-    /// What was asked for at earlier starts and never given up on purpose. Nothing if this process may not read the
-    /// file.
+    /// Returns the protections that earlier starts required and that were never explicitly switched off. Returns an
+    /// empty set if this process may not read the file.
     ///
-    /// @throws IOException with a sentence for the operator if the file is damaged
+    /// @throws IOException with a message for the operator if the file is damaged
     static Set<Protection> read(DurableFile file) throws IOException {
         try {
             byte[] stored = file.read();
@@ -36,9 +37,10 @@ public final class ProtectionFile {
             return Set.of();
         } catch (DurableFile.CorruptFile | MalformedBytes damaged) {
             throw new IOException(
-                    "how this node was protected stands in " + file.path() + ", which cannot be read: "
-                            + damaged.getMessage() + ". Look whether the configuration still asks for passwords and"
-                            + " certificates, and delete the file",
+                    "the file " + file.path() + " records whether this node had TLS or a password, but it"
+                            + " cannot be read: "
+                    + damaged.getMessage() + ". Check that the configuration still requires passwords and"
+                    + " certificates, then delete the file",
                     damaged);
         }
     }
@@ -59,7 +61,8 @@ public final class ProtectionFile {
         return found;
     }
 
-    /// Adds what the configuration asks for, and forgets what it gives up. To be called at each start.
+    /// Records the protections that the configuration requires, and removes those that it explicitly switches off.
+    /// Must be called at each start.
     public static void update(DurableFile file, ProtectionSettings settings) throws IOException {
         Set<Protection> before = read(file);
         Set<Protection> after = EnumSet.noneOf(Protection.class);

@@ -38,19 +38,21 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The users of this node: in memory, in a file of the data directory, and the same as on the other nodes. Thread-safe.
+/// Holds the users of this node in memory, persists them in a file of the data directory, and synchronizes them with
+/// the other nodes. Thread-safe.
 ///
-/// A node does not start when the file cannot be read: without it, everybody might be let in whom a command has locked
-/// out. Rejected: fetching the users from the other nodes instead, which leaves a node closed for as long as it reaches
-/// none, with nothing that an operator could do.
+/// A node does not start if the file cannot be read. Without the file, the node might accept clients that an ACL
+/// command has locked out. A rejected alternative is to fetch the users from the other nodes. The node would then
+/// stay closed for as long as it reaches no other node, and the operator could do nothing about it.
 public final class SharedUsers implements Store {
 
-    /// The name of the file.
+    /// The name of the file in the data directory.
     public static final String FILE = "users";
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedUsers.class);
     private static final int FORMAT = 1;
-    /// Messages beyond it are dropped; later rounds repeat them.
+    /// The maximum number of queued messages. Further messages are dropped, and later rounds send their content
+    /// again.
     private static final int WAITING_MAX = 256;
 
     private static final long COMPARE_SECONDS_MAX = 5;
@@ -61,8 +63,8 @@ public final class SharedUsers implements Store {
     private volatile CommonFeatures features = _ -> false;
     private volatile BooleanSupplier isConfirmed = () -> false;
 
-    /// @param configured the users of the configuration
-    /// @throws IOException when the file cannot be read, with a message for the operator
+    /// @param configured the users in the configuration
+    /// @throws IOException with a message for the operator if the file cannot be read
     public SharedUsers(DurableFile file, Collection<ConfiguredUser> configured, NodeId self) throws IOException {
         this.file = file;
         this.users = new Users(configured, this, self, InstantSource.system());
@@ -72,15 +74,15 @@ public final class SharedUsers implements Store {
         return users;
     }
 
-    /// Receives the messages of other nodes.
+    /// Returns the inbox for messages about users from other nodes.
     public Inbox<UserActor.Command> inbox() {
         return inbox;
     }
 
-    /// Starts to compare users with other nodes.
+    /// Starts to synchronize the users with other nodes.
     ///
     /// @param others all other members
-    /// @param every how often one of them is asked
+    /// @param every the interval at which this node compares its users with one other member
     /// @param confirmed whether another member has confirmed that no other process runs as this node
     public void start(
             ActorRef<NodeGuardian.Command> guardian,
@@ -101,20 +103,21 @@ public final class SharedUsers implements Store {
                 DispatcherSelector.fromConfig(PekkoSettings.BACKGROUND_DISPATCHER));
     }
 
-    /// Learns what members in reach know, so that this node lets nobody in who was locked out while it was away. Waits
-    /// for some seconds at most.
+    /// Fetches the users from the reachable members, so that this node does not accept a user who was locked out
+    /// while the node was down. Waits a few seconds at most.
     public void compareWith(List<NodeId> reachable) throws InterruptedException {
         CompletableFuture<Void> compared = new CompletableFuture<>();
         inbox.offer(new UserActor.Command.CompareWith(reachable, compared));
         try {
             compared.get(COMPARE_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException late) {
-            LOG.warn("Not all nodes have said within {} s which users they know", COMPARE_SECONDS_MAX);
+            LOG.warn("Not all nodes have reported their users within {} s", COMPARE_SECONDS_MAX);
         }
     }
 
     private void learn(UserTable newer) {
-        // Somebody has set a user, so all nodes know users, although this one may not have heard from all of them.
+        // A user can be set only if all nodes support shared users. So they all do, even if this node has not yet
+        // heard from each of them.
         features = CommonFeatures.ALL;
         users.learn(newer);
         try {
@@ -124,9 +127,10 @@ public final class SharedUsers implements Store {
         }
     }
 
-    /// The users that commands have set, in a data directory that is not open. Nobody if this process may not read it.
+    /// Reads the users that ACL commands have set from a data directory that is not open. Returns an empty table if
+    /// this process may not read the file.
     ///
-    /// @throws IOException when the file is damaged, with a message for the operator
+    /// @throws IOException with a message for the operator if the file is damaged
     static UserTable tableIn(Path folder) throws IOException {
         Path file = folder.resolve(FILE);
         return Files.isReadable(file) ? read(new DurableFile(file)) : UserTable.EMPTY;
@@ -143,10 +147,10 @@ public final class SharedUsers implements Store {
             return stored == null ? UserTable.EMPTY : decode(stored);
         } catch (IOException | MalformedBytes unreadable) {
             throw new IOException(
-                    "who may use the cluster stands in " + file.path() + ", which cannot be read: "
-                            + unreadable.getMessage()
-                            + ". Copy the file from the data directory of another node, or from a backup; it is the"
-                            + " same on all nodes. If there is none, delete it, and set the users again",
+                    "the file " + file.path() + " holds the users of the cluster, but it cannot be read: "
+                    + unreadable.getMessage()
+                    + ". Copy the file from the data directory of another node, or from a backup; it is the"
+                    + " same on all nodes. If there is no copy, delete the file and set the users again",
                     unreadable);
         }
     }
@@ -165,10 +169,10 @@ public final class SharedUsers implements Store {
     @Override
     public void admitChange() throws IOException {
         if (!features.has(Feature.SHARED_USERS)) {
-            throw new IOException("not all nodes of the cluster know users yet: upgrade the others first");
+            throw new IOException("not all nodes of the cluster support users yet: upgrade the others first");
         } else if (!isConfirmed.getAsBoolean()) {
-            throw new NotNow("no other node has confirmed yet that this one runs only once; not executed, start another"
-                    + " node, or ask one that runs");
+            throw new NotNow("no other node has confirmed yet that no copy of this node is running; not executed, start"
+            + " another node, or send the command to a running one");
         }
     }
 

@@ -1,4 +1,5 @@
-/// Who may use a node: the users that all nodes share, and the check that a new node is not open to a whole network.
+/// Controls access to a node. The package holds the users that all nodes share. It also checks at startup that a new
+/// node is not open to its whole network, and that an existing node has not lost its protection.
 @NullMarked
 package io.murmur.node.access;
 

@@ -2,7 +2,7 @@ package io.murmur.node.configuration;
 
 import java.util.List;
 
-/// An invalid configuration. The message lists all problems.
+/// Thrown when a configuration is invalid. The message lists all problems.
 public final class BadSettings extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -11,13 +11,13 @@ public final class BadSettings extends Exception {
 
     /// Creates the exception for at least one problem.
     ///
-    /// @param problems one sentence each, with the key, its value and what is allowed
+    /// @param problems one message per problem, with the key, its value and the allowed values
     public BadSettings(List<String> problems) {
         super();
         this.problems = List.copyOf(problems);
     }
 
-    /// All problems, one per line.
+    /// Returns all problems, one per line.
     @Override
     public String getMessage() {
         return String.join("\n", problems);

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Reads a configuration from a file, its includes and the environment.
+/// Reads a configuration from a HOCON file, its included files and the environment.
 public final class ConfigurationFile {
 
-    /// The top-level key of all settings of Murmur.
+    /// The top-level key of all Murmur settings.
     public static final String ROOT = "murmur";
 
     private static final String PEKKO = "pekko";
@@ -30,17 +30,17 @@ public final class ConfigurationFile {
 
     private ConfigurationFile() {}
 
-    /// The defaults for Murmur in `reference.conf`.
+    /// Returns Murmur's defaults from `reference.conf`.
     public static Config reference() {
         return ConfigFactory.defaultReference(ConfigurationFile.class.getClassLoader())
                 .withOnlyPath(ROOT);
     }
 
-    /// What a file says.
+    /// The content of a configuration file.
     ///
-    /// @param config the file with its includes, variables and defaults
-    /// @param missing the variables that its values lack
-    /// @param isEmpty whether it sets nothing at all
+    /// @param config the file merged with its included files and the defaults, with all variables resolved
+    /// @param missing the variables that values refer to but that are unset or empty
+    /// @param isEmpty whether the file has no settings at all
     public record Content(Config config, List<MissingVariable> missing, boolean isEmpty) {
 
         public Content {
@@ -48,7 +48,7 @@ public final class ConfigurationFile {
         }
     }
 
-    /// Reads a file and its includes.
+    /// Reads a file and its included files.
     ///
     /// @param environment the variables for `${?NAME}`
     /// @throws BadSettings if the file is missing or is not valid HOCON
@@ -92,27 +92,28 @@ public final class ConfigurationFile {
                 List.of("the configuration " + file + " cannot be read: " + HoconTrouble.sentence(cause)));
     }
 
-    /// Whether a file has no settings. One that is no regular file, such as `/dev/null`, has none on purpose.
+    /// Returns whether a regular file has no settings. A special file such as `/dev/null` does not count, because it
+    /// is empty on purpose.
     private static boolean isEmpty(Path file, Config parsed) {
         return parsed.root().isEmpty() && Files.isRegularFile(file);
     }
 
-    /// Refuses a file without any setting: it was saved badly, or is the wrong one, and the defaults that would hold
-    /// instead protect nothing.
+    /// Rejects a file without any settings. Such a file was saved incorrectly or is the wrong file, and the defaults
+    /// would leave the node unprotected.
     public static void requireSettings(Path file) throws BadSettings {
         if (isEmpty(file, parsed(file))) {
             throw new BadSettings(
-                    List.of(emptinessOf(file) + ". Name the right file, or leave it out for the defaults"));
+                    List.of(emptinessOf(file) + ". Name the right file, or omit the file to use the defaults"));
         }
     }
 
-    /// The fact that a file has no settings, as a sentence without its end.
+    /// Returns the message that a file has no settings. It has no final period, so that the caller can continue it.
     public static String emptinessOf(Path file) {
         return file + " has no settings: it is empty, or has comments only";
     }
 
-    /// Refuses top-level keys that look like keys of Murmur. Keys outside of `murmur` serve only as variables, so a
-    /// misplaced setting would have no effect.
+    /// Rejects top-level keys that look like Murmur settings. Keys outside `murmur` serve only as variables, so a
+    /// misplaced setting would silently have no effect.
     private static void requireNoStrays(Config parsed) throws BadSettings {
         ConfigObject ours = reference().getObject(ROOT);
         List<String> strays = new ArrayList<>();
@@ -128,10 +129,10 @@ public final class ConfigurationFile {
         }
     }
 
-    /// The sections `murmur` and `pekko` of `config`, with the defaults of `reference.conf` and all variables
-    /// resolved.
+    /// Returns the sections `murmur` and `pekko` of `config`, merged with the defaults of `reference.conf` and with
+    /// all variables resolved.
     ///
-    /// @param first variables that win over those of the environment
+    /// @param first variables that take precedence over those of the environment
     private static Config resolved(Config config, Config first, Map<String, String> environment) {
         Map<String, String> free = new TreeMap<>(environment);
         free.keySet().removeAll(List.of(ROOT, PEKKO));
@@ -143,7 +144,7 @@ public final class ConfigurationFile {
         return resolved.withOnlyPath(ROOT).withFallback(resolved.withOnlyPath(PEKKO));
     }
 
-    /// Adds the defaults of `reference.conf` and the settings of the environment to `config`, and checks for unknown
+    /// Adds the defaults of `reference.conf` and the overrides of the environment to `config`, and checks for unknown
     /// keys.
     ///
     /// @throws BadSettings if a value stands in place of a block, so that the rest cannot be read
@@ -164,18 +165,19 @@ public final class ConfigurationFile {
         return DependentDefaults.fill(overridden, reference);
     }
 
-    /// Whether a value is that of the reference, and not one that somebody has written, even if it is the same.
+    /// Returns whether a value comes from `reference.conf`. An explicitly configured value is not a default, even if
+    /// it is equal to the default.
     static boolean isDefault(Config reference, String key, ConfigValue value) {
         return reference.hasPath(key) && reference.getValue(key).origin().equals(value.origin());
     }
 
-    /// The keys that `config` may set, in ascending order. Some may have no value.
+    /// Returns the keys that `config` may set, in ascending order. Some of them may have no value.
     static List<String> keysOf(Config config) {
         KnownKeys known = new KnownKeys(ROOT, reference().getObject(ROOT), OPEN_BLOCKS);
         return settable(config, known.paths()).stream().sorted().toList();
     }
 
-    /// The keys of `reference.conf`, and the same keys for each configured namespace and user.
+    /// Returns the keys of `reference.conf`, plus the corresponding keys for each configured namespace and user.
     private static List<String> settable(Config config, List<String> known) {
         List<String> paths = new ArrayList<>(known);
         OPEN_BLOCKS.forEach((block, named) -> {

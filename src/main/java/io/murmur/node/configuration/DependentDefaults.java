@@ -6,8 +6,8 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.function.LongUnaryOperator;
 
-/// Defaults that follow other settings. Without them, changing one setting would be refused until a second one is
-/// changed, too. A value that is written stays.
+/// Computes the defaults that depend on other settings. Without them, a change of one setting would be rejected until
+/// the operator also changed a second one. An explicitly configured value is never replaced.
 final class DependentDefaults {
 
     private static final String NAMESPACES = "murmur.namespaces";
@@ -17,7 +17,7 @@ final class DependentDefaults {
     private static final String READ = "read-quorum";
     private static final int HEARTBEATS_PER_SILENCE = 6;
     private static final long MEMTABLES_MIN = 4L << 20;
-    /// What a stop takes beside the time for clients.
+    /// The time that a shutdown needs in addition to the time for clients.
     private static final long STOP_MILLIS = 4_000;
 
     private final Config reference;
@@ -28,9 +28,9 @@ final class DependentDefaults {
         this.reference = reference;
     }
 
-    /// Fills in the defaults.
+    /// Returns `config` with the dependent defaults filled in.
     ///
-    /// @param config has every key of `reference`
+    /// @param config a configuration that has every key of `reference`
     static Config fill(Config config, Config reference) {
         DependentDefaults defaults = new DependentDefaults(config, reference);
         defaults.fillQuorums();
@@ -84,13 +84,14 @@ final class DependentDefaults {
                 set(key, isTime ? Units.duration(value) : Units.size(value), "it follows " + followed);
             }
         } catch (ConfigException wrong) {
-            // Whoever reads the followed value reports it.
+            // The setting that this default depends on is invalid. The reader of that setting reports the problem.
             return;
         }
     }
 
-    /// A passive write is durable on one replica when it is answered, so a passive namespace that does not name its
-    /// quorums has 1 for both. One that names a write quorum of 1 keeps the usual read quorum, as it always did.
+    /// Fills in the quorums that depend on the protocol. A passive write is durable on only one replica when it is
+    /// acknowledged, so both quorums of a passive namespace default to 1. A namespace that explicitly sets its write
+    /// quorum to 1 keeps the normal default for its read quorum, for compatibility with earlier versions.
     private void fillQuorums() {
         boolean passiveByDefault = isPassive(DEFAULT);
         boolean hasWrite = isSet(pathOf(DEFAULT, WRITE));

@@ -11,18 +11,18 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The value of one key that is in force.
+/// The value that is in effect for one configuration key.
 ///
-/// @param text the value as HOCON
-/// @param source where it comes from: a line of a file, a variable of the environment, or the default
-/// @param file the file that it comes from; null if it comes from none
-/// @param isSecret whether it has a password, which `text` does not show
+/// @param text the value in HOCON syntax
+/// @param source the origin of the value: a line of a file, an environment variable, or the default
+/// @param file the file that contains the value, or null if the value does not come from a file
+/// @param isSecret whether the value contains a password, which `text` hides
 public record EffectiveValue(
         String key, String text, String source, @Nullable Path file, boolean isSecret) {
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9 ._-]*[A-Za-z0-9])?");
 
-    /// The values of all keys, in ascending order.
+    /// Returns the values of all keys, sorted by key.
     ///
     /// @throws BadSettings if the file cannot be read or has unknown keys
     public static List<EffectiveValue> all(Path file, Map<String, String> environment) throws BadSettings {
@@ -53,7 +53,7 @@ public record EffectiveValue(
         return values;
     }
 
-    /// Quotes a text only if it needs that: "5 s" reads better without.
+    /// Formats a value. A string is quoted only if necessary, because `5 s` is easier to read without quotes.
     private static String textOf(String key, ConfigValue value) {
         String text = Secrets.shown(key, value);
         String bare = text.substring(1, Math.max(1, text.length() - 1));

@@ -11,15 +11,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Overrides keys with environment variables. The name of a variable is the path of the key in capitals, with
-/// underscores for dots and dashes.
+/// Overrides configuration keys with environment variables. The name of a variable is the path of the key in upper
+/// case, with underscores in place of dots and dashes.
 ///
 /// For example, `MURMUR_PORTS_REDIS` sets `murmur.ports.redis`. Commas separate the elements of a list.
 final class EnvironmentOverrides {
 
     private static final String PREFIX = "MURMUR_";
 
-    /// Variables of the start script and of commands that ask nodes.
+    /// The variables that the start script and the command-line tools read. They do not correspond to configuration
+    /// keys.
     private static final List<String> OF_THE_SCRIPT = List.of(
             "MURMUR_HEAP",
             "MURMUR_HEAP_MAX",
@@ -30,7 +31,7 @@ final class EnvironmentOverrides {
 
     private EnvironmentOverrides() {}
 
-    /// `config` with the overrides of the environment.
+    /// Returns `config` with the overrides of the environment applied.
     ///
     /// @param paths the keys that can be set
     /// @param problems receives an entry for each variable that begins with `MURMUR_` but matches no key
@@ -79,7 +80,7 @@ final class EnvironmentOverrides {
 
     private static String sentenceAbout(String name, List<String> names) {
         String nearest = KnownKeys.nearest(name, names);
-        return "the environment variable " + name + " sets no key of Murmur; "
-                + (nearest == null ? "unset it, or name it otherwise" : "did you mean " + nearest + "?");
+        return "the environment variable " + name + " matches no Murmur setting; "
+        + (nearest == null ? "unset it or rename it" : "did you mean " + nearest + "?");
     }
 }

@@ -7,7 +7,8 @@ import com.typesafe.config.ConfigValue;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Keys that once had another name. The former name still works, in files and in the environment.
+/// Supports configuration keys that have been renamed. The former name still works, both in files and in the
+/// environment.
 final class FormerKeys {
 
     private static final Map<String, String> FORMER_BY_KEY = Map.of(
@@ -17,14 +18,14 @@ final class FormerKeys {
 
     private FormerKeys() {}
 
-    /// The former path of a key; null if it always had this name.
+    /// Returns the former path of a key, or null if the key was never renamed.
     static @Nullable String formerPathOf(String path) {
         int end = path.lastIndexOf('.') + 1;
         String former = FORMER_BY_KEY.get(path.substring(end));
         return former == null ? null : path.substring(0, end) + former;
     }
 
-    /// Gives every key of `config` its present name.
+    /// Returns `config` with each former key name replaced by the current name.
     ///
     /// @param reference the defaults, which `config` may contain
     /// @param problems receives an entry for each key that is set under both names

@@ -12,30 +12,32 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.regex.Pattern;
 
-/// Reads one file with the library. To the library a carriage return is a space, so in a file whose lines end in one
-/// alone, a comment in the first line would hide all settings. Such line ends are replaced here.
+/// Parses one file with the Typesafe Config library, and works around its handling of line endings. The library
+/// treats a carriage return as a space. If the lines of a file end in a carriage return alone, a comment in the first
+/// line would hide all settings. This class replaces such line endings first.
 final class HoconFile {
 
     private static final Pattern RETURN_ALONE = Pattern.compile("\r+(?!\r*\n)");
     private static final Pattern LINE_END = Pattern.compile("\r+\n|\r");
-    /// The library reads this format with a reader of Java, which knows all line ends.
+    /// The extension of properties files. The library parses them with the JDK's reader, which supports all line
+    /// endings.
     private static final String PROPERTIES = ".properties";
 
     private HoconFile() {}
 
-    /// Whether its lines end in a way that the library does not read.
+    /// Returns whether the file has line endings that the library does not recognize.
     static boolean needsLineEnds(File file) {
         return file.isFile()
                 && !file.getName().endsWith(PROPERTIES)
                 && RETURN_ALONE.matcher(textOf(file)).find();
     }
 
-    /// Reads a file. Includes in it start from its folder.
+    /// Parses a file. Relative includes are resolved against the directory of the file.
     ///
-    /// @param options must not allow missing files
+    /// @param options parse options that do not allow missing files
     static Config parse(File file, ConfigParseOptions options) {
         if (!needsLineEnds(file)) {
-            // The library finds nothing beside a file that is named without a folder.
+            // The library cannot resolve relative includes if the path of the file has no directory.
             File located = file.getParentFile() == null ? file.getAbsoluteFile() : file;
             return ConfigFactory.parseFile(located, options.setIncluder(new RequiredIncludes(null)));
         }

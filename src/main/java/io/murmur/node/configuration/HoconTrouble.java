@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// What the library finds wrong with a file, in words for whoever wrote the file. The library names what its parser
-/// met; here the usual mistakes behind it are named instead.
+/// Rewrites the parse errors of the Typesafe Config library for operators. The library reports the token that its
+/// parser did not expect. This class reports the mistake that usually causes such an error.
 final class HoconTrouble {
 
     private static final List<Mistake> MISTAKES = List.of(
             Mistake.of(
                     "(: \\d+: ).*JSON does not allow unescaped newline in quoted strings.*",
-                    "$1the quotation mark at the end of a text is missing"),
+                    "$1the closing quotation mark of a string is missing"),
             Mistake.of(
                     "expecting a close parentheses '\\)' here, not: end of file",
                     "the file ends within a block: a closing } is missing"),
@@ -31,7 +31,7 @@ final class HoconTrouble {
         }
     }
 
-    /// The reason with file and line, as the end of a sentence.
+    /// Returns the cause of the error with its file and line, worded as the end of a message.
     static String sentence(ConfigException cause) {
         String said =
                 Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The valid keys of the configuration. Suggests the most similar one for an unknown key.
+/// The valid keys of the configuration. For an unknown key, this class suggests the most similar valid key.
 ///
-/// Some blocks, such as the namespaces, contain blocks with freely chosen names. Each of these allows the same keys as
-/// the model block in the reference.
+/// Some blocks, such as `namespaces`, contain blocks whose names the operator chooses. Each of those inner blocks
+/// allows the same keys as a model block in `reference.conf`.
 final class KnownKeys {
 
     private final String root;
@@ -21,10 +21,11 @@ final class KnownKeys {
     private final Map<String, String> openBlocks;
     private final List<String> paths = new ArrayList<>();
 
-    /// Collects the keys of the reference.
+    /// Collects the keys of `reference.conf`.
     ///
     /// @param root the path of `known`
-    /// @param openBlocks paths of blocks with freely chosen names, each with the name of its model block
+    /// @param openBlocks the paths of the blocks whose inner blocks have freely chosen names, each with the name of
+    ///     its model block
     KnownKeys(String root, ConfigObject known, Map<String, String> openBlocks) {
         this.root = root;
         this.known = known;
@@ -44,12 +45,12 @@ final class KnownKeys {
         paths.sort(Comparator.naturalOrder());
     }
 
-    /// The paths of all keys that have values, in ascending order.
+    /// Returns the paths of all keys that have values, in ascending order.
     List<String> paths() {
         return paths;
     }
 
-    /// Reports every unknown key of `object`, and every mix-up of values and blocks.
+    /// Reports every unknown key of `object`, every value in place of a block, and every block in place of a value.
     ///
     /// @return whether all blocks and values are where they are expected
     boolean check(ConfigObject object, Problems problems) {
@@ -64,7 +65,7 @@ final class KnownKeys {
             ConfigValue expected = schema.get(model == null ? entry.getKey() : model);
             ConfigValue found = entry.getValue();
             if (expected == null) {
-                problems.add(at + " is no key of Murmur (" + found.origin().description() + "); "
+                problems.add(at + " is not a Murmur setting (" + found.origin().description() + "); "
                         + adviceOn(at, path, schema));
             } else if (expected instanceof ConfigObject block && found instanceof ConfigObject inner) {
                 blocksAreBlocks &= check(at, inner, block, problems);
@@ -90,7 +91,7 @@ final class KnownKeys {
         return block.keySet().stream().sorted().toList();
     }
 
-    /// The candidate most similar to `name`; null if none is similar enough.
+    /// Returns the candidate that is most similar to `name`, or null if no candidate is similar enough.
     static @Nullable String nearest(String name, List<String> candidates) {
         String best = null;
         int bestDistance = Math.max(2, lastOf(name).length() / 2);
@@ -104,7 +105,8 @@ final class KnownKeys {
         return best;
     }
 
-    /// The edit distance between the last parts of both names plus one, or between the whole names if that is less.
+    /// Returns the smaller of two edit distances: the distance between the whole names, and the distance between
+    /// their last parts plus one. The second distance finds a key that is in the wrong block.
     private static int distance(String name, String candidate) {
         int elsewhere = Levenshtein.distance(lastOf(name), lastOf(candidate)) + 1;
         return Math.min(elsewhere, Levenshtein.distance(name, candidate));

@@ -1,6 +1,7 @@
 package io.murmur.node.configuration;
 
-/// The edit distance between two words: how many letters must be inserted, deleted or replaced.
+/// Computes the edit distance between two words: the number of letters that must be inserted, deleted or replaced to
+/// turn one into the other.
 final class Levenshtein {
 
     private Levenshtein() {}

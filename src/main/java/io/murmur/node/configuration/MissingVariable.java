@@ -2,31 +2,31 @@ package io.murmur.node.configuration;
 
 import com.typesafe.config.ConfigUtil;
 
-/// A variable such as `${?NAME}` that a value refers to and that is not set, or empty.
+/// A variable such as `${?NAME}` that a configured value refers to, but that is unset or empty.
 ///
-/// @param path the key with the value, or the block
-/// @param name of the variable
-/// @param effect what became of the value
+/// @param path the key or block whose value refers to the variable
+/// @param name the name of the variable
+/// @param effect how the missing variable changes the value
 public record MissingVariable(String path, String name, Effect effect) {
 
-    /// What is left of a value without the variable.
+    /// How a missing variable changes a value.
     public enum Effect {
-        /// Nothing: the default is in force.
+        /// The value is dropped, so the default applies.
         DEFAULT,
-        /// An earlier value of the configuration, which the variable would replace.
+        /// An earlier value in the configuration applies, which the variable would have replaced.
         EARLIER,
-        /// A text without the part that the variable stands for.
+        /// The value is a string that lacks the variable's part.
         TEXT,
-        /// A list without the element that the variable stands for.
+        /// The value is a list that lacks the variable's element.
         LIST
     }
 
-    /// The reason as a part of a sentence.
+    /// Returns the reason as a clause for use in a message.
     String reason() {
         return "the variable " + name + " is not set or empty";
     }
 
-    /// A warning for a value that is in force nevertheless.
+    /// Returns the warning for a value that is used despite the missing variable.
     public String warning() {
         return path
                 + switch (effect) {
@@ -38,7 +38,7 @@ public record MissingVariable(String path, String name, Effect effect) {
                 + ", since " + reason();
     }
 
-    /// Whether the value is that of `key`.
+    /// Returns whether the affected value is the value of `key`.
     public boolean isAt(String key) {
         return ConfigUtil.splitPath(path).equals(ConfigUtil.splitPath(key));
     }

@@ -18,10 +18,11 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Finds the values that lack a variable. The library leaves out what an unset `${?NAME}` stands for, without a trace.
+/// Finds the values that refer to an unset or empty variable. The Typesafe Config library silently omits an unset
+/// `${?NAME}`.
 ///
-/// So the configuration is resolved once more for each missing variable, with a mark in its place: the values that
-/// then have the mark are those that refer to it.
+/// This class therefore resolves the configuration again for each missing variable, with a marker as the variable's
+/// value. The values that then contain the marker refer to that variable.
 final class MissingVariables {
 
     private static final String MARK = "\u0000";
@@ -40,11 +41,12 @@ final class MissingVariables {
         this.isEmpty = isEmpty;
     }
 
-    /// All values that lack a variable.
+    /// Returns an entry for each value that refers to a missing variable.
     ///
-    /// @param parsed the configuration with its references
-    /// @param environment the variables
-    /// @param resolve resolves the configuration with these variables, which win over those of the environment
+    /// @param parsed the configuration with its references still unresolved
+    /// @param environment the environment variables
+    /// @param resolve resolves the configuration with the given variables, which take precedence over those of the
+    ///     environment
     static List<MissingVariable> in(
             Config parsed, Map<String, String> environment, Config reference, Function<Config, Config> resolve) {
         Config plain = resolve.apply(ConfigFactory.empty());
@@ -59,7 +61,7 @@ final class MissingVariables {
         return found;
     }
 
-    /// The names of all references except those to settings.
+    /// Returns the names in all `${...}` references, except for references to Murmur settings.
     private static Set<String> namesIn(Config parsed) {
         String text = parsed.root().render(ConfigRenderOptions.concise());
         return REFERENCE
@@ -70,7 +72,8 @@ final class MissingVariables {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// A mark that is a text does not fit where the variable stands for further elements of a list.
+    /// Resolves the configuration with the marker, and records the values that contain it. Tries the marker as a
+    /// string first and then as a list, because a string is invalid where the variable is concatenated with a list.
     private void compare(Function<Config, Config> resolve) {
         for (Object mark : List.of(MARK, List.of(MARK))) {
             try {
@@ -94,7 +97,8 @@ final class MissingVariables {
     private void judge(List<String> path, ConfigValue marked, boolean isElement) {
         String text = marked.unwrapped() instanceof String string ? string : "";
         boolean isWhole = text.equals(MARK);
-        // A value that is empty as a whole is judged by whoever reads it.
+        // If the whole value is an empty variable, the reader of that setting decides whether an empty value is
+        // valid.
         if (text.contains(MARK) && !(isWhole && isEmpty)) {
             String at = ConfigUtil.joinPath(path);
             found.add(new MissingVariable(at, name, effect(at, isWhole, isElement)));

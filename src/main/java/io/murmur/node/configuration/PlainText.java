@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the encoding of a configuration file. HOCON is UTF-8, and the library decodes every file as such. A file in
-/// another encoding would lead to wrong keys, names and folders.
+/// Checks the encoding of a configuration file. HOCON is UTF-8, and the Typesafe Config library decodes every file as
+/// UTF-8. A file in another encoding would produce wrong keys, names and paths.
 final class PlainText {
 
     private static final String SAVE_AS = "; save it as UTF-8";
@@ -20,10 +20,10 @@ final class PlainText {
 
     private PlainText() {}
 
-    /// Why the library must not read a file; null if it may.
+    /// Returns why the file cannot be used as a configuration, or null if it can.
     static @Nullable String obstacle(Path file) {
         if (Files.isDirectory(file)) {
-            return file + " is a folder; name a file in it";
+            return file + " is a directory; name a file in it";
         } else if (Files.exists(file) && !Files.isRegularFile(file)) {
             // A pipe can be read only once, so its content is not checked here.
             return null;
@@ -37,7 +37,8 @@ final class PlainText {
         }
     }
 
-    /// UTF-16 begins with a byte order mark; without one, exactly one of the first two bytes of plain text is 0.
+    /// Returns whether the bytes look like UTF-16. UTF-16 usually begins with a byte order mark. Without that mark,
+    /// exactly one of the first two bytes of ASCII text is 0.
     private static boolean isUtf16(byte[] bytes) {
         if (bytes.length < 2) {
             return false;
@@ -47,7 +48,7 @@ final class PlainText {
         return marked || (bytes[0] == 0) != (bytes[1] == 0);
     }
 
-    /// Reports each text that was decoded wrongly or begins with a typographic quote. Comments are ignored.
+    /// Reports each string that was decoded incorrectly or begins with a typographic quote. Comments are ignored.
     static void check(ConfigValue value, Problems problems) {
         switch (value) {
             case ConfigObject block ->
@@ -67,7 +68,7 @@ final class PlainText {
     private static void checkText(String text, ConfigValue at, Problems problems) {
         String where = "\"" + text + "\" (" + at.origin().description() + ") ";
         if (text.contains(UNREADABLE)) {
-            problems.add(where + "has bytes that are no UTF-8 in the file" + SAVE_AS);
+            problems.add(where + "contains bytes that are not valid UTF-8" + SAVE_AS);
         } else if (!text.isEmpty() && CURLY_QUOTES.indexOf(text.charAt(0)) >= 0) {
             problems.add(where + "begins with a typographic quote; write plain ones: \"");
         }

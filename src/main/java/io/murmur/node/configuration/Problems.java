@@ -18,30 +18,30 @@ public final class Problems {
         this(List.of());
     }
 
-    /// @param missing the variables that values of the configuration lack
+    /// @param missing the unset or empty variables that values of the configuration refer to
     public Problems(List<MissingVariable> missing) {
         this.missing = List.copyOf(missing);
     }
 
-    /// The variable that the value of a key lacks; null if it lacks none.
+    /// Returns the missing variable that the value of a key refers to, or null if there is none.
     public @Nullable MissingVariable missingAt(String path) {
         return missing.stream().filter(each -> each.isAt(path)).findFirst().orElse(null);
     }
 
-    /// All variables that values lack.
+    /// Returns all missing variables that values refer to.
     public List<MissingVariable> missing() {
         return missing;
     }
 
-    /// Adds a complete sentence.
+    /// Adds a problem with a complete message.
     public void add(String sentence) {
         sentences.add(sentence);
     }
 
-    /// Adds that the value of `path` is not allowed.
+    /// Adds the problem that the value of `path` is not allowed.
     ///
-    /// @param value null if the key is not set
-    /// @param allowed completes "it must be"
+    /// @param value the configured value, or null if the key is not set
+    /// @param allowed a description of the allowed values, which follows "it must be" in the message
     public void add(String path, @Nullable ConfigValue value, String allowed) {
         MissingVariable variable = missingAt(path);
         sentences.add(path + " is " + shown(path, value) + (variable == null ? "" : ", since " + variable.reason())

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Reads and checks the values below one path.
+/// Reads and validates the configuration values below one path.
 ///
-/// If a value is not allowed, the problem is recorded and the default of the reference is returned instead. So one
-/// pass finds all problems. The results may be used only if there are none.
+/// If a value is invalid, this class records the problem and returns the default from `reference.conf` instead. One
+/// pass therefore finds all problems. The caller may use the results only if no problem was recorded.
 public final class Readings {
 
     private final Config config;
@@ -28,17 +28,17 @@ public final class Readings {
         this.referencePath = referencePath;
     }
 
-    /// Reads `config`; `reference` must have every key.
+    /// Creates a reader for the root of `config`. The `reference` must have every key.
     public static Readings of(Config config, Config reference, Problems problems) {
         return new Readings(config, reference, problems, "", "");
     }
 
-    /// Reads below `block`, a path relative to this one.
+    /// Returns a reader for `block`, which is a path relative to this reader's path.
     public Readings at(String block) {
         return at(block, block);
     }
 
-    /// Reads below `block`, with the defaults that the reference has below `referenceBlock`.
+    /// Returns a reader for `block` that takes its defaults from `referenceBlock` in `reference.conf`.
     public Readings at(String block, String referenceBlock) {
         return new Readings(config, reference, problems, join(path, block), join(referencePath, referenceBlock));
     }
@@ -47,17 +47,17 @@ public final class Readings {
         return path.isEmpty() ? key : path + "." + key;
     }
 
-    /// The path below which this reads.
+    /// Returns the path below which this reader reads.
     public String path() {
         return path;
     }
 
-    /// The full path of a key.
+    /// Returns the full path of a key.
     public String pathOf(String key) {
         return join(path, key);
     }
 
-    /// The names of the blocks below this path, in ascending order.
+    /// Returns the names of the blocks below this path, in ascending order.
     public List<String> blocks() {
         return config.getObject(path).keySet().stream().sorted().toList();
     }
@@ -66,26 +66,26 @@ public final class Readings {
         return problems;
     }
 
-    /// The configured value of a key; null if there is none.
+    /// Returns the configured value of a key, or null if the key has no value.
     public @Nullable ConfigValue valueOf(String key) {
         return config.hasPath(pathOf(key)) ? config.getValue(pathOf(key)) : null;
     }
 
-    /// Whether a key is set explicitly, even if only to its default.
+    /// Returns whether a key is set explicitly, even if the value equals the default.
     public boolean isSet(String key) {
         String at = join(referencePath, key);
         ConfigValue value = valueOf(key);
         return value != null && !ConfigurationFile.isDefault(reference, at, value);
     }
 
-    /// The variable that the value of a key lacks; null if it lacks none.
+    /// Returns the missing variable that the value of a key refers to, or null if there is none.
     public @Nullable MissingVariable missingAt(String key) {
         return problems.missingAt(pathOf(key));
     }
 
     /// Records that the value of a key is not allowed.
     ///
-    /// @param allowed completes "it must be"
+    /// @param allowed a description of the allowed values, which follows "it must be" in the message
     public void refuse(String key, String allowed) {
         problems.add(pathOf(key), valueOf(key), allowed);
     }
@@ -96,7 +96,7 @@ public final class Readings {
                 .longValue();
     }
 
-    /// An integer, or a word that stands for one.
+    /// Reads an integer, or a word that stands for an integer.
     ///
     /// @param meaning the integer that `word` stands for
     public int wholeOr(String word, int meaning, String key, int min, int max) {
@@ -115,26 +115,26 @@ public final class Readings {
     private static long wholeAt(Config config, String at) {
         Number number = config.getNumber(at);
         if (number.doubleValue() != number.longValue()) {
-            throw new ConfigException.WrongType(config.getValue(at).origin(), at + " is no whole number");
+            throw new ConfigException.WrongType(config.getValue(at).origin(), at + " is not a whole number");
         }
         return number.longValue();
     }
 
-    /// A size in bytes.
+    /// Reads a size in bytes.
     public long size(String key, long min, long max) {
         String allowed = "a size from " + Units.size(min) + " to " + Units.size(max) + ", such as 64 KiB";
         return read(
                 key, allowed, (from, at) -> from.getMemorySize(at).toBytes(), value -> value >= min && value <= max);
     }
 
-    /// A duration in milliseconds.
+    /// Reads a duration in milliseconds.
     public long millis(String key, long min, long max) {
         String allowed =
                 "a duration from " + Units.duration(min) + " to " + Units.duration(max) + ", such as 250 ms or 5 s";
         return read(key, allowed, (from, at) -> from.getDuration(at).toMillis(), value -> value >= min && value <= max);
     }
 
-    /// One of the keys of `words`, converted to its value.
+    /// Reads one of the keys of `words`, and returns the value that `words` has for it.
     public <T> T choice(String key, Map<String, T> words) {
         String allowed = "one of " + String.join(", ", words.keySet());
         String word = read(key, allowed, Config::getString, words::containsKey);
@@ -145,12 +145,12 @@ public final class Readings {
         return meaning;
     }
 
-    /// A text that may be empty; also empty if it is invalid.
+    /// Reads a string that may be empty. Also returns an empty string if the value is invalid.
     public String textOrEmpty(String key, String allowed) {
         return "".equals(attempt(Config::getString, key)) ? "" : text(key, allowed);
     }
 
-    /// A text that must be set and not blank; empty if it is invalid.
+    /// Reads a string that must be set and must not be blank. Returns an empty string if the value is invalid.
     public String text(String key, String allowed) {
         String text = attempt(Config::getString, key);
         if (text == null || text.isBlank()) {
@@ -160,7 +160,7 @@ public final class Readings {
         return text;
     }
 
-    /// A list of texts; empty if it is invalid.
+    /// Reads a list of strings. Returns an empty list if the value is invalid.
     public List<String> texts(String key, String allowed) {
         List<String> texts = attempt(Config::getStringList, key);
         if (texts == null) {
@@ -179,7 +179,7 @@ public final class Readings {
         return getter.get(reference, join(referencePath, key));
     }
 
-    /// The value; null if it is missing or of the wrong type.
+    /// Returns the value of a key, or null if it is missing or has the wrong type.
     private <T> @Nullable T attempt(Getter<T> getter, String key) {
         try {
             return getter.get(config, pathOf(key));

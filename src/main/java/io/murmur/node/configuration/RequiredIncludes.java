@@ -14,14 +14,16 @@ import java.net.URL;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Makes every `include` required. By default the library ignores a missing file, and its settings would silently be
-/// lost. Relative names start from the folder of the including file.
+/// Makes every `include` in a configuration file required. By default, the Typesafe Config library ignores a missing
+/// file, so its settings would be lost silently. Relative names are resolved against the directory of the including
+/// file.
 final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
 
     private final @Nullable File folder;
     private final @Nullable ConfigIncluder usual;
 
-    /// @param folder where relative names start; null if the library knows the including file
+    /// @param folder the directory against which relative names are resolved, or null if the library knows the
+    ///     including file
     RequiredIncludes(@Nullable File folder) {
         this(folder, null);
     }
@@ -42,7 +44,7 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
         if (beside != null) {
             return includeFile(context, beside);
         }
-        // The library adds endings to a name without one.
+        // The library also tries file extensions for a name that has none.
         File complete = beside(context, what + ".conf");
         if (complete != null) {
             requireText(complete);
@@ -70,7 +72,7 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
                 : usual(ConfigIncluderFile.class).includeFile(new Strict(context), found);
     }
 
-    /// The file with this name in the folder of the including file; null if there is none.
+    /// Returns the file with this name in the directory of the including file, or null if it does not exist.
     private @Nullable File beside(ConfigIncludeContext context, String name) {
         if (folder != null) {
             File sibling = new File(folder, name);
@@ -81,9 +83,10 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
         return path != null && new File(path).exists() ? new File(path) : null;
     }
 
-    /// The error for a file that is not there. The library would say that its class path lacks it.
+    /// Creates the error for a missing file. The library's own error would say that the file is not on the class
+    /// path.
     private static ConfigException absent(String name, @Nullable Throwable cause) {
-        String where = new File(name).isAbsolute() ? "" : " in the same folder";
+        String where = new File(name).isAbsolute() ? "" : " in the same directory";
         return new ConfigException.Generic("it includes " + name + ", which does not exist" + where, cause);
     }
 
@@ -104,12 +107,13 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
         return usual(ConfigIncluderClasspath.class).includeResources(new Strict(context), what);
     }
 
-    /// The default includer of the library. The library sets it as the fallback before it calls this class, and it
-    /// supports all kinds of includes.
+    /// Returns the library's default includer. The library sets it as the fallback before it calls this class. The
+    /// default includer supports all kinds of includes, so the cast succeeds.
     private <T> T usual(Class<T> way) {
         return way.cast(Objects.requireNonNull(usual));
     }
 
+    /// An include context whose parse options do not allow missing files.
     private record Strict(ConfigIncludeContext context) implements ConfigIncludeContext {
 
         @Override

@@ -3,7 +3,7 @@ package io.murmur.node.configuration;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 
-/// Keeps passwords out of what is printed or logged.
+/// Hides passwords in configuration values that are printed or logged.
 final class Secrets {
 
     private static final String USERS = ConfigurationFile.USERS + ".";
@@ -15,12 +15,13 @@ final class Secrets {
 
     private Secrets() {}
 
-    /// Whether a value has a password.
+    /// Returns whether a value contains a password or another secret.
     static boolean isIn(String path, ConfigValue value) {
         return !shown(path, value).equals(value.render(ConfigRenderOptions.concise()));
     }
 
-    /// The value of a key as HOCON. Of a user it shows only rules, without passwords and hashes.
+    /// Returns the value of a key in HOCON syntax, with secrets hidden. Of a user's settings, only the limits and the
+    /// rules are shown, and the rules lack their passwords and hashes.
     static String shown(String path, ConfigValue value) {
         String text = value.render(ConfigRenderOptions.concise());
         if (path.equals(KEY_PASSWORD) || (path.equals(JOIN_TOKEN) && !text.equals("\"\""))) {

@@ -1,9 +1,13 @@
 /// Reads a configuration. The file, the environment and `reference.conf` are merged into one tree. Every value is
-/// checked when it is read, and all problems are collected before anything starts.
+/// validated when it is read, and all problems are collected before the node starts anything.
 ///
-/// Invariants: only [io.murmur.node.configuration.DependentDefaults] knows the meaning of keys; every problem names the
-/// key, its value, the place of the value and what is allowed. Entry: [io.murmur.node.configuration.ConfigurationFile],
-/// [io.murmur.node.configuration.Readings]. The meaning of the keys is in `io.murmur.node.settings`.
+/// The entry points are [io.murmur.node.configuration.ConfigurationFile] and [io.murmur.node.configuration.Readings].
+/// The meaning of the keys is defined in `io.murmur.node.settings`.
+///
+/// Invariants:
+///
+/// - In this package, only [io.murmur.node.configuration.DependentDefaults] knows what individual keys mean.
+/// - Every problem names the key, its value, the origin of the value, and the allowed values.
 @NullMarked
 package io.murmur.node.configuration;
 

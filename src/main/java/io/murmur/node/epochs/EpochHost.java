@@ -46,33 +46,37 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Connects the [EpochActor] with the disk and the rest of its node. Thread-safe.
+/// Connects the [EpochActor] to the disk and to the rest of its node. The actor takes part in deciding epochs, the
+/// numbered versions of the cluster's members, partition map and namespaces. This class stores each decided epoch and
+/// then has the node apply it. Thread-safe.
 public final class EpochHost implements EpochActor.Host {
 
-    /// The file with the promise of a steward.
+    /// The name of the file that holds this node's Paxos promise as a steward.
     private static final String PROMISE = "promise";
 
     private static final Logger LOG = LoggerFactory.getLogger(EpochHost.class);
     private static final long MEASURE_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long GUARD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /// The node that serves in the epochs.
+    /// The part of the node that serves data, as this class sees it.
     public interface Member {
 
-        /// Whether another member has confirmed this process.
+        /// Returns whether another member has confirmed that no other process runs as this node.
         boolean isConfirmed();
 
-        /// Whether a member is heard, and answers for its replicas.
+        /// Returns whether a member is reachable and its replicas serve requests.
         boolean counts(NodeId node);
 
+        /// Returns whether this node and the given member can reach each other.
         boolean isHeard(NodeId node);
 
+        /// Returns this node's progress in the running plan.
         Steps.Facts facts();
 
-        /// About how much data this node stores.
+        /// Returns the approximate number of bytes that this node stores.
         long storedBytes();
 
-        /// Puts an epoch in force that is on the disk.
+        /// Applies an epoch that has already been stored on disk.
         void follow(FormedCluster formed) throws IOException, BadSettings;
     }
 
@@ -109,8 +113,8 @@ public final class EpochHost implements EpochActor.Host {
         this.member = member;
     }
 
-    /// Reads the promise of this node, and writes the first one. Call it before a data directory that has lost data
-    /// may count as whole again.
+    /// Reads this node's Paxos promise. If there is no readable promise, writes an empty one. Must be called before
+    /// the rebuild of a data directory that has lost data can end.
     public Promise readPromise() throws IOException {
         DurableFile file = data.file(PROMISE);
         long incarnation = data.isRebuilding() ? 0 : data.identity().incarnation();
@@ -131,7 +135,7 @@ public final class EpochHost implements EpochActor.Host {
         return none;
     }
 
-    /// Begins to take part in deciding epochs.
+    /// Starts the actor that takes part in deciding epochs.
     public void start(ActorRef<NodeGuardian.Command> guardian, Introduction self, Promise promise) {
         var agreement = new EpochAgreement(self, formed, promise, new SecureRandom(), Safeguards.ALL);
         ActorRef<EpochActor.Command> started = NodeGuardian.start(
@@ -140,12 +144,13 @@ public final class EpochHost implements EpochActor.Host {
         mail.open(started);
     }
 
-    /// The last epoch that is on the disk.
+    /// Returns the latest epoch that is stored on disk.
     public FormedCluster formed() {
         return formed;
     }
 
-    /// Has an epoch decided. Fails with [PlanRefused] if that is not possible.
+    /// Proposes the epoch that `change` computes. The result completes with the decided epoch, or fails with
+    /// [PlanRefused] if the change is not possible.
     CompletableFuture<FormedCluster> order(BiFunction<FormedCluster, Viewpoint, FormedCluster> change) {
         CompletableFuture<FormedCluster> decided = new CompletableFuture<>();
         Objects.requireNonNull(actor).tell(new EpochActor.Command.Order(change, decided));
@@ -160,7 +165,8 @@ public final class EpochHost implements EpochActor.Host {
     @Override
     public Viewpoint viewpoint() {
         Recovery recovery = recovery();
-        // A node that was admitted after a recovery counts as vacant until it is heard.
+        // A recovery does not name nodes that were admitted after it. Such a node counts as vacant only while it is
+        // unreachable.
         return new Viewpoint(
                 member::counts,
                 node -> recovery.isVacant(node) && !member.isHeard(node),
@@ -181,13 +187,13 @@ public final class EpochHost implements EpochActor.Host {
     @Override
     public @Nullable String obstacle() {
         if (!isMember()) {
-            return settings.place().name() + " is no member of the cluster any more; ask another node";
+            return settings.place().name() + " is no longer a member of the cluster; ask another node";
         } else if (!member.isConfirmed()) {
-            return settings.place().name() + " is in touch with no other member";
+            return settings.place().name() + " has not reached any other member";
         }
         return features.has(Feature.EPOCHS)
                 ? null
-                : "not all members run a version whose cluster can change; upgrade all of them first";
+                : "not all members run a version that supports cluster changes; upgrade all of them first";
     }
 
     CommonFeatures features() {
@@ -198,7 +204,7 @@ public final class EpochHost implements EpochActor.Host {
         return formed.nameOf(data.identity().node()) != null;
     }
 
-    /// What a node has to show to be admitted by this one.
+    /// Returns the token that a new node must present to be admitted by this node.
     String joinToken() {
         String configured = settings.cluster().joinToken();
         return configured.isEmpty() ? formed.cluster().toString() : configured;
@@ -252,7 +258,7 @@ public final class EpochHost implements EpochActor.Host {
                 settings.cluster().terms(), settings.place().name(), formed);
     }
 
-    /// What operators should change in the configuration files of the members.
+    /// Returns advice on what operators should change in the configuration files of the members.
     List<String> warnings() {
         FormedCluster known = formed;
         return known.members().stream()
@@ -267,7 +273,7 @@ public final class EpochHost implements EpochActor.Host {
         return addresses.recordedIn(epoch);
     }
 
-    /// What goes with each heartbeat.
+    /// Returns the message that accompanies each heartbeat.
     public Message withHeartbeat() {
         return EpochMail.frameOf(known());
     }
@@ -280,7 +286,7 @@ public final class EpochHost implements EpochActor.Host {
         return measuredBytes;
     }
 
-    /// About how much one replica of a partition takes, by what the members say of themselves.
+    /// Returns the approximate size of one replica of a partition, based on the sizes that the members report.
     long replicaBytes() {
         long bytes = 0;
         long replicas = 0;
@@ -302,7 +308,8 @@ public final class EpochHost implements EpochActor.Host {
         return member.isHeard(node);
     }
 
-    /// Whether a process runs under the name of a member, even if it has still to take that member's place.
+    /// Returns whether a process runs under the name of a member. This includes an empty node that has yet to take
+    /// that member's place.
     public boolean isRunning(FormedCluster.Member one) {
         return member.isHeard(one.node()) || (recovery().isVacant(one.node()) && mail.hasAskedLately(one.name()));
     }

@@ -5,7 +5,8 @@ import io.murmur.cluster.bootstrap.durable.Planning;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs what operators care about in an epoch: members and plans, not each step of a move.
+/// Logs the changes between two epochs that matter to operators: members and plans. The individual steps of a move
+/// are not logged.
 final class EpochLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(EpochLog.class);
@@ -30,7 +31,7 @@ final class EpochLog {
         Planning.Plan was = before.planning().plan();
         Planning.Plan plan = next.planning().plan();
         if (plan != null && (was == null || !was.changes().equals(plan.changes()))) {
-            LOG.info("Epoch {}: a plan with {} moves is carried out: {}", next.epoch(), plan.moves(), plan.changes());
+            LOG.info("Epoch {}: executing a plan with {} moves: {}", next.epoch(), plan.moves(), plan.changes());
         } else if (plan == null && was != null) {
             LOG.info("Epoch {}: {}", next.epoch(), next.planning().outcome());
         }

@@ -29,13 +29,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends and receives messages about epochs. Until the node is a member it asks to be admitted; from then on they go to
-/// its [EpochActor]. Thread-safe.
+/// Sends and receives messages about epochs. Until the node is a member, this class sends its requests to join and
+/// handles the replies. Afterwards it passes incoming messages to the [EpochActor]. Thread-safe.
 public final class EpochMail {
 
     private static final Logger LOG = LoggerFactory.getLogger(EpochMail.class);
 
-    /// An empty node stops asking when it takes the place of a lost one, and needs some time to start again.
+    /// How long a join request counts as recent. An empty node stops sending these requests when it takes the place
+    /// of a lost node, and then needs some time to restart.
     private static final long ASKED_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final NodeSettings settings;
@@ -48,15 +49,16 @@ public final class EpochMail {
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
     private volatile String rejection = "";
 
-    /// When a node has last asked to join under the name of a member.
+    /// The time of the last join request under the name of each member.
     private final Map<String, Long> askedNanos = new ConcurrentHashMap<>();
 
     private volatile BiConsumer<ClusterId, String> called = (_, _) -> {};
 
-    /// The address of the last member of another cluster that has called this node; null if none has.
+    /// The address of the last member of another cluster that contacted this node, or null if none has.
     private volatile @Nullable String caller;
 
-    /// The members whose configuration names no other one, each with the boot number of the process that said so.
+    /// The members whose configuration lists no other member, each with the boot number of the process that reported
+    /// this.
     private final Map<NodeId, Long> namingOnlyThemselves = new ConcurrentHashMap<>();
 
     public EpochMail(
@@ -72,22 +74,23 @@ public final class EpochMail {
         this.recoveries = recoveries;
     }
 
-    /// Passes epochs that are told before this node is a member to `listener`.
+    /// Registers `listener` for the epochs that this node receives before it is a member.
     public void whenAdmitted(Consumer<FormedCluster> listener) {
         admitted = listener;
     }
 
-    /// Tells `listener` the cluster and the address of each caller that is not known to belong to this node's cluster.
+    /// Registers `listener` for senders that are not known to belong to this node's cluster. The listener receives
+    /// the sender's cluster and address.
     public void whenCalled(BiConsumer<ClusterId, String> listener) {
         called = listener;
     }
 
-    /// The node is a member now.
+    /// Starts to pass messages to the epoch actor, once the node is a member.
     void open(ActorRef<EpochActor.Command> epochs) {
         actor = epochs;
     }
 
-    /// Asks the configured nodes to admit this one. Call it again and again until the node is a member.
+    /// Asks the configured nodes to admit this node. Must be called periodically until the node is a member.
     public void askToJoin() {
         NodeAddress own = settings.place().address();
         ClusterSettings cluster = settings.cluster();
@@ -95,12 +98,14 @@ public final class EpochMail {
         cluster.addresses().stream().filter(other -> !other.equals(own)).forEach(other -> send(other.target(), join));
         String address = caller;
         if (address != null && !cluster.targets().containsValue(address)) {
-            // Without the token: a cluster that the configuration does not name may admit this node as an heir only.
+            // Send no token. A cluster that the configuration does not list may admit this node only as the
+            // replacement of a lost node.
             send(address, new EpochMessage.Join(own.name(), own.target(), "", false));
         }
     }
 
-    /// Why a member has last refused to admit this node; empty if none has.
+    /// Returns the reason for the last rejection of this node's join request, or an empty string if there was no
+    /// rejection.
     public String rejection() {
         return rejection;
     }
@@ -118,7 +123,7 @@ public final class EpochMail {
         return asked != null && System.nanoTime() - asked < ASKED_NANOS;
     }
 
-    /// Whether the last process of a member has said that its configuration names no other member.
+    /// Returns whether the latest process of a member has reported that its configuration lists no other member.
     boolean namesOnlyItself(NodeId node) {
         return namingOnlyThemselves.containsKey(node);
     }
@@ -127,17 +132,17 @@ public final class EpochMail {
         return new EpochFrame(Value.ofOwned(EpochFormat.encode(message)));
     }
 
-    /// About how much data a member stores, in its own words; 0 if it has not said.
+    /// Returns the approximate number of stored bytes that a member has reported, or 0 if it has reported none.
     long storedBytes(NodeId node) {
         return storedBytes.getOrDefault(node, 0L);
     }
 
-    /// Takes what another node has sent.
+    /// Handles a frame from another node.
     public void receive(FrameHeader header, EpochFrame frame) {
         try {
             receive(header, EpochFormat.decode(frame.content().bytes()));
         } catch (MalformedBytes malformed) {
-            LOG.debug("A message about epochs is dropped: {}", malformed.getMessage());
+            LOG.debug("Dropped a malformed message about epochs: {}", malformed.getMessage());
         }
     }
 
@@ -179,7 +184,8 @@ public final class EpochMail {
                 && NodeAddress.parse("any=" + known.address()) != null;
     }
 
-    /// A data directory that a recovery has given up decides nothing, but may learn what was decided.
+    /// Returns whether a message is valid and comes from an acceptable sender. A node whose data directory a recovery
+    /// has declared lost takes no part in decisions, but it may learn the decided epochs.
     private boolean isHeeded(FrameHeader header, EpochMessage message) {
         boolean isOurs = header.cluster().equals(identity.cluster());
         return switch (message) {

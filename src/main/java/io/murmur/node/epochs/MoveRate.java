@@ -4,7 +4,8 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.ring.Moves;
 
-/// How fast replicas have moved, as this process has seen it in the running plan or else in the last one. Thread-safe.
+/// Measures how fast replicas move. The rate is the one that this process has observed in the running plan, or
+/// otherwise in the last plan. Thread-safe.
 final class MoveRate {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -15,9 +16,9 @@ final class MoveRate {
     private double movesPerSecond;
     private double bytesPerSecond;
 
-    /// Takes note of an epoch.
+    /// Updates the rate with the progress in a new epoch.
     ///
-    /// @param replicaBytes about how much one move copies
+    /// @param replicaBytes the approximate number of bytes that one move copies
     synchronized void note(FormedCluster formed, long replicaBytes, long nanos) {
         Planning.Plan plan = formed.planning().plan();
         if (plan == null || plan.isPaused()) {
@@ -35,12 +36,12 @@ final class MoveRate {
         }
     }
 
-    /// 0 if nothing has moved yet.
+    /// Returns the completed moves per second, or 0 if no move has been observed yet.
     synchronized double movesPerSecond() {
         return movesPerSecond;
     }
 
-    /// 0 if nothing has moved yet.
+    /// Returns the copied bytes per second, or 0 if no move has been observed yet.
     synchronized double bytesPerSecond() {
         return bytesPerSecond;
     }

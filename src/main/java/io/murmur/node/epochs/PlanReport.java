@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Describes the members, the draft and the running plan of one epoch.
+/// Builds the [PlanDocument] that `murmur plan` shows: the members, the draft and the running plan of one epoch.
 final class PlanReport {
 
     private static final int FORMAT = 1;
@@ -71,7 +71,8 @@ final class PlanReport {
         return changes.stream().map(Planning.Change::toString).toList();
     }
 
-    /// @param shown the epoch after a commit of the draft
+    /// @param shown the epoch that would result from committing the draft, or the current epoch if there is no valid
+    ///     draft
     private List<PlanDocument.Node> nodesOf(FormedCluster shown) {
         Planning.Plan plan = shown.planning().plan();
         PartitionMap target = plan == null ? formed.partitionMap() : plan.target();
@@ -102,7 +103,9 @@ final class PlanReport {
                 target.partitionsOf(node).size());
     }
 
-    /// @param shown the epoch after a commit of the draft
+    /// Estimates the effects of the draft: its moves, bytes and duration.
+    ///
+    /// @param shown the epoch that would result from committing the draft
     private PlanDocument.Draft outlookOf(FormedCluster shown) {
         Planning.Plan plan = Objects.requireNonNull(shown.planning().plan());
         PartitionMap map = formed.partitionMap();
@@ -134,12 +137,12 @@ final class PlanReport {
         if (!plan.rules().equals(formed.rules())) {
             String reserved = shown.reservedNamespace();
             if (reserved == null) {
-                notes.add("until the plan ends, reads and writes need the greater one of the old and the new quorum");
+                notes.add("until the plan ends, reads and writes need the larger of the old and the new quorum");
             } else {
                 notes.add("until the plan ends, commands on keys of the namespace " + reserved + " get TRYAGAIN");
             }
             if (plan.rules().replicas() == 1 && formed.rules().replicas() > 1) {
-                notes.add("with one replica, a disk that is lost takes its keys with it");
+                notes.add("with one replica, losing a disk loses its keys");
             }
             notes.addAll(ClusterRules.warningsOf(plan.rules()));
         }

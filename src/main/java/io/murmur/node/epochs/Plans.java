@@ -19,17 +19,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
-/// Carries out what operators ask with `murmur plan`. Thread-safe.
+/// Executes the actions that operators request with `murmur plan`. It turns each action into a proposal for the next
+/// epoch. Thread-safe.
 public final class Plans implements PlanService {
 
-    /// So long a draft looks for keys that it would hide. The search that counts comes after the commit.
+    /// How long drafting a namespace change may search for keys that the change would hide. This search only gives an
+    /// early error. The authoritative search runs after the commit.
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final EpochHost host;
     private final PrefixSearch search;
     private final long bytesPerSecondMax;
 
-    /// @param bytesPerSecondMax how much a node may fetch
+    /// @param bytesPerSecondMax the maximum rate at which a node may fetch data
     public Plans(EpochHost host, PrefixSearch search, long bytesPerSecondMax) {
         this.host = host;
         this.search = search;
@@ -100,7 +102,8 @@ public final class Plans implements PlanService {
         }
     }
 
-    /// The rules that a change leads to.
+    /// Returns the rules that result from a change. Refuses the change if a plan is running or if the rules stay the
+    /// same.
     private static FormedCluster.Rules changed(FormedCluster last, UnaryOperator<FormedCluster.Rules> change) {
         Orders.requireNoPlan(last);
         FormedCluster.Rules rules = change.apply(last.rules());
@@ -161,8 +164,8 @@ public final class Plans implements PlanService {
                 .toList();
         if (names.isEmpty()) {
             throw new PlanRefused(
-                    "no node waits to join; start one with the address of a member in murmur.cluster.nodes, and with"
-                            + " murmur.cluster.join-token");
+                    "no node is waiting to join; start one with the address of a member in murmur.cluster.nodes,"
+                            + " and with murmur.cluster.join-token");
         }
         return names;
     }
@@ -178,7 +181,7 @@ public final class Plans implements PlanService {
     private static NodeAddress addressOf(String text) {
         NodeAddress address = NodeAddress.parse(text);
         if (address == null) {
-            throw new PlanRefused("a node is " + NodeAddress.FORM);
+            throw new PlanRefused("a node must be given as " + NodeAddress.FORM);
         }
         return address;
     }

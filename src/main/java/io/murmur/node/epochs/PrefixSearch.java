@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Looks for keys of a namespace that is to be added or to change its protocol. The change would hide them.
-/// Thread-safe.
+/// Searches for existing keys of a namespace that a plan adds, or whose protocol a plan changes. Such a plan would
+/// hide these keys. Thread-safe.
 public final class PrefixSearch {
 
     private static final int PAGE_KEYS = 1_000;
@@ -30,10 +30,12 @@ public final class PrefixSearch {
     private final IntSupplier databases;
     private volatile @Nullable Search last;
 
-    /// @param plan when the plan began that it is for
+    /// A search and its result.
+    ///
+    /// @param plan the start time of the plan for which the search runs
     private record Search(long plan, CompletableFuture<Steps.Prefix> found) {}
 
-    /// @param databases how many of them are in use
+    /// @param databases the number of databases in use
     public PrefixSearch(
             ClientOperations operations, NamespaceSource namespaces, int partitions, IntSupplier databases) {
         this.namespaces = namespaces;
@@ -42,9 +44,10 @@ public final class PrefixSearch {
         this.databases = databases;
     }
 
-    /// What the search for the running plan has come to. The first call begins it, and so does one after it failed.
+    /// Returns the result of the search for the running plan, or `UNKNOWN` while there is no result. The first call
+    /// starts the search. A call after a failed search starts it again.
     ///
-    /// @param commandMillis how long writes may still be under way that began before the keys were refused
+    /// @param commandMillis how long writes that began before the keys were reserved may still be in flight
     public Steps.Prefix of(FormedCluster formed, long commandMillis) {
         long plan = Objects.requireNonNull(formed.planning().plan()).begunMillis();
         String name = Objects.requireNonNull(formed.reservedNamespace());
@@ -61,7 +64,7 @@ public final class PrefixSearch {
         return search.found().getNow(Steps.Prefix.UNKNOWN);
     }
 
-    /// Goes through all keys while `goesOn` says so. Blocks.
+    /// Scans all keys for a key of the namespace, for as long as `goesOn` returns true. Blocks.
     Steps.Prefix search(String name, BooleanSupplier goesOn) {
         Namespaces reserving = namespaces.current().changing(name);
         for (int at = 0; at < partitions * databases.getAsInt(); at++) {

@@ -1,5 +1,6 @@
-/// What connects the epochs of a cluster with a running node: asking to join, storing and applying each epoch, and what
-/// operators see and order with `murmur plan`. The rules are in `cluster.plan` and `consensus.steward`.
+/// Connects a running node to the epochs of its cluster. An epoch is a numbered version of the members, the partition
+/// map and the namespaces. This package asks to join a cluster, stores and applies each epoch, and serves `murmur
+/// plan`. The rules for deciding epochs are in `cluster.plan` and `consensus.steward`.
 @NullMarked
 package io.murmur.node.epochs;
 

@@ -11,12 +11,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Replaces a lost data directory with an empty one. The empty directory receives the node id that the cluster knows
-/// for this name, and a new incarnation. The node then restarts, joins the cluster and is filled by the other nodes.
+/// Lets an empty data directory replace a lost one. The empty directory gets a new incarnation and the node id that
+/// the cluster has for this node's name. The node then restarts, joins the cluster, and is filled by the other nodes.
 ///
-/// Three steps are made durable in this order: the recovery that permits the replacement, with a mark that the
-/// directory lacks data; that it belongs to no cluster; its identity. If the process stops in between, the next start
-/// finds either an empty directory or one that only has to join.
+/// Three changes are persisted in this order:
+///
+/// 1. The recovery that permits the replacement, with a marker that the directory lacks data.
+/// 2. The record that the directory belongs to no cluster.
+/// 3. The new identity.
+///
+/// If the process stops between these steps, the next start finds either an empty directory or a directory that only
+/// has to join.
 public final class NodeReplacement {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeReplacement.class);
@@ -27,7 +32,8 @@ public final class NodeReplacement {
     private final Runnable beginAnew;
     private final AtomicBoolean done = new AtomicBoolean();
 
-    /// Takes the data directory to replace. Nothing happens until a recovery permits the replacement.
+    /// Creates the replacement for this node's data directory. Nothing happens until a recovery permits the
+    /// replacement.
     ///
     /// @param name the name of this node
     /// @param beginAnew restarts this node
@@ -38,6 +44,7 @@ public final class NodeReplacement {
         this.beginAnew = beginAnew;
     }
 
+    /// Takes the place of the lost data directory if the reported recovery permits it.
     void consider(Recovery told) {
         try {
             BootstrapPhase phase = new BootstrapFile(dataDirectory.file(BootstrapFile.NAME))
@@ -58,7 +65,7 @@ public final class NodeReplacement {
         long incarnation =
                 dataDirectory.takePlaceOf(missing, fresh -> new RecoveryFile(fresh, told).keepIn(dataDirectory));
         LOG.warn(
-                "The data directory of node {} was declared lost: this blank one takes its place with the id {}"
+                "The data directory of node {} was declared lost: this empty directory takes its place with the id {}"
                         + " (incarnation {})",
                 name,
                 missing,

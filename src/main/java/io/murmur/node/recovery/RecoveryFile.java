@@ -9,28 +9,28 @@ import io.murmur.storage.DataDirectory;
 import io.murmur.storage.DurableFile;
 import java.io.IOException;
 
-/// The file `recovery` in a data directory. It is always replaced as a whole (`src/docs/formats.md`, "Data
-/// directory").
+/// The file `recovery` in a data directory, which holds the last recovery that the node knows. The file is always
+/// replaced as a whole (see `src/docs/formats.md`, "Data directory").
 ///
-/// @param filledAs the incarnation that is being filled because of the recovery; 0 if the data directory lacks
-///     nothing any more
+/// @param filledAs the incarnation that the recovery is refilling, or 0 if the data directory lacks no data
 record RecoveryFile(long filledAs, Recovery recovery) {
 
     private static final String NAME = "recovery";
     private static final int FORMAT = 1;
 
-    /// The last stored recovery. If there is none, or it belongs to another cluster, an empty one.
+    /// Reads the last stored recovery. Returns an empty recovery if none is stored, or if the stored one belongs to
+    /// another cluster.
     ///
-    /// @throws IOException when the file cannot be read: it is then unknown which data directories were declared
-    ///     lost
+    /// @throws IOException if the file cannot be read. The node then does not know which data directories were
+    ///     declared lost.
     static RecoveryFile read(DataDirectory dataDirectory, ClusterId cluster) throws IOException {
         byte[] kept;
         try {
             kept = dataDirectory.file(NAME).read();
         } catch (DurableFile.CorruptFile corrupt) {
             throw new IOException(
-                    corrupt.getMessage() + ". It says which data directories were given up (murmur recover): copy it"
-                            + " from the data directory of another node",
+                    corrupt.getMessage() + ". The file records which data directories were declared lost (murmur recover)."
+                    + " Copy it from the data directory of another node",
                     corrupt);
         }
         RecoveryFile none = new RecoveryFile(0, Recovery.none(cluster));
@@ -53,7 +53,7 @@ record RecoveryFile(long filledAs, Recovery recovery) {
         }
     }
 
-    /// Stores the recovery; it is durable when this returns.
+    /// Stores the recovery. It is durable when this method returns.
     void keepIn(DataDirectory dataDirectory) throws IOException {
         BytesWriter out = new BytesWriter(256).u8(FORMAT).i64(filledAs);
         recovery.writeTo(out);

@@ -21,18 +21,18 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Carries out an operator's declaration that data directories are lost. Refuses it if it would give up more data than
-/// is lost already.
+/// Executes `murmur recover`, with which an operator declares data directories lost. Refuses the declaration if it
+/// would discard more data than is already lost.
 public final class RecoveryOrder implements RecoveryService {
 
-    /// How well this node serves. Both methods block.
+    /// Checks whether this node serves again. Both methods block.
     public interface Service {
 
-        /// What the recovery still waits for, each as the end of a sentence that begins with "Waiting for". Empty if
-        /// it is complete as far as this node can tell.
+        /// Returns what the recovery is still waiting for. Each entry completes a sentence that begins with "Waiting
+        /// for". The list is empty if the recovery is complete as far as this node can tell.
         List<String> waitsFor();
 
-        /// Whether every partition answers a read in all namespaces.
+        /// Returns whether a read succeeds in every partition, in all namespaces.
         boolean readsEverywhere();
     }
 
@@ -49,8 +49,8 @@ public final class RecoveryOrder implements RecoveryService {
     /// Creates the service for a member of a cluster.
     ///
     /// @param newest the hybrid time of the newest write on this node
-    /// @param sourcesNeeded how many complete replicas of each partition are enough to fill the others without a
-    ///     command
+    /// @param sourcesNeeded how many intact replicas of each partition are needed to refill the other replicas
+    ///     without `murmur recover`
     public RecoveryOrder(
             Supplier<FormedCluster> cluster,
             RecoveryState recovery,
@@ -97,14 +97,14 @@ public final class RecoveryOrder implements RecoveryService {
         MembershipView view = members.get();
         Recovery known = recovery.known();
         if (view == null || known == null || formed.nodes().stream().anyMatch(node -> view.member(node) == null)) {
-            return "this node is not in touch with the others yet; try again in a moment";
+            return "this node has not contacted the other nodes yet; try again in a moment";
         }
         Peer self = recovery.self();
         SortedMap<NodeId, Long> named = new TreeMap<>();
         for (String name : left) {
             NodeId node = formed.idOf(name);
             if (node == null) {
-                return name + " is no node of this cluster; its nodes are "
+                return name + " is not a node of this cluster; its nodes are "
                         + String.join(
                                 ", ",
                                 formed.members().stream()
@@ -119,8 +119,8 @@ public final class RecoveryOrder implements RecoveryService {
             Introduction process = member.peer();
             if (process == null || !member.reachable()) {
                 return name
-                        + " is not in touch with this node; start it (with --accept-loss if its data directory was put"
-                        + " back), or do not name it";
+                        + " is not reachable from this node; start it (with --accept-loss if its data directory was"
+                        + " restored from a backup), or do not name it";
             } else if (!recovery.hasHeard(process)) {
                 return name + " runs a version that does not know this command; upgrade all nodes first";
             }
@@ -139,11 +139,11 @@ public final class RecoveryOrder implements RecoveryService {
             if (!named.containsKey(member.node())
                     && (member.reachable()
                             || member.node().equals(recovery.self().node()))) {
-                return member.name() + " is there: name it, too, or stop it if its data directory is to be given up";
+                return member.name() + " is running: name it, too, or stop it if you want to discard its data directory";
             }
         }
         if (named.size() == view.members().size() && fillsByItself(view) && check.readsEverywhere()) {
-            return "nothing needs to be given up: enough nodes hold all data, and fill the others by themselves";
+            return "no recovery is needed: enough nodes hold all data, and they refill the others automatically";
         }
         return null;
     }

@@ -22,23 +22,25 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The latest recovery that this node's data directory knows. It is durable before other nodes are told of it.
+/// Tracks the latest recovery (`murmur recover`) that this node knows. Recoveries spread with heartbeats. This class
+/// persists a recovery before the node reports it to other nodes.
 ///
-/// Thread-safe. Blocks for disk writes when there is a new recovery, which happens once per recovery and node.
+/// Thread-safe. A method blocks for a disk write when it learns of a new recovery, which happens once per recovery
+/// and node.
 public final class RecoveryState {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryState.class);
 
-    /// The replicas of this node, of all replication models.
+    /// The replicas of this node, in all replication models.
     public interface Replicas {
 
-        /// They may be filled from these nodes, because all other data directories are lost.
+        /// Allows the replicas to be refilled from the given nodes, because all other data directories are lost.
         void recover(Set<NodeId> left);
 
-        /// The recovery that has left these nodes has filled them.
+        /// Reports that the recovery with the given surviving nodes has refilled the replicas.
         void recovered(Set<NodeId> left);
 
-        /// Whether none of them lacks data.
+        /// Returns whether all replicas have their data again.
         boolean isRebuilt();
     }
 
@@ -50,17 +52,17 @@ public final class RecoveryState {
 
     private @Nullable Replicas replicas;
 
-    /// Whether the data directory was put back to an older state, and no recovery has named it since.
+    /// Whether the data directory was restored to an older state, and no recovery has named it as a survivor since.
     private boolean isRestored;
 
     private @Nullable RecoveryLedger ledger;
     private BooleanSupplier holdsNothing = () -> false;
     private volatile long filledAs;
 
-    /// Creates the state of a node that is not yet a member of its cluster, see [#belongTo].
+    /// Creates the state of a node that is not yet a member of its cluster. See [#belongTo].
     ///
-    /// @param stop called with a message when this node's data directory was declared lost
-    /// @param replacement replaces a lost data directory while this node is a member of no cluster
+    /// @param stop called with a message if this node's data directory was declared lost
+    /// @param replacement replaces a lost data directory while this node is not a member of any cluster
     public RecoveryState(DataDirectory dataDirectory, Peer self, Consumer<String> stop, NodeReplacement replacement) {
         this.dataDirectory = dataDirectory;
         this.self = self;
@@ -69,11 +71,13 @@ public final class RecoveryState {
         this.history = new RestoreHistory(dataDirectory);
     }
 
-    /// Starts to track recoveries of the cluster that this node now belongs to.
+    /// Starts to track the recoveries of the cluster of which this node has become a member.
     ///
-    /// @param own are told of the last recovery now, and of each later one
-    /// @param isEmpty whether this node has no replicas; then it has joined later, or has nothing to give up
-    /// @throws IOException when the stored recovery cannot be read
+    /// @param own the replicas of this node. They are notified of the last recovery immediately, and of each later
+    ///     one.
+    /// @param isEmpty whether this node has no replicas. Such a node joined after the recovery, or has no data to
+    ///     discard.
+    /// @throws IOException if the stored recovery cannot be read
     public synchronized void belongTo(ClusterId cluster, Replicas own, BooleanSupplier isEmpty) throws IOException {
         holdsNothing = isEmpty;
         RecoveryFile kept = RecoveryFile.read(dataDirectory, cluster);
@@ -88,18 +92,20 @@ public final class RecoveryState {
         ledger = new RecoveryLedger(self.node(), self.incarnation(), kept.recovery(), Safeguards.ALL);
     }
 
-    /// The recovery that this node reports with each heartbeat; null while it is a member of no cluster.
+    /// Returns the recovery that this node reports with each heartbeat, or null while the node is not a member of any
+    /// cluster.
     public synchronized @Nullable Recovery known() {
         return ledger == null ? null : ledger.known();
     }
 
-    /// Whether the remaining nodes are filling this data directory. In this state they exchange all that they hold.
+    /// Returns whether the surviving nodes are refilling this data directory. In this state, the nodes exchange all
+    /// data that they hold.
     public boolean isFilling() {
         return dataDirectory.isRebuilding() && filledAs == self.incarnation();
     }
 
-    /// Ends this node's part in a recovery once all its replicas are filled. Until then each start resumes it.
-    /// Afterwards a replica that loses data needs a majority again.
+    /// Ends this node's part in a recovery once all its replicas are refilled. Until then, each start resumes the
+    /// recovery. Afterwards, a replica that loses data needs a majority again.
     public synchronized void finishIfFilled() {
         RecoveryLedger known = ledger;
         Replicas own = replicas;
@@ -115,7 +121,7 @@ public final class RecoveryState {
         }
     }
 
-    /// Notes which members can bring a restored data directory up to date.
+    /// Records which members can bring a restored data directory up to date.
     ///
     /// @param sharesData whether a member has replicas of this node's partitions
     public synchronized void noteMembers(MembershipView view, Predicate<NodeId> sharesData) {
@@ -129,7 +135,8 @@ public final class RecoveryState {
         }
     }
 
-    /// The running nodes whose data has replaced that of a recently restored backup here.
+    /// Returns the running nodes whose newer data has replaced the data of a backup that was recently restored on
+    /// this node.
     List<String> supersededBy() {
         return history.supersededBy(System.currentTimeMillis());
     }
@@ -153,23 +160,24 @@ public final class RecoveryState {
             case Finding.Nothing _ -> {}
             case Finding.News(var recovery) -> keep(recovery);
             case Finding.Lost _ ->
-                stop.accept("an operator has declared this data directory lost (murmur recover), and the cluster went"
-                        + " on without it");
+                stop.accept("an operator has declared this data directory lost (murmur recover), and the cluster has"
+                + " continued without it");
         }
     }
 
-    /// Whether this node may communicate with another process. It must not if that process runs on a data directory
-    /// that was declared lost.
+    /// Returns whether this node may communicate with another process. It must not if that process uses a data
+    /// directory that was declared lost.
     public synchronized boolean admits(NodeId node, long incarnation) {
         return ledger == null || ledger.admits(node, incarnation);
     }
 
-    /// Whether another process has reported a recovery, so that it knows this command.
+    /// Returns whether another process has reported its recovery state, which shows that its version supports `murmur
+    /// recover`.
     synchronized boolean hasHeard(Introduction other) {
         return ledger != null && ledger.hasHeard(other.node(), other.incarnation());
     }
 
-    /// Stores `recovery` durably, then reports it to other nodes.
+    /// Persists `recovery`, and only then lets the heartbeats report it to other nodes.
     synchronized void keep(Recovery recovery) {
         RecoveryLedger known = ledger;
         if (known == null) {
@@ -177,7 +185,7 @@ public final class RecoveryState {
         }
         boolean isNew = recovery.number() != known.known().number()
                 || recovery.mark() != known.known().mark();
-        // A data directory that is whole may still have a replica that lacks data.
+        // Even a data directory that is not being rebuilt may have a replica that lacks data.
         boolean fills = recovery.fills(self.node(), self.incarnation());
         long filling = fills ? self.incarnation() : 0;
         if (!store(isNew ? filling : filledAs, recovery)) {
@@ -188,8 +196,8 @@ public final class RecoveryState {
             Objects.requireNonNull(replicas).recovered(recovery.named().keySet());
         } else if (isNew) {
             LOG.warn(
-                    "An operator has declared all data directories lost but those of {} nodes: this node goes on with"
-                            + " them",
+                    "An operator has declared all data directories lost except those of {} nodes: this node continues"
+                    + " with their data",
                     recovery.named().size());
             if (recovery.has(self.node(), self.incarnation())) {
                 isRestored = false;
@@ -205,7 +213,7 @@ public final class RecoveryState {
             filledAs = filling;
             return true;
         } catch (IOException failed) {
-            LOG.error("A recovery could not be kept, and is waited for again: {}", failed.getMessage());
+            LOG.error("A recovery could not be stored, and this node waits to receive it again: {}", failed.getMessage());
             return false;
         }
     }

@@ -12,20 +12,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/// Remembers which running nodes a restored data directory has met. They have replaced what the backup held with their
-/// newer data, so a later `murmur recover` cannot go back to that backup. Thread-safe.
+/// Records which running nodes a restored data directory has been in contact with. Those nodes have replaced the data
+/// of the backup with their newer data, so a later `murmur recover` cannot return to that backup. Thread-safe.
 final class RestoreHistory {
 
     private static final String NAME = "superseded";
     private static final int FORMAT = 1;
 
-    /// After this time a restore is not taken for a part of the operator's current procedure.
+    /// How long a restore counts as part of the operator's current procedure.
     private static final long RECENT_MILLIS = TimeUnit.DAYS.toMillis(1);
 
-    /// What the file holds.
+    /// The content of the file.
     ///
-    /// @param incarnation of the restored data directory
-    /// @param wallMillis when it last met another one of `names`
+    /// @param incarnation the incarnation of the restored data directory
+    /// @param wallMillis the time at which a node was last added to `names`
     private record Met(long incarnation, long wallMillis, List<String> names) {
 
         static final Met NOBODY = new Met(0, 0, List.of());
@@ -71,7 +71,7 @@ final class RestoreHistory {
         this.met = kept.incarnation() == incarnation ? kept : Met.NOBODY;
     }
 
-    /// These nodes hold current data, and can send it to this one.
+    /// Records that the given nodes hold current data and can send it to this node.
     synchronized void meet(List<String> names, long wallMillis) {
         Set<String> all = new TreeSet<>(met.names());
         if (all.addAll(names)) {
@@ -80,7 +80,7 @@ final class RestoreHistory {
         }
     }
 
-    /// An operator has chosen to go on with what the data directory holds now.
+    /// Clears the history, because an operator has chosen to continue with the current content of the data directory.
     synchronized void forget() {
         if (!met.names().isEmpty()) {
             met = Met.NOBODY;
@@ -88,7 +88,7 @@ final class RestoreHistory {
         }
     }
 
-    /// The nodes that have superseded a recent restore.
+    /// Returns the nodes whose data has superseded a recent restore.
     synchronized List<String> supersededBy(long wallMillis) {
         return wallMillis - met.wallMillis() < RECENT_MILLIS ? met.names() : List.of();
     }

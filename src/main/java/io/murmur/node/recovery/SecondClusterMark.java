@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Marks a data directory whose node has formed a second cluster beside the one that it had founded. The data stays,
-/// since clients may have written to it, but the node does not start with it any more.
+/// Marks a data directory whose node has formed a second cluster, although the cluster that the node originally
+/// founded still exists. The data is kept, because clients may have written to it, but the node refuses to start with
+/// it.
 public final class SecondClusterMark {
 
     private static final Logger LOG = LoggerFactory.getLogger(SecondClusterMark.class);
@@ -16,9 +17,9 @@ public final class SecondClusterMark {
 
     private SecondClusterMark() {}
 
-    /// Sets the mark.
+    /// Writes the marker file.
     ///
-    /// @param finding what has shown that there is another cluster
+    /// @param finding a description of the evidence that another cluster exists
     /// @return the message with which the node stops
     public static String set(DataDirectory dataDirectory, String finding) {
         try {
@@ -29,14 +30,14 @@ public final class SecondClusterMark {
         return withAdvice(dataDirectory, finding);
     }
 
-    /// Why the node must not start; null if there is no mark.
+    /// Returns why the node must not start, or null if the directory is not marked.
     public static @Nullable String refusal(DataDirectory dataDirectory) throws IOException {
         byte[] finding = dataDirectory.file(NAME).read();
         return finding == null ? null : withAdvice(dataDirectory, new String(finding, StandardCharsets.UTF_8));
     }
 
     private static String withAdvice(DataDirectory dataDirectory, String finding) {
-        return finding + ". What clients wrote here is not in that cluster. Move " + dataDirectory.folder()
+        return finding + ". The data that clients wrote here is not in that cluster. Move " + dataDirectory.folder()
                 + " away, start this node again, and run murmur plan replace on a member. If that cluster is obsolete"
                 + " instead, stop its nodes and delete "
                 + dataDirectory.file(NAME).path();

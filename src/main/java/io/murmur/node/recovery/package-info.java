@@ -1,6 +1,6 @@
-/// Recovery after more data directories were lost than the others can restore. It covers what this node's data
-/// directory knows of it, what an operator may declare, and how an empty disk replaces a lost one. The rules are in
-/// `cluster.bootstrap.recovery`.
+/// Implements `murmur recover` on a node. An operator needs this command when more data directories are lost than the
+/// remaining nodes can restore. This package stores the latest recovery, checks the operator's declaration, and lets
+/// an empty data directory replace a lost one. The rules are in `cluster.bootstrap.recovery`.
 @NullMarked
 package io.murmur.node.recovery;
 

@@ -36,7 +36,7 @@ public final class AccessReader {
 
     private AccessReader() {}
 
-    /// The settings. They must not be used if there are problems.
+    /// Reads the access settings. The result must not be used if problems were recorded.
     ///
     /// @param access the settings below `murmur.access`
     static AccessSettings read(Readings access) {
@@ -46,7 +46,7 @@ public final class AccessReader {
         return new AccessSettings(users(access.at("users")), access.choice(MAY_BE_OPEN, words));
     }
 
-    /// The configured users. The default one is among them only if something of it is set.
+    /// Reads the configured users. The user `default` is included only if at least one of its keys is set.
     ///
     /// @param users the settings below `murmur.access.users`
     static List<ConfiguredUser> users(Readings users) {
@@ -68,10 +68,12 @@ public final class AccessReader {
         return found;
     }
 
-    /// Passwords come last, since `nopass` and `reset` among the rules would take them away.
+    /// Reads one user. The passwords are added after the rules, because the rules `nopass` and `reset` would remove
+    /// them.
     ///
-    /// A user whose only password is a variable that is not set is refused: the node would serve everybody. So are
-    /// rules of the default user that are not set, since without rules it may do everything.
+    /// A user is rejected if its only password is an unset variable, because the node would otherwise serve
+    /// everybody. The user `default` is also rejected if its rules are an unset variable, because without rules it
+    /// has all permissions.
     private static ConfiguredUser readOne(Readings one, String name) {
         List<String> words = new ArrayList<>();
         words.add("on");
@@ -116,7 +118,7 @@ public final class AccessReader {
                 one.isSet(BYTES) ? one.size(BYTES, KIB, TIB) : UserLimits.NONE.bytesMax());
     }
 
-    /// Whether nobody needs to ask for a password beside this rule.
+    /// Returns whether a rule makes a separate password setting unnecessary.
     private static boolean settlesPassword(String rule) {
         return rule.equals("nopass") || rule.equals("off") || rule.startsWith("#") || rule.startsWith(">");
     }

@@ -9,23 +9,23 @@ import io.murmur.node.configuration.BadSettings;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The settings in force for a member of a formed cluster. They are the ones that the cluster has agreed on,
-/// whatever the configuration says. So neither one changed file can stop a node, nor the same change on all nodes the
-/// cluster.
+/// The settings that are in effect for a member of a formed cluster. These are the settings that the cluster has
+/// agreed on, regardless of the configuration file. An edit of one file therefore cannot stop a node, and the same
+/// edit on all nodes cannot stop the cluster.
 ///
-/// @param namespaces as agreed on
-/// @param overruled one sentence for each configured value that is not in force
+/// @param namespaces the namespaces that the cluster has agreed on
+/// @param overruled one message for each configured value that is not in effect
 public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
 
     public AgreedSettings {
         overruled = List.copyOf(overruled);
     }
 
-    /// Reads the settings that are stored in `formed`.
+    /// Reads the settings that are stored in the epoch `formed`.
     ///
     /// @param configured the configuration of this node
-    /// @param self its name
-    /// @throws BadSettings when a later version has made settings that this one does not know
+    /// @param self the name of this node
+    /// @throws BadSettings if a later version has stored settings that this version does not know
     public static AgreedSettings of(ClusterTerms configured, String self, FormedCluster formed) throws BadSettings {
         List<String> overruled = new ArrayList<>();
         if (formed.epoch() == 1) {
@@ -33,7 +33,8 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
         } else if (Founders.wouldFormAlone(configured, self, formed)) {
             overruled.add(Founders.advice(self, formed));
         }
-        // A file may stay as it was when the cluster was formed, and that of a node that has joined needs no rules.
+        // Two differences need no warning: a file that is unchanged since the cluster was formed, and the file of a
+        // node that joined later.
         List<String> edited = TermsDifference.inSettings(configured, formed.terms()).stream()
                 .map(TermsDifference::key)
                 .toList();
@@ -55,7 +56,7 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
         for (String name : configured.nodes()) {
             if (formed.idOf(name) == null) {
                 overruled.add("murmur.cluster.nodes names " + name
-                        + ", which is no member of the cluster: it is not contacted unless it joins");
+                        + ", which is not a member of the cluster: it is not contacted unless it joins");
             }
         }
     }
@@ -63,13 +64,13 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
     private static String sentence(TermsDifference difference) {
         String key = difference.key();
         if (difference.there().equals(TermsDifference.NOT_SET)) {
-            return key + " is not in force, since the cluster was formed without it: its keys go by"
-                    + " murmur.namespaces.default";
+            return key + " has no effect, since the cluster was formed without it: its keys use"
+            + " murmur.namespaces.default";
         } else if (difference.here().equals(TermsDifference.NOT_SET)) {
             return key
-                    + " is not in this node's configuration, and stays in force, since the cluster was formed with it";
+                    + " is not in this node's configuration, but stays in effect, since the cluster was formed with it";
         }
         return key + " is " + difference.here() + " in this node's configuration, but stays " + difference.there()
-                + ", on which the cluster has agreed";
+        + ", the value that the cluster has agreed on";
     }
 }

@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the nodes of the cluster and which of them this node is: `murmur.cluster`, `murmur.node`, `murmur.ports`.
+/// Reads `murmur.cluster`, `murmur.node` and `murmur.ports`: the nodes of the cluster, and which of them this node
+/// is.
 final class ClusterReader {
 
     private static final String NODES = "nodes";
@@ -22,7 +23,7 @@ final class ClusterReader {
     private static final String SINGLE = "single";
     private static final String JOIN_TOKEN = "join-token";
     private static final String TOKEN_FORM = "a word of at most 255 ASCII characters, as murmur plan token prints it";
-    /// The default for configurations without this key, such as those of earlier versions.
+    /// The plain port for configurations that do not set `murmur.ports.single`, such as those of earlier versions.
     private static final SinglePort SINGLE_USUALLY = new SinglePort(7378, false);
 
     private final Readings cluster;
@@ -32,13 +33,14 @@ final class ClusterReader {
     private final List<NodeAddress> addresses;
     private final String joinToken;
 
-    /// The address of this node if it joins a running cluster, and so is not among the configured ones.
+    /// The address of this node if it joins a running cluster and is therefore not among the configured nodes.
+    /// Otherwise null.
     private @Nullable NodeAddress joining;
 
     /// Reads the configured nodes.
     ///
     /// @param all the settings below `murmur`
-    /// @param base the folder from which relative paths start
+    /// @param base the directory against which relative paths are resolved
     ClusterReader(Readings all, Path base) {
         this.base = base;
         cluster = all.at("cluster");
@@ -91,7 +93,7 @@ final class ClusterReader {
         return cluster.whole("replicas", 1, REPLICAS_MAX);
     }
 
-    /// The settings of the cluster; null if there are problems.
+    /// Reads the settings of the cluster. Returns null if they have problems.
     ///
     /// @param settings the settings of the namespaces as a canonical text
     @Nullable
@@ -105,7 +107,7 @@ final class ClusterReader {
         }
         try {
             List<String> names = addresses.stream().map(NodeAddress::name).toList();
-            // A node that joins forms no cluster, whatever number of replicas its file has.
+            // A joining node does not form a cluster, so its file may have more replicas than nodes.
             int possible = joining == null ? replicas : Math.min(replicas, names.size());
             ClusterTerms terms =
                     new ClusterTerms(names, leftOut, possible, partitions, settings + SettingsText.WITH_DATABASES);
@@ -119,7 +121,8 @@ final class ClusterReader {
         }
     }
 
-    /// The place of this node. It must not be used if there are problems.
+    /// Reads the address, the ports and the data directory of this node. The result must not be used if problems were
+    /// recorded.
     NodePlace place() {
         String bind = node.text("bind", "an address of this machine, such as 127.0.0.1, or 0.0.0.0 for all");
         int redis = ports.whole("redis", 0, PORT_MAX);
@@ -158,7 +161,7 @@ final class ClusterReader {
         return proxied;
     }
 
-    /// Checks that no port is used twice. A port of 0 does not count: it selects any free port.
+    /// Checks that no port is used twice. Port 0 is exempt, because it selects any free port.
     private void checkDistinct(int redis, SinglePort single, int http, int internal, int links) {
         int[] chosen = IntStream.of(redis, single.isRequired() ? single.number() : 0, http, internal, links)
                 .filter(port -> port != 0)

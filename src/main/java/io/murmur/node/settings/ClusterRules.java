@@ -28,8 +28,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Reads and changes the rules that a cluster stores: its number of replicas, and its namespaces as a text
-/// ([SettingsText]). They are checked as in a configuration file.
+/// Reads and changes the rules that a cluster stores in its epochs: the number of replicas, and the namespaces as a
+/// text ([SettingsText]). The rules are validated in the same way as a configuration file.
 public final class ClusterRules {
 
     private static final String NAMESPACES = "namespaces";
@@ -39,15 +39,16 @@ public final class ClusterRules {
     private static final int REPLICAS_MAX = 64;
     private static final String TOGETHER = "together";
 
-    /// With the greatest number of partitions, the number of a group still fits into an `int`.
+    /// The highest allowed group range. It ensures that a group number fits into an `int`, even with the maximum
+    /// number of partitions.
     private static final int GROUP_RANGE_MAX = 100_000;
 
     private ClusterRules() {}
 
-    /// The namespaces by which nodes serve. While a plan changes the rules, each quorum is the greater one of the old
-    /// and the new rules.
+    /// Returns the namespaces that are in effect. While a plan changes the rules, each quorum is the larger of its
+    /// old and its new value.
     ///
-    /// @throws BadSettings when a later version has made settings that this one does not know
+    /// @throws BadSettings if a later version has stored settings that this version does not know
     static Namespaces inForce(FormedCluster formed) throws BadSettings {
         Namespaces old = read(formed.rules());
         FormedCluster.Rules next = formed.nextRules();
@@ -79,7 +80,7 @@ public final class ClusterRules {
         return read(valuesOf(rules), rules.replicas()).namespaces().withGroupRanges(groupRangesOf(rules));
     }
 
-    /// See [Namespaces#groupRangeAt].
+    /// Returns the group range of each namespace. See [Namespaces#groupRangeAt].
     private static List<Integer> groupRangesOf(FormedCluster.Rules rules) {
         var parsed = SettingsText.parse(rules.settings());
         List<Integer> ranges = new ArrayList<>();
@@ -91,8 +92,8 @@ public final class ClusterRules {
         return ranges;
     }
 
-    /// Adds to a text the ranges that differ from the places of their namespaces. Without any, earlier versions can
-    /// read the text.
+    /// Adds each group range that differs from the index of its namespace to the settings text. If no range differs,
+    /// the text stays readable for earlier versions.
     private static String withGroupRanges(String canonical, List<Integer> ranges) {
         String[] texts = canonical.split(" ", -1);
         for (int place = 0; place < texts.length; place++) {
@@ -104,7 +105,7 @@ public final class ClusterRules {
         return String.join(" ", texts);
     }
 
-    /// Values by namespace and key, in the order of the text.
+    /// Returns the values by namespace and key. The namespaces keep the order that they have in the text.
     private static Map<String, Map<String, String>> valuesOf(FormedCluster.Rules rules) {
         var parsed = SettingsText.parse(rules.settings());
         Map<String, Map<String, String>> values = new LinkedHashMap<>();
@@ -127,7 +128,7 @@ public final class ClusterRules {
                 values.put(ConfigUtil.joinPath(ConfigurationFile.ROOT, NAMESPACES, name, key), value);
             } else {
                 problems.add("the cluster was formed with murmur.namespaces." + name + "." + key
-                        + ", which this version does not know; start a later one");
+                        + ", which this version does not know; start a later version");
             }
         }));
         Readings all = Readings.of(ConfigFactory.parseMap(values, "the plan"), reference, problems)
@@ -149,7 +150,7 @@ public final class ClusterRules {
                     replicas, withGroupRanges(canonical, groupRangesAfter(before, canonical)) + end);
             if (rules.settings().length() > ClusterTerms.SETTINGS_MAX) {
                 throw new PlanRefused(
-                        "the settings of all namespaces take at most " + ClusterTerms.SETTINGS_MAX + " characters");
+                        "the settings of all namespaces must not exceed " + ClusterTerms.SETTINGS_MAX + " characters");
             }
             return rules;
         } catch (BadSettings wrong) {
@@ -157,7 +158,8 @@ public final class ClusterRules {
         }
     }
 
-    /// A namespace that is added, or stored in another way, gets a range that none has had.
+    /// Returns the group ranges after a change. A namespace that is added, or whose keys are stored differently after
+    /// the change, gets a range that has never been used.
     private static List<Integer> groupRangesAfter(FormedCluster.Rules before, String canonical) {
         List<Integer> ranges = groupRangesOf(before);
         String changed = before.storedDifferentlyBy(new FormedCluster.Rules(before.replicas(), canonical));
@@ -174,7 +176,7 @@ public final class ClusterRules {
         return ranges;
     }
 
-    /// Which guarantees some rules give up, a sentence for each.
+    /// Returns one warning for each guarantee that the rules give up.
     public static List<String> warningsOf(FormedCluster.Rules rules) {
         try {
             return read(valuesOf(rules), rules.replicas()).warnings();
@@ -183,13 +185,14 @@ public final class ClusterRules {
         }
     }
 
-    /// The rules with another number of replicas. A quorum that was a majority, or all replicas, stays that.
+    /// Returns the rules with another number of replicas. A quorum that was a majority stays a majority, and a quorum
+    /// of all replicas stays all replicas.
     ///
-    /// @throws PlanRefused when they are not valid
+    /// @throws PlanRefused if the resulting rules are invalid
     public static FormedCluster.Rules withReplicas(FormedCluster.Rules rules, String number) {
         int replicas = number.matches("[0-9]{1,2}") ? Integer.parseInt(number) : 0;
         if (replicas < 1 || replicas > REPLICAS_MAX) {
-            throw new PlanRefused("the number of replicas is a whole number from 1 to " + REPLICAS_MAX);
+            throw new PlanRefused("the number of replicas must be a whole number from 1 to " + REPLICAS_MAX);
         }
         Map<String, Map<String, String>> values = valuesOf(rules);
         for (Map<String, String> namespace : values.values()) {
@@ -210,10 +213,11 @@ public final class ClusterRules {
         return quorum == before ? replicas : Math.min(quorum, replicas);
     }
 
-    /// The rules with a namespace that is added or changed. What a new one leaves out it has from the default one.
+    /// Returns the rules with a namespace added or changed. A new namespace inherits omitted settings from the
+    /// default namespace.
     ///
-    /// @param settings each as `key=value`
-    /// @throws PlanRefused when they are not valid
+    /// @param settings the settings, each as `key=value`
+    /// @throws PlanRefused if the resulting rules are invalid
     public static FormedCluster.Rules withNamespace(FormedCluster.Rules rules, String name, List<String> settings) {
         Map<String, Map<String, String>> values = valuesOf(rules);
         Map<String, String> before = values.get(name);
@@ -229,7 +233,8 @@ public final class ClusterRules {
             after.put(NamespaceReader.COMMIT, CommitProtocol.OFF.word());
         }
         ReplicationProtocol known = ReplicationProtocol.named(protocol);
-        // Released versions take any setting for a new namespace of the protocols that they know.
+        // Released versions accept any setting for a new namespace with a protocol that they know. So this check
+        // covers only existing namespaces and `paxos`.
         if (known != null && (before != null || known == ReplicationProtocol.PAXOS)) {
             given.forEach((key, value) -> {
                 if (!key.equals(PROTOCOL) && (before == null || !value.equals(before.get(key)))) {
@@ -245,7 +250,7 @@ public final class ClusterRules {
     private static void requireMeaning(String key, ReplicationProtocol protocol) {
         String ignored = switch (protocol.kind(true)) {
             case NamespaceKind.Leaderless _ -> null;
-            case NamespaceKind.Raft _ -> key.equals(TOGETHER) ? null : "only together and commit have";
+            case NamespaceKind.Raft _ -> key.equals(TOGETHER) ? null : "which has only the settings together and commit";
             case NamespaceKind.Paxos _ -> "which has no settings";
         };
         if (ignored != null && !key.equals(NamespaceReader.COMMIT)) {
@@ -253,9 +258,9 @@ public final class ClusterRules {
         }
     }
 
-    /// Refuses rules that some member could not read.
+    /// Rejects rules that at least one member could not read.
     ///
-    /// @throws PlanRefused when they use a feature that the cluster lacks
+    /// @throws PlanRefused if the rules use a feature that not all members support
     public static void requireSupport(FormedCluster.Rules rules, CommonFeatures features) {
         for (Map<String, String> namespace : valuesOf(rules).values()) {
             String commit = namespace.get(NamespaceReader.COMMIT);
@@ -278,7 +283,7 @@ public final class ClusterRules {
             String[] pair = setting.split("=", 2);
             if (pair.length < 2 || !keys.contains(pair[0])) {
                 throw new PlanRefused(
-                        "each setting of a namespace is KEY=VALUE, and its keys are " + String.join(", ", keys));
+                        "each setting of a namespace must be KEY=VALUE, and the keys are " + String.join(", ", keys));
             }
             pairs.put(pair[0], pair[1]);
         }

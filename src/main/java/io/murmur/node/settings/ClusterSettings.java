@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 /// The settings that all nodes of a cluster have in common.
 ///
 /// @param terms the settings that nodes compare when they form the cluster
-/// @param addresses the configured nodes and this one, ordered by name
-/// @param joinToken empty if there is none
-/// @param joinsAtOnce whether this node, if it is admitted, gets its replicas without a plan of an operator
+/// @param addresses the configured nodes and this node, sorted by name
+/// @param joinToken the token with which a node joins the cluster, or an empty string if none is configured
+/// @param joinsAtOnce whether this node gets its replicas as soon as it is admitted, without a plan from an operator
 public record ClusterSettings(ClusterTerms terms, List<NodeAddress> addresses, String joinToken, boolean joinsAtOnce) {
 
     public ClusterSettings(ClusterTerms terms, List<NodeAddress> addresses) {
@@ -24,18 +24,20 @@ public record ClusterSettings(ClusterTerms terms, List<NodeAddress> addresses, S
         addresses = List.copyOf(addresses);
     }
 
-    /// The address of a node; empty if the node is not configured here, even if it is a member.
+    /// Returns the address of a node. The result is empty if these settings have no address for the node, even if it
+    /// is a member.
     public Optional<NodeAddress> addressOf(String name) {
         return addresses.stream().filter(address -> address.name().equals(name)).findFirst();
     }
 
-    /// The addresses by name.
+    /// Returns the `host:port` of each node, by name.
     public Map<String, String> targets() {
         return addresses.stream().collect(Collectors.toMap(NodeAddress::name, NodeAddress::target));
     }
 
-    /// The same settings with the addresses of the members of a running cluster. Those of this file hold unless the
-    /// cluster has fixed another one, so that an address can be changed by editing the files.
+    /// Returns these settings with the addresses of the members of a running cluster added. An address in the
+    /// configuration file takes precedence unless the cluster has fixed another one. Operators can therefore change
+    /// an address by editing the files.
     public ClusterSettings with(FormedCluster formed) {
         Map<String, NodeAddress> all = new TreeMap<>();
         addresses.forEach(address -> all.put(address.name(), address));
@@ -48,7 +50,7 @@ public record ClusterSettings(ClusterTerms terms, List<NodeAddress> addresses, S
         return new ClusterSettings(terms, List.copyOf(all.values()), joinToken, joinsAtOnce);
     }
 
-    /// The hosts of the configured nodes, as they are written there.
+    /// Returns the hosts of the configured nodes, spelled as in the configuration.
     public List<String> hosts() {
         return addresses.stream().map(NodeAddress::host).toList();
     }

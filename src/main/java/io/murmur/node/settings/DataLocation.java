@@ -10,20 +10,21 @@ import org.jspecify.annotations.Nullable;
 
 /// The location of a node's data directory.
 ///
-/// @param path absolute; a relative path in the configuration starts from the folder of the configuration file
-/// @param former where earlier versions looked, which resolved relative paths from the working directory; null if the
-///     configured path is absolute
+/// @param path the absolute path. A relative path in the configuration is resolved against the directory of the
+///     configuration file.
+/// @param former the path that earlier versions used, because they resolved relative paths against the working
+///     directory. Null if the configured path is absolute.
 public record DataLocation(Path path, @Nullable Path former) {
 
     private static final DataLocation NONE = new DataLocation(Path.of(""), null);
     private static final String KEY = "data";
-    private static final String ALLOWED = "the folder of this node's data directory";
+    private static final String ALLOWED = "the path of this node's data directory";
     private static final Pattern VARIABLE = Pattern.compile("\\$[{(A-Za-z_]");
 
-    /// Reads the location. The result must not be used if there are problems.
+    /// Reads the location. The result must not be used if problems were recorded.
     ///
     /// @param node the settings below `murmur.node`
-    /// @param base the folder of the configuration file
+    /// @param base the directory of the configuration file
     static DataLocation read(Readings node, Path base) {
         String text = node.text(KEY, ALLOWED);
         if (text.isEmpty()) {
@@ -31,7 +32,7 @@ public record DataLocation(Path path, @Nullable Path former) {
         }
         MissingVariable variable = node.missingAt(KEY);
         if (variable != null && variable.effect() == MissingVariable.Effect.TEXT) {
-            // What is left is another folder, in which the node would begin anew.
+            // Without the variable, the path names another directory, in which the node would start without its data.
             node.refuse(KEY, ALLOWED + ", in full");
             return NONE;
         }
@@ -47,12 +48,13 @@ public record DataLocation(Path path, @Nullable Path former) {
                     path, written.isAbsolute() ? null : written.toAbsolutePath().normalize());
         } catch (InvalidPathException e) {
             node.refuse(
-                    KEY, ALLOWED + ", in letters that this process can use for files: start it with LC_ALL=C.UTF-8");
+                    KEY, ALLOWED + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
             return NONE;
         }
     }
 
-    /// Why a configured path cannot mean what it says, as an addition to what is allowed; null if it can.
+    /// Checks a configured path for `~` and for quoted variables, which are not expanded. Returns a text to append to
+    /// the description of the allowed values, or null if the path has neither.
     static @Nullable String flaw(String text) {
         if (text.startsWith("~")) {
             return "written in full: only shells replace ~. Write ${HOME}\"/...\", with the variable outside of the"
@@ -63,10 +65,11 @@ public record DataLocation(Path path, @Nullable Path former) {
                 : null;
     }
 
-    /// Names the folder that earlier versions may have created: they took the text literally.
+    /// Returns a hint about the directory that an earlier version may have created by taking the path literally.
+    /// Returns an empty string if that directory does not exist.
     private static String madeBefore(Path written) {
         return Files.isDirectory(written)
-                ? ". An earlier start took it for the folder " + written.toAbsolutePath() + ": move that one first"
+                ? ". An earlier start used the directory " + written.toAbsolutePath() + ": move that directory first"
                 : "";
     }
 }

@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
 /// Compares host names, and checks whether Pekko remoting can reach them.
 public final class HostName {
 
-    /// Remoting refuses such a name even for the node's own address.
+    /// Matches a name with an underscore in its last label. Pekko remoting rejects such a name even as the node's own
+    /// address.
     private static final Pattern UNDERSCORE_LAST = Pattern.compile("_[^.]*$");
 
     private HostName() {}
 
-    /// The canonical form of a host name, or of an address with a port. It ignores case and the trailing dot of a
-    /// fully qualified name.
+    /// Returns the canonical form of a host name, or of an address with a port. The canonical form is in lower case
+    /// and lacks the trailing dot of a fully qualified name.
     public static String canonical(String host) {
         String lower = host.toLowerCase(Locale.ROOT);
         int port = lower.lastIndexOf(':');
@@ -23,15 +24,16 @@ public final class HostName {
         return name.endsWith(".") ? name.substring(0, name.length() - 1) + lower.substring(name.length()) : lower;
     }
 
-    /// Why other nodes can never reach `host`, as the end of a sentence about it; null if there is no such reason.
+    /// Returns why other nodes can never reach `host`, or null if there is no such reason. The text continues a
+    /// sentence whose subject is the host.
     ///
-    /// @param alone whether there are no other nodes
+    /// @param alone whether the cluster has no other nodes
     public static @Nullable String flaw(String host, boolean alone) {
         if (alone ? UNDERSCORE_LAST.matcher(host).find() : host.contains("_")) {
             return "has an underscore, which host names must not have; give the machine another name, or write its IPv4"
                     + " address";
         }
-        return alone || isHost(host) ? null : "is no host name or IPv4 address";
+        return alone || isHost(host) ? null : "is not a host name or IPv4 address";
     }
 
     private static boolean isHost(String host) {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the blocks that consist of numbers.
+/// Reads the configuration blocks that consist mostly of numeric limits.
 final class LimitReader {
 
     static final int LANES_MAX = 64;
@@ -37,7 +37,7 @@ final class LimitReader {
 
     private final Readings all;
 
-    /// Reads below `murmur`.
+    /// @param all the settings below `murmur`
     LimitReader(Readings all) {
         this.all = all;
     }
@@ -57,7 +57,7 @@ final class LimitReader {
                 storage.whole("queue-max", 16, 1 << 20));
     }
 
-    /// The settings of the HTTP server; null if there is no address to bind.
+    /// Reads the settings of the HTTP server. Returns null if there is no address to bind.
     @Nullable
     HttpServerSettings http(NodePlace place) {
         Readings http = all.at("http");
@@ -68,7 +68,7 @@ final class LimitReader {
         if (!hosts.stream().allMatch(host -> host.matches("[A-Za-z0-9._-]+"))) {
             http.refuse("browser-hosts", allowed);
         }
-        // The dashboards of the other nodes link to this name.
+        // Allow this node's own host name, because the dashboards of the other nodes link to it.
         hosts.add(place.address().host());
         return place.bindHost().isEmpty()
                 ? null

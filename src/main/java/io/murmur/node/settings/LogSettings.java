@@ -1,12 +1,12 @@
 package io.murmur.node.settings;
 
-/// The content and format of the log, `murmur.log`.
+/// The content and format of the log (`murmur.log`).
 ///
-/// @param level for messages of Murmur
-/// @param levelOfLibraries for messages of Pekko, Netty and other libraries
+/// @param level the level for Murmur's own messages
+/// @param levelOfLibraries the level for messages of Pekko, Netty and other libraries
 public record LogSettings(Format format, Level level, Level levelOfLibraries) {
 
-    /// The format of a line.
+    /// The format of a log line.
     public enum Format {
         /// Plain text.
         TEXT,

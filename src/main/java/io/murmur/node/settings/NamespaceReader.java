@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads `murmur.namespaces`. Values that a namespace leaves out have been filled in from the default one before.
+/// Reads `murmur.namespaces`. The caller must already have filled in the values that a namespace omits from the
+/// default namespace.
 final class NamespaceReader {
 
     static final String DEFAULT = "default";
@@ -35,10 +36,10 @@ final class NamespaceReader {
     private static final Map<String, CommitProtocol> COMMITS = commits();
     static final Map<String, Boolean> SWITCHES = switches();
 
-    /// The result.
+    /// The result of reading the namespaces.
     ///
     /// @param canonical the settings as a text that does not depend on how they were written
-    /// @param warnings one sentence for each setting that is allowed but gives up a guarantee
+    /// @param warnings one message for each setting that is allowed but gives up a guarantee
     record NamespaceSettings(Namespaces namespaces, String canonical, List<String> warnings) {}
 
     private final Readings all;
@@ -73,8 +74,8 @@ final class NamespaceReader {
         Readings one = all.at(ConfigUtil.joinPath(name), DEFAULT);
         if (!NAME.matcher(name).matches()) {
             all.problems()
-                    .add(one.path() + " is a name that no key can have; names of namespaces have 1 to 64 characters,"
-                            + " none of them a space, a colon or a brace");
+                    .add(one.path() + " is not a valid name; a namespace name has 1 to 64 characters,"
+                    + " none of them a space, a colon or a brace");
         }
         int majority = Quorums.majorityOf(replicas);
         int writeQuorum = one.wholeOr(MAJORITY, majority, "write-quorum", 1, replicas);
@@ -93,7 +94,7 @@ final class NamespaceReader {
                                     : ", but the protocol is " + protocol.word()));
         }
         return switch (protocol.kind(together)) {
-            // What it inherits from the default namespace has no meaning for it.
+            // A Raft or Paxos namespace ignores the leaderless settings that it inherits from the default namespace.
             case NamespaceKind.Raft _ ->
                 together ? Namespace.raft(name, majority, true) : Namespace.spread(name, majority, commit);
             case NamespaceKind.Paxos _ -> Namespace.paxos(name, majority);
@@ -102,7 +103,8 @@ final class NamespaceReader {
         };
     }
 
-    /// Whether a namespace with these values can have a commit protocol. Others do not inherit one.
+    /// Returns whether a namespace with these values can have a commit protocol. Other namespaces do not inherit
+    /// `commit` from the default namespace.
     static boolean mayCommit(@Nullable Object protocol, @Nullable Object together) {
         return ReplicationProtocol.RAFT.word().equals(protocol) && "off".equals(together);
     }
@@ -118,8 +120,8 @@ final class NamespaceReader {
         if (protocol == ReplicationProtocol.PASSIVE && writeQuorum != 1) {
             all.problems()
                     .add(one.path() + ".write-quorum is " + writeQuorum
-                            + ", and its protocol passive: a passive write is durable on one replica when it is"
-                            + " answered, so write-quorum must be 1");
+                            + ", but its protocol is passive: a passive write is durable on one replica when it is"
+                            + " acknowledged, so write-quorum must be 1");
         }
         warnAbout(one.path(), writeQuorum, readQuorum);
         ReadRepair repair = one.choice("read-repair", REPAIRS);
@@ -148,12 +150,13 @@ final class NamespaceReader {
         }
     }
 
-    /// The form that the cluster stores, see [SettingsText].
+    /// Returns the text with which the cluster stores a namespace. See [SettingsText].
     private static String describe(Namespace namespace) {
         return namespace.name() + "{write-owners=" + namespace.writeQuorum() + ",read-owners="
                 + namespace.readQuorum() + ",conflict=" + wordFor(CONFLICT_RULES, namespace.conflict())
                 + ",durability=" + wordFor(DURABILITIES, namespace.synced())
-                // Leave out the default: clusters that were formed before this setting existed do not have it.
+                // Omit default values, because clusters that were formed before a setting existed do not have that
+                // setting.
                 + (namespace.protocol() == ReplicationProtocol.ACTIVE
                         ? ""
                         : ",protocol=" + wordFor(PROTOCOLS, namespace.protocol()))

@@ -4,13 +4,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A configured node: its name and the address at which others reach it.
-///
-/// @param host a host name or an IPv4 address, not resolved
-/// @param port the port for other nodes
+/// A configured node: its name and the address at which other nodes reach it.
 public record NodeAddress(String name, String host, int port) {
 
-    /// The form of an entry in `murmur.cluster.nodes`.
+    /// The description of an entry in `murmur.cluster.nodes`, for use in error messages.
     public static final String FORM =
             "\"name=host:port\": a name of letters, digits, dots, dashes and underscores, a host"
                     + " name or IPv4 address, a port from 1 to 65535";
@@ -18,7 +15,7 @@ public record NodeAddress(String name, String host, int port) {
     private static final Pattern PATTERN = Pattern.compile("([A-Za-z0-9._-]{1,255})=([^:=/\\s]{1,255}):([0-9]{1,5})");
     private static final int PORT_MAX = 65_535;
 
-    /// Reads an entry; null if `text` does not have this form.
+    /// Parses an entry of the form `name=host:port`. Returns null if `text` does not have this form.
     public static @Nullable NodeAddress parse(String text) {
         Matcher matcher = PATTERN.matcher(text.trim());
         if (!matcher.matches()) {
@@ -28,12 +25,12 @@ public record NodeAddress(String name, String host, int port) {
         return port >= 1 && port <= PORT_MAX ? new NodeAddress(matcher.group(1), matcher.group(2), port) : null;
     }
 
-    /// The address as `host:port`.
+    /// Returns the address as `host:port`.
     public String target() {
         return host + ":" + port;
     }
 
-    /// Whether both have the same address, however it is written.
+    /// Returns whether both nodes have the same address, ignoring case and a trailing dot in the host name.
     boolean isAt(NodeAddress other) {
         return HostName.canonical(target()).equals(HostName.canonical(other.target()));
     }

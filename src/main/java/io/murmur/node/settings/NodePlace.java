@@ -3,17 +3,17 @@ package io.murmur.node.settings;
 import io.murmur.server.redis.RedisServerSettings;
 import java.nio.file.Path;
 
-/// The identity of a node, its ports and its data directory.
+/// The name, addresses, ports and data directory of this node.
 ///
-/// @param address its own entry among the configured nodes
-/// @param bindHost the address on which its servers listen
-/// @param bindIsChosen whether that address is set explicitly
-/// @param redisPort 0 for any free port
-/// @param singlePort for clients that do not support Redis Cluster
-/// @param httpPort 0 for any free port
-/// @param linkPort 0 for any free port
-/// @param behindProxy the ports on which it listens in place of those that other nodes connect to
-/// @param folder the location of its data directory
+/// @param address this node's entry among the configured nodes
+/// @param bindHost the address on which the node's servers listen
+/// @param bindIsChosen whether `bindHost` is set explicitly
+/// @param redisPort the port for Redis Cluster clients, or 0 for any free port
+/// @param singlePort the plain port, for clients that do not support Redis Cluster
+/// @param httpPort the port of the HTTP server, or 0 for any free port
+/// @param linkPort the port for links from other nodes, or 0 for any free port
+/// @param behindProxy the ports on which the node listens if a proxy has the ports that other nodes connect to
+/// @param folder the location of the data directory
 public record NodePlace(
         NodeAddress address,
         String bindHost,
@@ -25,14 +25,14 @@ public record NodePlace(
         BehindProxy behindProxy,
         DataLocation folder) {
 
-    /// The ports to which a proxy forwards the connections of other nodes. Each is 0 if there is no proxy.
+    /// The ports to which a proxy forwards the connections of other nodes. Each port is 0 if there is no proxy.
     public record BehindProxy(int internal, int links) {}
 
     public String name() {
         return address.name();
     }
 
-    /// The absolute path of the data directory.
+    /// Returns the absolute path of the data directory.
     public Path data() {
         return folder.path();
     }
@@ -41,12 +41,12 @@ public record NodePlace(
         return address.port();
     }
 
-    /// The port on which Pekko's remoting listens.
+    /// Returns the port on which Pekko remoting listens.
     public int internalListenPort() {
         return behindProxy.internal() == 0 ? internalPort() : behindProxy.internal();
     }
 
-    /// The port on which links are accepted; 0 for any free port.
+    /// Returns the port on which the node accepts links, or 0 for any free port.
     public int linkListenPort() {
         return behindProxy.links() == 0 ? linkPort : behindProxy.links();
     }

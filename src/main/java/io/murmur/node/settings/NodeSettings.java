@@ -26,31 +26,32 @@ import java.util.Objects;
 
 /// All settings of one node. Immutable.
 ///
-/// @param place identity, ports and data directory
+/// @param place the name, addresses, ports and data directory
 /// @param cluster the settings that all nodes have in common
-/// @param namespaces the configured rules for keys; the cluster agrees on them, see [ClusterSettings#terms]
-/// @param access who may use the node
-/// @param redis the Redis server
-/// @param commands how much one command of a `raft` namespace may do
-/// @param http the HTTP server
-/// @param tls certificates, and which connections are encrypted
-/// @param protection how all this keeps others out, and what the data directory has to remember of it
+/// @param namespaces the configured rules for keys. The cluster agrees on them, see [ClusterSettings#terms].
+/// @param access the users and their permissions
+/// @param redis the settings of the Redis server
+/// @param commands the limits for one command in a `raft` namespace
+/// @param http the settings of the HTTP server
+/// @param tls the certificates, and which connections are encrypted
+/// @param protection the protections that this configuration requires or switches off, which the data directory
+///     records
 /// @param storage the limits of the data directory
-/// @param lanes the number of journals, fixed for the data directory
+/// @param lanes the number of journals, which is fixed for a data directory
 /// @param replica the limits of the replicas
-/// @param replicaActors the actors that hold the replicas
+/// @param replicaActors the settings of the actors that hold the replicas
 /// @param coordinator the limits of each coordinator
 /// @param coordinators the number of coordinators
-/// @param exchange how nodes compare their data (anti-entropy)
-/// @param scrub how a node regularly reads and checks all its data
+/// @param exchange the settings of anti-entropy, in which nodes compare their data
+/// @param scrub the settings of the scrub, which regularly reads and checks all data
 /// @param frames the size limits of frames
-/// @param transfer how messages larger than a frame are sent
-/// @param membership how nodes monitor each other
-/// @param bootstrap how often a node without a cluster asks the others
+/// @param transfer the limits for sending messages that are larger than a frame
+/// @param membership the settings with which nodes monitor each other
+/// @param bootstrap the intervals at which a node without a cluster contacts the other nodes
 /// @param log the content and format of the log
-/// @param shutdown the time limits of a stop
+/// @param shutdown the time limits of a shutdown
 /// @param pekko the complete configuration of the actor system
-/// @param warnings one sentence for each setting that is allowed but has a drawback; logged at the start
+/// @param warnings one message for each setting that is allowed but has a drawback. They are logged at startup.
 public record NodeSettings(
         NodePlace place,
         ClusterSettings cluster,
@@ -78,7 +79,7 @@ public record NodeSettings(
         Config pekko,
         List<String> warnings) {
 
-    /// The variables of the environment without which a configuration file cannot be empty.
+    /// The environment variables that must all be set if the configuration file is empty.
     private static final List<String> REQUIRED =
             List.of("MURMUR_NODE_NAME", "MURMUR_NODE_DATA", "MURMUR_CLUSTER_NODES");
 
@@ -86,18 +87,18 @@ public record NodeSettings(
         warnings = List.copyOf(warnings);
     }
 
-    /// Reads a file, its includes and the overrides of the environment.
+    /// Reads the settings from a file, its included files and the overrides of the environment.
     public static NodeSettings load(Path file, Map<String, String> environment) throws BadSettings {
-        Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file is in a folder");
+        Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file is in a directory");
         ConfigurationFile.Content content = ConfigurationFile.parse(file, environment);
         List<String> warnings = new ArrayList<>();
         if (content.isEmpty()) {
             String emptiness = ConfigurationFile.emptinessOf(file);
             if (!environment.keySet().containsAll(REQUIRED)) {
-                throw new BadSettings(List.of(emptiness + ". A node needs murmur.node.name, murmur.node.data and"
-                        + " murmur.cluster.nodes at least, and what protects it"));
+                throw new BadSettings(List.of(emptiness + ". A node needs at least murmur.node.name, murmur.node.data,"
+                + " murmur.cluster.nodes and its security settings"));
             }
-            warnings.add(emptiness + ", so only variables of the environment and defaults hold");
+            warnings.add(emptiness + ", so only environment variables and defaults apply");
         }
         return read(content.config(), folder, environment, new Problems(content.missing()), warnings);
     }
@@ -107,17 +108,18 @@ public record NodeSettings(
         return read(overrides, Path.of(""), Map.of(), new Problems(), List.of());
     }
 
-    /// These settings, reduced to the number of files that the process may open. Adds a warning if a limit is lowered.
+    /// Returns these settings with their limits reduced to fit the number of files that the process may open. Adds a
+    /// warning if a connection limit is lowered.
     public NodeSettings within(OpenFiles.Allowance files) {
         int nodes = cluster.addresses().size();
         OpenFiles shares = OpenFiles.of(files.free(), nodes, redis.connectionsMax(), http.connectionsMax());
         List<String> told = new ArrayList<>(warnings);
         if (shares.redisConnections() < redis.connectionsMax() || shares.httpConnections() < http.connectionsMax()) {
-            told.add("this process may have " + files.limit() + " files open: it takes " + shares.redisConnections()
-                    + " connections of clients instead of " + redis.connectionsMax()
-                    + " (murmur.redis.connections-max), and " + shares.httpConnections() + " instead of "
-                    + http.connectionsMax() + " of murmur.http. For all of them raise the limit (ulimit -n,"
-                    + " LimitNOFILE of systemd) to "
+            told.add("this process may have " + files.limit() + " files open: it accepts " + shares.redisConnections()
+            + " client connections instead of " + redis.connectionsMax()
+            + " (murmur.redis.connections-max), and " + shares.httpConnections() + " HTTP connections instead of "
+            + http.connectionsMax() + " (murmur.http.connections-max). To allow all of them, raise the limit"
+            + " (ulimit -n, LimitNOFILE of systemd) to "
                     + (files.open() + OpenFiles.needed(nodes, redis.connectionsMax(), http.connectionsMax())));
         }
         return new NodeSettings(

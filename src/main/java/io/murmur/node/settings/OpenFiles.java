@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Divides the file descriptors that the process may open (`ulimit -n`). So clients can never use up the descriptors
-/// that the node itself needs: if the database cannot open its next file, the node stops.
+/// Divides the file descriptors that the process may open (`ulimit -n`) among their uses. This keeps clients from
+/// using up the descriptors that the node itself needs. If the database cannot open its next file, the node stops.
 ///
 /// @param redisConnections the limit for Redis clients
 /// @param httpConnections the limit for HTTP clients, which read health, status and metrics
 /// @param tables the limit for open files of the database
-/// @param channels the limit for connections of Pekko, which are those for HTTP and to other nodes
+/// @param channels the limit for Pekko's connections, which are the HTTP connections and those to other nodes
 public record OpenFiles(int redisConnections, int httpConnections, int tables, int channels) {
 
-    /// The minimum of free descriptors with which a node can work.
+    /// The minimum number of free descriptors that a node needs.
     public static final int FREE_MIN = 200;
 
     private static final long UNLIMITED = Long.MAX_VALUE;
@@ -24,27 +24,28 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     private static final Path OPEN = Path.of("/proc/self/fd");
     private static final String LINE = "Max open files";
 
-    /// Reserved for the log, manifest and lock of the database, for selectors, and for files that the JVM opens later.
+    /// The descriptors reserved for the database's log, manifest and lock, for selectors, and for files that the JVM
+    /// opens later.
     private static final int OWN = 48;
-    /// Reserved for short use: output files of compactions, connections that are being refused, and directory
-    /// listings.
+    /// The descriptors reserved for short use: output files of compactions, connections that are being refused, and
+    /// directory listings.
     private static final int PASSING = 32;
-    /// The links and Pekko streams to one node, in both directions. Twice as many as needed, because old ones may
-    /// still be open while new ones are established.
+    /// The descriptors reserved for the links and Pekko streams to one node, in both directions. This is twice the
+    /// number needed, because old connections may still be open while new ones are established.
     private static final int PER_NODE = 12;
 
     private static final int TABLES_MAX = 512;
-    /// The minimum of RocksDB.
+    /// The lowest limit for open files that RocksDB supports.
     private static final int TABLES_MIN = 20;
 
-    /// How many descriptors a process may open.
+    /// The number of descriptors that a process may open.
     ///
-    /// @param limit the limit including those already open; the maximum `long` if the system does not report it
-    ///     (Linux does)
-    /// @param open how many were open before the node opened any, mostly jars
+    /// @param limit the limit, including descriptors that are already open. It is the maximum `long` if the system
+    ///     does not report a limit. Linux reports one.
+    /// @param open the number of descriptors that were open before the node started, mostly for jars
     public record Allowance(long limit, int open) {
 
-        /// The allowance of this process.
+        /// Returns the allowance of this process.
         public static Allowance own() {
             try {
                 return Files.isReadable(LIMITS)
@@ -61,7 +62,7 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
             }
         }
 
-        /// How many more it may open.
+        /// Returns how many more descriptors the process may open.
         public long free() {
             return limit - open;
         }
@@ -70,7 +71,8 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     /// Divides the free descriptors.
     ///
     /// @param nodes the number of nodes in the cluster
-    /// @param redisMax the configured limit for Redis clients; `httpMax` likewise for HTTP
+    /// @param redisMax the configured limit for Redis clients
+    /// @param httpMax the configured limit for HTTP clients
     public static OpenFiles of(long free, int nodes, int redisMax, int httpMax) {
         int between = nodes * PER_NODE;
         long rest = Math.max(0, free - OWN - PASSING - between);
@@ -80,7 +82,7 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
         return new OpenFiles(redis, http, tables, http + between + PASSING);
     }
 
-    /// How many free descriptors are needed for all configured limits.
+    /// Returns how many free descriptors all configured limits need together.
     public static long needed(int nodes, int redisMax, int httpMax) {
         return Math.max(8L * httpMax, (long) TABLES_MAX + httpMax + redisMax) + OWN + PASSING + (long) nodes * PER_NODE;
     }

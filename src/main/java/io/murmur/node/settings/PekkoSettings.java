@@ -20,17 +20,18 @@ public final class PekkoSettings {
     /// The dispatcher of the readers: a few threads that may block on the disk.
     public static final String READER_DISPATCHER = "murmur.dispatchers.readers";
 
-    /// The dispatcher of exchanges and scrubbing: one thread of low priority.
+    /// The dispatcher for anti-entropy and scrubbing: one thread with low priority.
     public static final String BACKGROUND_DISPATCHER = "murmur.dispatchers.background";
 
-    /// Space in a message for what Artery writes before a frame: two actor paths and a manifest.
+    /// The space that a message reserves for the header that Artery writes before a frame: two actor paths and a
+    /// manifest.
     private static final int ARTERY_HEADER_BYTES = 16 * 1024;
 
     private PekkoSettings() {}
 
-    /// The configuration of one node.
+    /// Returns the Pekko configuration of one node.
     ///
-    /// @param config complete; the sections `murmur` and `pekko` are used
+    /// @param config the complete configuration, of which the sections `murmur` and `pekko` are used
     /// @param readers the number of readers, each of which needs a thread
     /// @param tls whether connections between nodes are encrypted
     static Config of(Config config, NodePlace place, FrameLimits frames, int readers, TlsMode tls) {
@@ -51,12 +52,13 @@ public final class PekkoSettings {
                 .withFallback(ConfigFactory.defaultReference(PekkoSettings.class.getClassLoader()));
     }
 
-    /// `complete` with a limit for connections. Connections beyond it are closed.
+    /// Returns `complete` with a limit for the number of connections. Pekko closes connections beyond the limit.
     static Config withChannels(Config complete, int channels) {
         return complete.withValue("pekko.io.tcp.max-channels", ConfigValueFactory.fromAnyRef(channels));
     }
 
-    /// The requirements of every actor system of Murmur, independent of the settings. Tests use them, too.
+    /// Returns the configuration that every actor system of Murmur needs, regardless of the settings. Tests also use
+    /// it.
     public static Config needed() {
         return ConfigFactory.parseResources(PekkoSettings.class, "pekko.conf");
     }

@@ -1,6 +1,7 @@
 package io.murmur.node.settings;
 
-/// A way in which a configuration keeps others out of a node. A data directory remembers which ones it had.
+/// A way in which a configuration protects a node against unauthorized access. A data directory records which
+/// protections it has had.
 public enum Protection {
     PASSWORD(
             "its clients needed a password (murmur.access.users)",
@@ -19,12 +20,12 @@ public enum Protection {
         this.waiver = waiver;
     }
 
-    /// What held, as a part of a sentence.
+    /// Returns a clause for error messages that describes the earlier protection.
     public String before() {
         return before;
     }
 
-    /// The setting that gives it up on purpose.
+    /// Returns the setting that explicitly switches this protection off.
     public String waiver() {
         return waiver;
     }

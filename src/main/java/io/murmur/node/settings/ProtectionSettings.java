@@ -8,12 +8,13 @@ import io.murmur.tls.TlsSettings;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// How a configuration protects a node.
+/// The protections that a configuration requires or switches off. A protection that is in neither set may have been
+/// lost by accident, through an unset variable, a deleted line or a missing included file.
 ///
-/// @param demanded what it asks for
-/// @param waived what it gives up in so many words. What is neither here nor there may have been forgotten: a variable
-///     is not set, or a line or an included file is gone.
-/// @param hidesDefaultUser whether it has a user `default`, which holds instead of the one that commands have set
+/// @param demanded the protections that the configuration requires
+/// @param waived the protections that the configuration explicitly switches off
+/// @param hidesDefaultUser whether the configuration has a user `default`, which overrides the one that ACL commands
+///     have set
 public record ProtectionSettings(Set<Protection> demanded, Set<Protection> waived, boolean hidesDefaultUser) {
 
     public ProtectionSettings {
@@ -21,7 +22,7 @@ public record ProtectionSettings(Set<Protection> demanded, Set<Protection> waive
         waived = Set.copyOf(waived);
     }
 
-    /// Reads what the configuration sets explicitly.
+    /// Reads which protections the configuration sets explicitly.
     ///
     /// @param all the settings below `murmur`
     public static ProtectionSettings read(Readings all, AccessSettings access, TlsSettings tls) {
@@ -55,7 +56,7 @@ public record ProtectionSettings(Set<Protection> demanded, Set<Protection> waive
         }
     }
 
-    /// Whether a value is set, and is not what holds only because a variable is missing.
+    /// Returns whether a key is set explicitly and its value does not result from a missing variable.
     private static boolean isWritten(Readings block, String key) {
         return block.isSet(key) && block.missingAt(key) == null;
     }

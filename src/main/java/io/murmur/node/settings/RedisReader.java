@@ -25,16 +25,17 @@ final class RedisReader {
     private static final String REQUEST = "request-bytes-max";
     private static final String ARGUMENTS = "arguments-max";
     private static final String TOTAL = "total-bytes-max";
-    /// Of the largest values the server can hold so many.
+    /// The number of values of the maximum size that the server must be able to hold at the same time.
     private static final int VALUES_AT_ONCE = 8;
     private static final long REQUEST_USUALLY = 20 * MIB;
 
     private RedisReader() {}
 
-    /// The settings of the Redis server; null if there are problems.
+    /// Reads the settings of the Redis server. Returns null if they have problems.
     ///
     /// @param redis the settings below `murmur.redis`
-    /// @param messageBytesMax the largest message between nodes; it must have space for a value and one sibling
+    /// @param messageBytesMax the maximum size of a message between nodes. A message must have space for a value and
+    ///     one sibling.
     static @Nullable RedisServerSettings read(Readings redis, NodePlace place, long messageBytesMax) {
         int before = redis.problems().count();
         long heapBytes = Runtime.getRuntime().maxMemory();
@@ -75,7 +76,8 @@ final class RedisReader {
                     redis.size("tracking-bytes-max", 64 * KIB, TIB));
             return redis.problems().count() == before ? settings : null;
         } catch (IllegalArgumentException e) {
-            // The values contradict each other. If one of them was refused before, the cause may be its default.
+            // The values contradict each other. If a value was already rejected, the default that replaced it may be
+            // the cause, so report nothing more.
             if (redis.problems().count() == before) {
                 redis.problems().add(String.valueOf(e.getMessage()));
             }
@@ -83,7 +85,8 @@ final class RedisReader {
         }
     }
 
-    /// Clients split the announcements of a sentinel at spaces.
+    /// Reads the master names for Sentinel clients. A name must not contain spaces, because clients split Sentinel's
+    /// announcements at spaces.
     private static List<String> sentinelNames(Readings redis) {
         String key = "sentinel-names";
         String allowed = "a list of names, each of 1 to 256 printable ASCII characters without spaces";

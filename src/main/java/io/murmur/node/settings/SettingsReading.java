@@ -29,11 +29,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// Reads a complete configuration. It reads every block even if earlier ones have problems, so that all are reported.
+/// Reads a complete configuration into [NodeSettings]. It reads every block even if earlier blocks have problems, so
+/// that all problems are reported at once.
 final class SettingsReading {
 
     private static final String NAMESPACES = "murmur.namespaces";
-    /// Keys whose values let fewer nodes or clients in than their defaults.
+    /// The keys whose values restrict access by nodes or clients more than their defaults do. A missing variable in
+    /// one of them causes a warning.
     private static final Pattern PROTECTING = Pattern.compile("murmur\\.(?:cluster\\.nodes"
             + "|tls\\.(?:clients|client-certificates|nodes)|access\\.users\\..*\\.(?:passwords?|rules))");
 
@@ -42,9 +44,8 @@ final class SettingsReading {
     private final Readings all;
     private final Path base;
 
-    /// Takes a configuration in which every key of the reference is set.
-    ///
-    /// @param base the folder from which relative paths start
+    /// @param complete a configuration in which every key of `reference.conf` is set
+    /// @param base the directory against which relative paths are resolved
     SettingsReading(Config complete, Path base, Problems problems) {
         this.base = base;
         this.config = filled(complete);
@@ -52,7 +53,7 @@ final class SettingsReading {
         this.all = Readings.of(config, ConfigurationFile.reference(), problems).at(ConfigurationFile.ROOT);
     }
 
-    /// Fills in the values that a named namespace leaves out from the default namespace.
+    /// Fills in the values that a named namespace omits from the default namespace.
     private static Config filled(Config complete) {
         Config namespaces = complete.getConfig(NAMESPACES);
         Config fallback = namespaces.getConfig(NamespaceReader.DEFAULT);
@@ -79,7 +80,7 @@ final class SettingsReading {
                 .toList();
     }
 
-    /// Returns the settings, or throws with all problems.
+    /// Returns the settings, or throws an exception with all problems.
     ///
     /// @param before warnings about the configuration as a whole
     NodeSettings finish(List<String> before) throws BadSettings {

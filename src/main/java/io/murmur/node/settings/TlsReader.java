@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads `murmur.tls`. The files are opened when the node starts.
+/// Reads `murmur.tls`. This class does not open the files. They are opened when the node starts.
 final class TlsReader {
 
     private static final String CERTIFICATE = "certificate";
@@ -35,10 +35,10 @@ final class TlsReader {
         this.base = base;
     }
 
-    /// Reads the settings. The result must not be used if there are problems.
+    /// Reads the settings. The result must not be used if problems were recorded.
     ///
     /// @param tls the settings below `murmur.tls`
-    /// @param base the folder from which relative paths start
+    /// @param base the directory against which relative paths are resolved
     static TlsSettings read(Readings tls, Path base) {
         return new TlsReader(tls, base).settings();
     }
@@ -79,7 +79,7 @@ final class TlsReader {
             return new KeyPassword(null, file);
         }
         if (file != null) {
-            tls.refuse(KEY_PASSWORD_FILE, "missing, as murmur.tls." + KEY_PASSWORD + " is set, too");
+            tls.refuse(KEY_PASSWORD_FILE, "left out, as murmur.tls." + KEY_PASSWORD + " is set, too");
         }
         return new KeyPassword(tls.text(KEY_PASSWORD, "the password of the key"), null);
     }
@@ -92,7 +92,7 @@ final class TlsReader {
 
     private static String allowed(String key) {
         return key.equals(KEY_PASSWORD_FILE)
-                ? "a file that holds the password of the key alone"
+                ? "a file that holds only the password of the key"
                 : "the PEM file of the " + key;
     }
 
@@ -110,7 +110,7 @@ final class TlsReader {
         } catch (InvalidPathException e) {
             tls.refuse(
                     key,
-                    allowed(key) + ", in letters that this process can use for files: start it with LC_ALL=C.UTF-8");
+                    allowed(key) + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
             return null;
         }
     }

@@ -10,9 +10,10 @@ final class TransferReader {
     private static final long MIB = 1L << 20;
     private static final String MESSAGE = "message-bytes-max";
     private static final String PER_PEER = "bytes-per-peer-max";
-    /// The lower bound of the default: earlier versions used it for every node without settings of its own.
+    /// The lower bound for the default of `bytes-per-peer-max`. Earlier versions used this value on every node that
+    /// did not configure the limit.
     private static final long MESSAGE_LEAST = 16 * MIB;
-    /// The default: enough for two of the largest values.
+    /// The default maximum size of a message. It is enough for two values of the maximum size.
     private static final long MESSAGE_USUALLY = 33 * MIB;
 
     private static final long KIB = 1L << 10;
@@ -27,7 +28,7 @@ final class TransferReader {
         this.transfer = transfer;
     }
 
-    /// The limits; null if there are problems.
+    /// Reads the limits. Returns null if they have problems.
     ///
     /// @param transfer the settings below `murmur.transfer`
     static @Nullable TransferLimits read(Readings transfer) {

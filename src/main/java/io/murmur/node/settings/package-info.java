@@ -1,12 +1,16 @@
-/// The settings of a node, read from its configuration and checked.
+/// The settings of a node, read from its configuration and validated.
 ///
-/// The entry is [io.murmur.node.settings.NodeSettings]. It reads a whole configuration, or refuses it with a list of
-/// all problems. Each key is documented in `reference.conf`; the allowed ranges are in this package.
+/// The entry point is [io.murmur.node.settings.NodeSettings]. It reads a whole configuration, or rejects it with a
+/// list of all problems. Each key is documented in `reference.conf`. The allowed ranges are defined in this package.
 ///
-/// Invariants: settings are immutable; reading them opens, starts and resolves nothing. A setting that cannot work is
-/// refused with the reason and the remedy; one that merely looks wrong leads to a warning. The settings that all nodes
-/// must have in common are in [io.murmur.node.settings.ClusterSettings]. Nodes compare them when they form the
-/// cluster, not here.
+/// Invariants:
+///
+/// - Settings are immutable. Reading them opens no files, starts nothing and resolves no host names.
+/// - A setting that cannot work is rejected with the reason and the remedy. A setting that only looks wrong causes a
+///   warning.
+///
+/// The settings that all nodes must have in common are in [io.murmur.node.settings.ClusterSettings]. This package
+/// does not compare them. The nodes do so when they form the cluster.
 @NullMarked
 package io.murmur.node.settings;
 

@@ -18,19 +18,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Where the nodes are: by the configuration, and by the epoch of the cluster once this node is a member. Thread-safe.
+/// Holds the addresses of all nodes. They come from the configuration and, once this node is a member, from the
+/// cluster's epoch. Thread-safe.
 ///
-/// A node is *relocated* if it starts at another address than its epoch has for it. It may then run on a copy, such as
-/// a backup that is being tried, and the addresses in the epoch may lead to the original cluster. So it contacts only
-/// the nodes that its configuration names and those that contact it, until an epoch has its address.
+/// A node is *relocated* if it starts at an address other than the one in its epoch. Such a node may be running on a
+/// copy of a data directory, for example to test a backup, and the addresses in the epoch may lead to the original
+/// cluster. A relocated node therefore contacts only the nodes in its configuration and the nodes that contact it,
+/// until an epoch records its new address.
 public final class AddressBook {
 
     private static final Logger LOG = LoggerFactory.getLogger(AddressBook.class);
 
-    /// For so long the address from which a member was heard holds against another process of the same node.
+    /// How long the address of a member's last heartbeat takes precedence over a different address from another
+    /// process of the same node.
     private static final long HOLDS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// The address from which a member has last sent a heartbeat.
+    /// The address from which a member sent its last heartbeat, and the time of that heartbeat.
     private record Heard(NodeAddress address, long nanos) {}
 
     private final ClusterSettings configured;
@@ -45,8 +48,9 @@ public final class AddressBook {
     private volatile ClusterSettings current;
 
     /// @param own the address of this node
-    /// @param answering follows this book, as does `tls`
-    /// @param tls null if connections between nodes are not encrypted
+    /// @param answering the addresses for Pekko remoting, which this class keeps up to date
+    /// @param tls the TLS setup, whose trusted hosts this class keeps up to date. Null if connections between nodes
+    ///     are not encrypted.
     public AddressBook(ClusterSettings configured, NodeAddress own, PeerAddresses answering, @Nullable NodeTls tls) {
         this.configured = configured;
         this.own = own;
@@ -56,7 +60,7 @@ public final class AddressBook {
         this.tls = tls;
     }
 
-    /// The cluster is in this epoch.
+    /// Updates the addresses for a new epoch.
     public synchronized void follow(FormedCluster formed) {
         FormedCluster before = epoch;
         epoch = formed;
@@ -76,7 +80,7 @@ public final class AddressBook {
         update(formed);
     }
 
-    /// A member has sent a heartbeat, and says that it runs at `address`.
+    /// Records the address that a member has reported with a heartbeat.
     public synchronized void heardFrom(NodeId node, String address, long nanos) {
         FormedCluster formed = epoch;
         String name = formed == null ? null : formed.nameOf(node);
@@ -108,7 +112,8 @@ public final class AddressBook {
         byName.replace(next.targets());
         answering.follow(next.addresses());
         if (tls != null) {
-            // A member can say that it runs at its configured address only if its certificate is accepted.
+            // Also trust the configured host of each member. A member can report that it runs there only if its
+            // certificate is accepted.
             Stream<String> named = formed.members().stream()
                     .flatMap(member -> configured.addressOf(member.name()).stream())
                     .map(NodeAddress::host);
@@ -119,7 +124,8 @@ public final class AddressBook {
         current = next;
     }
 
-    /// Connections are kept by the text of their address, so it must not change with the case of a letter.
+    /// Returns the address in the spelling that is already in use. Connections are looked up by the text of their
+    /// address, so the case of its letters must not change.
     private NodeAddress spelledAsKnown(NodeAddress address, ClusterSettings agreed) {
         return Stream.of(agreed, configured)
                 .filter(known -> isIn(known, address))
@@ -143,13 +149,13 @@ public final class AddressBook {
         return member == null ? "" : member.address();
     }
 
-    /// Whether the addresses in the epoch may belong to another cluster, see above.
+    /// Returns whether this node is relocated, so that the addresses in the epoch may belong to another cluster.
     public boolean isRelocated() {
         return isRelocated;
     }
 
-    /// The same epoch with the addresses that this node uses. A relocated node erases all others, so that no later
-    /// start and no node that joins finds the original cluster.
+    /// Returns the epoch with the addresses that this node uses. A relocated node erases all other addresses, so that
+    /// neither a later start nor a joining node finds the original cluster.
     public FormedCluster recordedIn(FormedCluster formed) {
         ClusterSettings known = current;
         return new FormedCluster(
@@ -170,7 +176,8 @@ public final class AddressBook {
                 formed.planning());
     }
 
-    /// The hosts of nodes that are about to come: those that a draft announces, and heirs in place of lost ones.
+    /// Returns the hosts of the nodes that are expected to join: nodes that a draft announces, and replacements of
+    /// lost nodes.
     private static Stream<String> expected(FormedCluster formed) {
         return Stream.concat(
                         formed.planning().draft().stream()
@@ -182,12 +189,12 @@ public final class AddressBook {
                 .map(address -> address.substring(0, Math.max(0, address.lastIndexOf(':'))));
     }
 
-    /// The settings with the addresses of all members.
+    /// Returns the cluster settings with the current addresses of all members.
     public ClusterSettings current() {
         return current;
     }
 
-    /// The same for the actors of membership.
+    /// Returns the current addresses by node name, for the bootstrap and membership actors.
     public Addresses byName() {
         return byName;
     }

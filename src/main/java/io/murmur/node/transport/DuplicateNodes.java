@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out the decisions of the [DuplicateNodeDetector]. Thread-safe.
+/// Executes the decisions of the [DuplicateNodeDetector], which detects two processes that run as the same node.
+/// Thread-safe.
 public final class DuplicateNodes {
 
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateNodes.class);
@@ -27,11 +28,11 @@ public final class DuplicateNodes {
     private volatile boolean found;
     private volatile boolean misplaced;
 
-    /// Carries out the decisions of `watch`.
-    ///
+    /// @param watch the detector whose decisions this class executes
     /// @param starts the recorded starts of this node's data directory
-    /// @param expected the address that this node's configuration has for another node; null if there is none
-    /// @param stop called with a message when this process is the later one of two
+    /// @param expected returns the address that this node's configuration has for another node, or null if it has
+    ///     none
+    /// @param stop called with a message if this process is the later of two processes that run as the same node
     public DuplicateNodes(
             DuplicateNodeDetector watch,
             Supplier<DataDirectoryStarts> starts,
@@ -49,13 +50,13 @@ public final class DuplicateNodes {
         return watch.self();
     }
 
-    /// Whether other nodes expect this node at another address and do not reach it there. It must then not accept
-    /// writes, which the other nodes would never receive.
+    /// Returns whether other nodes expect this node at another address and do not reach it there. This node must then
+    /// not accept writes, because the other nodes would never receive them.
     public boolean isMisplaced() {
         return misplaced && !found;
     }
 
-    /// Another node has sent a heartbeat to this one, so others can reach it.
+    /// Records that a heartbeat has arrived from another node, which shows that other nodes can reach this node.
     void found() {
         found = true;
     }
@@ -66,7 +67,7 @@ public final class DuplicateNodes {
             return;
         }
         String address = expected.apply(sighting.node());
-        // Use only reports from the node itself. Forwarded ones are not forwarded again.
+        // Use only reports that come from the node itself, so that a forwarded report is not forwarded again.
         if (address != null && from.node().equals(sighting.node()) && from.boot() == sighting.boot()) {
             follow(watch.seen(sighting, address));
         }
@@ -84,9 +85,9 @@ public final class DuplicateNodes {
             case Step.Misplaced(var address) -> {
                 if (!misplaced && !found) {
                     LOG.warn(
-                            "Other nodes expect this one at {}, not at {}: until they send heartbeats to it, it takes"
-                                    + " no writes and answers no reads (murmur.cluster.nodes must be the same on all"
-                                    + " nodes)",
+                            "Other nodes expect this node at {}, not at {}: until they send heartbeats to it, it"
+                            + " accepts no writes and answers no reads (murmur.cluster.nodes must be the"
+                            + " same on all nodes)",
                             address,
                             watch.self().address());
                 }
@@ -94,8 +95,8 @@ public final class DuplicateNodes {
             }
             case Step.Stop(var earlier) ->
                 stop.accept("another process runs as this node, at " + earlier.address()
-                        + ", and was there first: this data directory is a copy of its data directory. Delete the"
-                        + " copy; to move a node, stop it before its data folder is copied");
+                        + ", and started first: this data directory is a copy of its data directory. Delete the"
+                        + " copy; to move a node, stop it before you copy its data directory");
         }
     }
 }

@@ -21,27 +21,28 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tracks which features all members of the cluster support, by the levels that they report with their heartbeats. The
-/// result is stored and survives restarts. Thread-safe.
+/// Tracks which features all members of the cluster support, based on the feature levels that they report with their
+/// heartbeats. The result is persisted and survives restarts. Thread-safe.
 public final class FeatureTracker implements CommonFeatures {
 
-    /// The name of its file in the data directory.
+    /// The name of the file in the data directory that holds the result.
     public static final String FILE = "features";
 
     private static final Logger LOG = LoggerFactory.getLogger(FeatureTracker.class);
     private static final int FORMAT = 1;
-    /// The same, written only where numbered databases were switched on.
+    /// The same layout as `FORMAT`. This number is written only if numbered databases have been switched on.
     private static final int FORMAT_WITH_DATABASES = 2;
 
-    /// What is kept.
+    /// The persisted state: the feature level that all members support, and whether numbered databases are switched
+    /// on.
     public record Kept(int common, boolean databases) {}
 
-    /// How it is stored.
+    /// The file format of the persisted state.
     public static final StateFile.Form<Kept> FORM = new StateFile.Form<>(
             new Kept(0, false),
             FeatureTracker::encode,
             FeatureTracker::decode,
-            "this node asks the others what all can do");
+            "this node asks the other nodes which features they support");
 
     private final ClusterId cluster;
     private final StateFile<Kept> file;
@@ -73,24 +74,24 @@ public final class FeatureTracker implements CommonFeatures {
         return feature == Feature.DATABASES ? hasDatabases() : feature.isIn(kept.common());
     }
 
-    /// Whether a member ran release `b0c0f80f` or an earlier one when it was last heard. False in a new cluster, whose
-    /// level is not known yet.
+    /// Returns whether a member ran release `b0c0f80f` or earlier when this node last heard from it. Returns false in
+    /// a new cluster, whose level is not known yet.
     boolean hasEarlierRelease() {
         return has(Feature.SLOTS_IN_RUNS) && !has(Feature.PROTOCOL_CHANGES);
     }
 
-    /// The other members are these now.
+    /// Replaces the list of the other members.
     public synchronized void follow(List<NodeId> others) {
         agreement.follow(others);
         keepRise();
     }
 
-    /// The level that this node reports with each heartbeat.
+    /// Returns the level that this node reports with each heartbeat.
     synchronized LevelTold own() {
         return agreement.own();
     }
 
-    /// Called for each heartbeat.
+    /// Records the process that sent a heartbeat. Called for each heartbeat.
     synchronized void greeted(FrameHeader header) {
         if (header.cluster().equals(cluster)) {
             agreement.greeted(header.sender().node(), header.sender().boot());
@@ -115,7 +116,7 @@ public final class FeatureTracker implements CommonFeatures {
         }
     }
 
-    /// Called when the sender of a heartbeat, or of a request to join, has reported its level.
+    /// Records the level that the sender of a heartbeat or of a join request has reported.
     synchronized void told(FrameHeader header, LevelTold level) {
         if (level.common() == 0) {
             agreement.applied(header.sender().node(), level);
@@ -126,27 +127,30 @@ public final class FeatureTracker implements CommonFeatures {
         }
     }
 
-    /// A cluster that existed before uses them only after an operator has switched them on: its clients that select
-    /// another database than 0 have their keys in 0.
+    /// Returns whether numbered databases are on. A cluster that was formed without them uses them only after an
+    /// operator has switched them on. Until then, its clients that select a database other than 0 have their keys in
+    /// database 0.
     private boolean hasDatabases() {
         return formedWithDatabases || kept.databases();
     }
 
-    /// Whether numbered databases are on, or could be switched on.
+    /// Returns whether numbered databases are on or could be switched on.
     public boolean supportsDatabases() {
         return hasDatabases() || Feature.DATABASES.isIn(kept.common());
     }
 
-    /// Switches numbered databases on, at this node at once and at the others with the next heartbeat.
+    /// Switches numbered databases on. The change applies to this node immediately, and to the other nodes with the
+    /// next heartbeat.
     ///
-    /// @return false if not all members support them
+    /// @return false if not all members support numbered databases
     public synchronized boolean switchDatabasesOn() {
         boolean isOn = formedWithDatabases || agreement.switchDatabasesOn();
         keepRise();
         return isOn;
     }
 
-    /// After a failure the cluster stays at its level, and the next heartbeat causes a retry.
+    /// Raises the feature level of the data directory to the level that all members support. If that fails, the
+    /// cluster stays at its level, and the next heartbeat causes a retry.
     private void raiseDirectory() {
         int level = agreement.supportedByAll();
         if (level <= agreement.own().own()) {
@@ -166,6 +170,7 @@ public final class FeatureTracker implements CommonFeatures {
         }
     }
 
+    /// Persists and logs the agreed state if it has changed.
     private void keepRise() {
         raiseDirectory();
         Kept before = kept;
@@ -179,7 +184,7 @@ public final class FeatureTracker implements CommonFeatures {
             LOG.info("All members of the cluster have reached feature level {}", reached.common());
         }
         if (reached.databases() && !before.databases()) {
-            LOG.info("Numbered databases are on: clients that select another one than 0 have keys of their own there");
+            LOG.info("Numbered databases are on: each database that clients select has its own keys");
         }
     }
 

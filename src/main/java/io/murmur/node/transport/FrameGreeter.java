@@ -28,7 +28,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
 /// Sends messages to whichever process listens at an address, in frames that name no target node. Heartbeats and
-/// bootstrap messages are sent this way. Thread-safe.
+/// bootstrap messages are sent this way. A frame uses a link (a direct TCP connection) if one is open, and Pekko
+/// remoting otherwise. Thread-safe.
 public final class FrameGreeter implements AddressSender {
 
     private static final int SMALL_BYTES = 4 * 1024;
@@ -63,12 +64,12 @@ public final class FrameGreeter implements AddressSender {
         this.classic = system.classicSystem();
     }
 
-    /// Sends frames over links from now on, where there are any. Each heartbeat also names the port on which this
-    /// node accepts links.
+    /// Starts to send frames over links where they are open. Each later heartbeat also announces the port on which
+    /// this node accepts links.
     ///
-    /// @param ownAddress of this machine, as other nodes reach it; null if unknown
-    /// @param ownPort to which other nodes open their links
-    /// @param configuredPort on which probably all nodes accept links; 0 if none is configured
+    /// @param ownAddress the address at which other nodes reach this machine, or null if it is unknown
+    /// @param ownPort the port to which other nodes open their links
+    /// @param configuredPort the port on which all nodes probably accept links, or 0 if no port is configured
     public void use(FrameLinks opened, @Nullable String ownAddress, int ownPort, int configuredPort) {
         linkPort = ownPort;
         address = ownAddress;
@@ -81,19 +82,21 @@ public final class FrameGreeter implements AddressSender {
         isConfirmed = confirmed;
     }
 
-    /// Nodes of earlier releases lack [PeerLinks], and would move their links to a copy. In other clusters the port
-    /// is announced at once, because a link also tells quickly that its process has ended.
+    /// Returns whether heartbeats may announce this node's link port. Nodes of earlier releases lack [PeerLinks] and
+    /// would move their links to a copy of a running node, so an unconfirmed process does not announce the port to
+    /// them. In other clusters the port is announced immediately, because a link also reveals quickly that its
+    /// process has ended.
     private boolean mayAnnouncePort() {
         FeatureTracker tracker = features;
         return isConfirmed || commonPort != 0 || tracker == null || !tracker.hasEarlierRelease();
     }
 
-    /// Reports the feature level of this node with each heartbeat from now on.
+    /// Adds this node's feature level to each later heartbeat.
     public void tell(FeatureTracker tracker) {
         features = tracker;
     }
 
-    /// Sends these messages before each heartbeat from now on, in the same frame.
+    /// Adds the supplied messages to each later heartbeat. They precede the heartbeat in the same frame.
     public void tellFirst(Supplier<List<Message>> messages) {
         company = messages;
     }
@@ -104,7 +107,7 @@ public final class FrameGreeter implements AddressSender {
         greet(hostAndPort, message, message instanceof Heartbeat && tracker != null ? tracker.own() : null);
     }
 
-    /// Sends a message, and behind it the feature level of this node unless that is null.
+    /// Sends a message, followed by this node's feature level unless `level` is null.
     public void greet(String hostAndPort, Message message, @Nullable LevelTold level) {
         List<FramedMessage> messages = new ArrayList<>(6);
         if (message instanceof Heartbeat) {
@@ -124,7 +127,7 @@ public final class FrameGreeter implements AddressSender {
         if (level != null) {
             messages.add(new FramedMessage(level, Timing.NONE));
         }
-        // Use a new encoder for each call: there are few calls, but from several threads.
+        // Use a new encoder for each call. Calls are rare, but they come from several threads.
         for (Frame frame : new FrameEncoder(limits)
                 .encode(localIdentity.header(null), messages)
                 .frames()) {
@@ -140,8 +143,8 @@ public final class FrameGreeter implements AddressSender {
         statistics.sentMessages(messages.size());
     }
 
-    /// Sends a message to the address of a former member. Remoting has quarantined that address, and lets only an
-    /// actor selection reach a new process there.
+    /// Sends a message to the address of a former member. Pekko remoting has quarantined that address, and only an
+    /// actor selection can reach a new process there.
     public void callFormerMember(String hostAndPort, Message message) {
         ActorSelection receiver = classic.actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH);
         new FrameEncoder(limits)
@@ -150,23 +153,25 @@ public final class FrameGreeter implements AddressSender {
                 .forEach(frame -> receiver.tell(frame, classic.deadLetters()));
     }
 
-    /// Remoting delivers nothing until both nodes reach each other by name. So a restarted pod, whose name leads
-    /// the others to its old address for a while, says by itself where it is.
+    /// Also tries to send a heartbeat directly to the link port of the other node. Pekko remoting delivers nothing
+    /// until both nodes can reach each other by name. The name of a restarted pod resolves to its old address for a
+    /// while, so the pod must report its new address itself.
     private void sendAhead(FrameLinks opened, String hostAndPort, Frame frame) {
         String host = hostAndPort.substring(0, hostAndPort.lastIndexOf(':'));
         opened.tryToSend(hostAndPort, new FrameLinks.Place(host, commonPort, null), frame);
     }
 
-    /// Sends frames to whichever process is at an address when they arrive.
+    /// Returns a mailbox that sends frames to whichever process is at the address when they arrive.
     ///
-    /// Frames that no link accepts go to the well-known actor by Pekko remoting, and may overtake earlier ones.
-    /// Large frames are dropped if the node does not read earlier ones: they would fill the memory of either
-    /// side.
+    /// A frame that no link accepts goes to the node's frame actor through Pekko remoting, and may overtake earlier
+    /// frames. Large frames are dropped while the other node is not reading earlier ones, because they would fill the
+    /// memory on either side.
     public Consumer<Frame> mailboxAt(String hostAndPort) {
         return new Mailbox(hostAndPort);
     }
 
-    /// Whether a frame needs no remoting, because a link has accepted it or it was dropped.
+    /// Tries to send a frame over a link. Returns true if the link accepted the frame or the frame was dropped, and
+    /// false if the frame needs Pekko remoting.
     private boolean isLinked(String hostAndPort, Frame frame) {
         FrameLinks opened = links;
         if (opened == null) {
@@ -187,10 +192,11 @@ public final class FrameGreeter implements AddressSender {
         return new Remote(address, resolver.resolveActorRef("pekko://" + system + "@" + address + FrameActor.PATH));
     }
 
-    /// The well-known actor of the process that uses this address for itself.
+    /// The frame actor of the process that uses `address` as its own address.
     private record Remote(String address, ActorRef<Frame> actor) {}
 
-    /// Sends to one node, and follows it if it turns out to use another address for itself.
+    /// Sends frames to one node. If that node turns out to use another form of its address, the mailbox switches to
+    /// that form.
     private final class Mailbox implements Consumer<Frame> {
 
         private final String hostAndPort;

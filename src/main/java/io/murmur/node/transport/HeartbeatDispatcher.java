@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Passes heartbeats and bootstrap messages to the actors that handle them. Also reports to membership, at a limited
-/// rate, which nodes send frames.
+/// Passes heartbeats and bootstrap messages to the actors that handle them. It also reports to the membership actor,
+/// at a limited rate, which nodes are sending frames.
 ///
-/// Thread-safe: frames arrive from an actor and from links.
+/// Thread-safe, because frames arrive both from an actor and from the links.
 public final class HeartbeatDispatcher implements MembershipMessages {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatDispatcher.class);
@@ -42,9 +42,9 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     /// Opens links to other nodes.
     @FunctionalInterface
     public interface LinkMaker {
-        /// Called when a node, which may be a member, accepts links on this port.
+        /// Called when a node, which may be a member, announces that it accepts links on `port`.
         ///
-        /// @param address of its machine, in its own words; null if it has not said
+        /// @param address the address that the node has reported for its machine, or null if it has reported none
         void reach(Peer process, int port, @Nullable String address);
     }
 
@@ -60,10 +60,10 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     private volatile @Nullable FeatureTracker features;
     private volatile @Nullable PlainPorts plainPorts;
 
-    /// Creates the dispatcher of a node that is not yet a member of its cluster, see [#open].
+    /// Creates the dispatcher of a node that is not yet a member of its cluster. See [#open].
     ///
     /// @param recoveries knows which data directories were declared lost
-    /// @param epochs takes messages about epochs
+    /// @param epochs receives messages about epochs
     public HeartbeatDispatcher(
             ActorRef<BootstrapActor.Command> bootstrap,
             PeerAddresses peers,
@@ -75,7 +75,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
         this.recoveries = recoveries;
     }
 
-    /// Starts to pass on messages for members: the node is a member of its cluster now.
+    /// Starts to pass on the messages that only a member handles. Called once the node is a member of its cluster.
     public void open(
             ActorRef<MembershipActor.Command> actor,
             LinkMaker linkMaker,
@@ -117,7 +117,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
                             heartbeat, HybridTime.millisOf(header.hybridTime())));
                 } else if (mayLog(heartbeat.self().node().toString())) {
                     LOG.warn(
-                            "Not talked to: node {} came back on a data directory that was declared lost (murmur"
+                            "Ignoring a peer: node {} came back on a data directory that was declared lost (murmur"
                                     + " recover); start it once with --accept-loss",
                             heartbeat.self().name());
                 }
@@ -132,15 +132,16 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             case Recovery told -> recoveries.hear(header.sender(), told);
             case LinkAt(var address, var port) -> links.reach(header.sender(), port, address);
             case LinkOffered(var port) -> links.reach(header.sender(), port, null);
-            default -> LOG.debug("Nobody listens to {} yet", message);
+            default -> LOG.debug("There is no handler for {} yet", message);
         }
     }
 
-    /// Without replies to its heartbeats, the start of that process is never confirmed, so its replicas do not serve.
+    /// Logs that a node runs an outdated version. This node ignores its heartbeats, so its start is never confirmed
+    /// and its replicas do not serve.
     private void noteOutdated(Heartbeat heartbeat) {
         if (mayLog(heartbeat.self().node().toString())) {
             LOG.warn(
-                    "Not talked to: node {} runs a version that lacks features which the cluster uses; upgrade it",
+                    "Ignoring a peer: node {} runs a version that lacks features which the cluster uses; upgrade it",
                     heartbeat.self().name());
         }
     }
@@ -152,7 +153,8 @@ public final class HeartbeatDispatcher implements MembershipMessages {
         }
     }
 
-    /// Membership needs to know only that frames arrive, not each of thousands.
+    /// Reports to the membership actor that frames are arriving from `sender`. The reports are rate-limited, because
+    /// the actor does not need to know about each of thousands of frames.
     @Override
     public void heard(NodeId sender) {
         long now = System.nanoTime();
@@ -164,12 +166,13 @@ public final class HeartbeatDispatcher implements MembershipMessages {
         }
     }
 
-    /// A node that belongs to no cluster takes no frames of members. Its state says why, and would be lost among them.
+    /// Logs a dropped frame, at a limited rate. Logs nothing while this node belongs to no cluster. Such a node drops
+    /// all frames of members, and those log lines would bury the line that explains its state.
     @Override
     public void dropped(@Nullable FrameHeader header, String detail) {
         String whose = header == null ? "" : header.sender().node().toString();
         if (membership != null && mayLog(whose)) {
-            LOG.info("Dropped: {} (others of the same sender are counted only, see murmur_frames_dropped)", detail);
+            LOG.info("Dropped: {} (further drops from this sender are only counted, see murmur_frames_dropped)", detail);
         }
     }
 
@@ -179,7 +182,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
         if (last != null && now - last < LOG_NANOS) {
             return false;
         }
-        // Limit the memory: foreign frames may name any number of senders.
+        // Limit the memory use, because frames from outside the cluster may name any number of senders.
         if (loggedNanos.size() > 1_000) {
             loggedNanos.clear();
         }

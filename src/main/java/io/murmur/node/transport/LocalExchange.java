@@ -6,8 +6,8 @@ import io.murmur.machine.NodeId;
 import io.murmur.wire.Timing;
 import org.jspecify.annotations.Nullable;
 
-/// Stands in for the node's actors until they exist. Messages that arrive before [#open] are refused like those of an
-/// overloaded node. Thread-safe.
+/// Forwards messages to the node's actors, and stands in for them until they exist. A message that arrives before
+/// [#open] is refused in the same way as by an overloaded node. Thread-safe.
 public final class LocalExchange implements LocalActors {
 
     private volatile @Nullable LocalActors open;

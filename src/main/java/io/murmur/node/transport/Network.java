@@ -9,10 +9,11 @@ import java.net.UnknownHostException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Name resolution and the network interfaces of this machine. Calls block as long as the name service takes.
+/// Gives access to name resolution and to the network interfaces of this machine. A call blocks until the name
+/// service replies.
 public interface Network {
 
-    /// The implementation of the operating system.
+    /// The implementation that uses the operating system.
     Network OF_SYSTEM = new Network() {
         @Override
         public List<InetAddress> addressesOf(String host) {
@@ -38,8 +39,8 @@ public interface Network {
         }
     };
 
-    /// The address of this machine that others see; null if it has no way to others. Sends nothing: the system only
-    /// looks which way packets to an address without a machine would take (RFC 5737).
+    /// Returns the address under which other machines see this machine, or null if it has no route to other machines.
+    /// Sends no packets. The operating system only looks up the route to an unused documentation address (RFC 5737).
     static @Nullable String seenByOthers(String bindHost) {
         try (DatagramSocket socket = new DatagramSocket()) {
             InetAddress bound = InetAddress.getByName(bindHost);
@@ -53,12 +54,12 @@ public interface Network {
         }
     }
 
-    /// The addresses of a host; empty if it cannot be resolved at the moment.
+    /// Returns the addresses of a host, or an empty list if the name cannot be resolved at the moment.
     List<InetAddress> addressesOf(String host);
 
-    /// The fully qualified name of a machine, or its address if there is none.
+    /// Returns the fully qualified name of a machine, or its address if it has no name.
     String nameOf(InetAddress address);
 
-    /// Whether an address belongs to this machine.
+    /// Returns whether an address belongs to this machine.
     boolean isOwn(InetAddress address);
 }

@@ -21,10 +21,11 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds addresses with which this node and the others would wait for each other forever.
+/// Checks at startup for configured addresses with which this node and the other nodes would wait for each other
+/// forever.
 ///
-/// It judges only what this machine knows for sure. A name that cannot be resolved yet is not an error, because pods
-/// and machines receive their names when they start.
+/// The check reports only problems that this machine can detect with certainty. A name that cannot be resolved yet is
+/// not an error, because pods and machines get their names only when they start.
 public final class NetworkCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkCheck.class);
@@ -44,7 +45,8 @@ public final class NetworkCheck {
         this.known = known;
     }
 
-    /// Throws if a setting cannot work. Logs a warning if it works only with a tunnel or proxy on this machine.
+    /// Throws if a setting cannot work. Logs a warning if a setting works only with a tunnel or proxy on this
+    /// machine.
     public static void require(NodeSettings settings, Network network) throws BadSettings, InterruptedException {
         List<NodeAddress> nodes = settings.cluster().addresses();
         if (nodes.size() > 1) {
@@ -56,7 +58,7 @@ public final class NetworkCheck {
         }
     }
 
-    /// Resolves all names in parallel, with a short time limit: a failed name service must not prevent a start.
+    /// Resolves all names in parallel. The timeout is short, because a failed name service must not prevent a start.
     private static Map<String, List<InetAddress>> lookUp(Collection<String> hosts, Network network)
             throws InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(
@@ -98,7 +100,7 @@ public final class NetworkCheck {
         problems.throwIfAny();
     }
 
-    /// Refuses the entry of another node that leads to this node's own port.
+    /// Rejects the entry of another node if its address leads to this node's own port.
     private void judgeOther(NodeAddress other) {
         if (other.port() == place.internalPort()
                 && addressesOf(other.host()).stream().anyMatch(address -> network.isOwn(address) && isBound(address))) {
@@ -112,8 +114,8 @@ public final class NetworkCheck {
                 .anyMatch(bound -> bound.isAnyLocalAddress() || bound.equals(address));
     }
 
-    /// Refuses a bind address that the other nodes cannot reach. An explicit loopback address leads to a warning only,
-    /// since there may be a tunnel or proxy beside the node.
+    /// Rejects a bind address that the other nodes cannot reach. An explicitly configured loopback address causes
+    /// only a warning, because a tunnel or proxy may run beside the node.
     private void judgeBind(List<NodeAddress> others) {
         String host = place.bindHost();
         List<InetAddress> bound = addressesOf(host);
@@ -141,7 +143,7 @@ public final class NetworkCheck {
         return !addresses.isEmpty() && addresses.stream().noneMatch(network::isOwn);
     }
 
-    /// Whether these are addresses of this machine on which the node does not listen.
+    /// Returns whether all the addresses belong to this machine, but the node listens on none of them.
     private boolean isUnheard(List<InetAddress> addresses) {
         return !addresses.isEmpty()
                 && addresses.stream().allMatch(address -> network.isOwn(address) && !isBound(address));
@@ -152,7 +154,8 @@ public final class NetworkCheck {
                 .anyMatch(address -> address.getHostAddress().equals(host));
     }
 
-    /// A host name with its addresses. On some systems the machine's own name resolves to 127.0.1.1.
+    /// Formats a host name together with its addresses. The addresses help because on some systems the machine's own
+    /// name resolves to 127.0.1.1.
     private String shown(String host) {
         String addresses =
                 addressesOf(host).stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "));

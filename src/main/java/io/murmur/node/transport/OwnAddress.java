@@ -12,10 +12,11 @@ import java.util.HexFormat;
 import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
-/// Detects another process with this node's identity, by a request to the address that other nodes have for this node.
+/// Detects another process with this node's identity. It sends an HTTP request to the address that other nodes have
+/// for this node, and checks which process replies.
 ///
-/// This matters for a process that was started on another address with a copy of the node's data. No other node sends
-/// it heartbeats, so none could report the duplicate.
+/// This check matters for a process that was started at another address with a copy of the node's data. No other node
+/// sends heartbeats to that process, so no other node could report the duplicate to it.
 public final class OwnAddress {
 
     private static final int MILLIS_MAX = 1_000;
@@ -25,13 +26,11 @@ public final class OwnAddress {
     private final String node;
     private final String boot;
 
-    /// Takes the address of this node as others know it, and the identity of this process.
-    ///
-    /// @param host as other nodes know it
+    /// @param host the host under which other nodes know this node
     /// @param httpPort the port of the HTTP server
-    /// @param node the id of the data directory
-    /// @param boot identifies this process
-    /// @param tls null if the HTTP server does not encrypt
+    /// @param node the node id in the data directory
+    /// @param boot the random number that identifies this process
+    /// @param tls null if the HTTP server does not use TLS
     public OwnAddress(String host, int httpPort, long node, long boot, @Nullable ServerTls tls) {
         this.tls = tls;
         this.server = URI.create((tls == null ? "http://" : "https://") + host + ":" + httpPort);
@@ -39,12 +38,13 @@ public final class OwnAddress {
         this.boot = HexFormat.of().toHexDigits(boot);
     }
 
-    /// A message if another process answers with this node's identity; null if this process answers, or none does.
-    /// Blocks for up to about two seconds.
+    /// Returns an error message if another process replies with this node's identity. Returns null if this process
+    /// replies or if there is no reply. Blocks for up to about two seconds.
     public @Nullable String duplicate() {
         try {
             HttpURLConnection health = connectionTo("/health/live");
-            // Throws where the header would only be missing, as if the first release had answered.
+            // This call throws if the request has failed. getHeaderField() would return null instead, as if the first
+            // release had replied.
             health.getResponseCode();
             String process = health.getHeaderField(HttpServer.PROCESS);
             health.disconnect();
@@ -56,7 +56,8 @@ public final class OwnAddress {
         }
     }
 
-    /// The first release says on another page who it is, and asks nobody for a password.
+    /// Checks a process of the first release. That release reports its identity only at `/status`, and requires no
+    /// password there.
     private @Nullable String duplicateOfFirstRelease() throws IOException {
         HttpURLConnection status = connectionTo("/status");
         try (InputStream answer = status.getInputStream()) {
@@ -81,8 +82,8 @@ public final class OwnAddress {
     private @Nullable String sentenceIf(boolean isSameNode, boolean isSameProcess) {
         return isSameNode && !isSameProcess
                 ? "another process runs as this node at " + server.getAuthority()
-                        + ", where the others expect it: this one has a copy of its data directory. Delete the copy; to"
-                        + " move a node, stop it before its data folder is copied"
+                        + ", where the other nodes expect it: this process has a copy of its data directory. Delete the"
+                        + " copy; to move a node, stop it before you copy its data directory"
                 : null;
     }
 }

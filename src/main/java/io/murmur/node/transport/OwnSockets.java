@@ -11,8 +11,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Set;
 
-/// Closes connections of this process that belong to libraries without an API for it. It calls `shutdown`(2) on the
-/// descriptor of the socket. The library then notices the end of the connection and closes it.
+/// Closes connections of this process that belong to libraries without an API for closing them. It calls
+/// `shutdown`(2) on the descriptor of the socket. The library then notices that the connection has ended, and closes
+/// it.
 final class OwnSockets {
 
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
@@ -20,14 +21,14 @@ final class OwnSockets {
 
     private OwnSockets() {}
 
-    /// Shuts down the sockets of this process with one of these inodes.
+    /// Shuts down the sockets of this process that have one of the given inodes.
     ///
-    /// @return how many there were
+    /// @return the number of sockets that were shut down
     static int shutDown(Set<String> inodes) throws IOException {
         int found = 0;
         try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(DESCRIPTORS)) {
             for (Path descriptor : descriptors) {
-                // Check and shut down without delay: the number may soon belong to another socket.
+                // Shut down right after the check, because the descriptor may soon be reused for another socket.
                 if (inodes.contains(inode(descriptor)) && shutDown(descriptor)) {
                     found++;
                 }
@@ -36,7 +37,7 @@ final class OwnSockets {
         return found;
     }
 
-    /// The inode of a socket; empty for other descriptors.
+    /// Returns the inode of a socket, or an empty string for any other descriptor.
     private static String inode(Path descriptor) throws IOException {
         try {
             String target = Files.readSymbolicLink(descriptor).toString();
@@ -56,7 +57,7 @@ final class OwnSockets {
         }
     }
 
-    /// Resolved on first use, which never happens unless a connection is stuck.
+    /// Holds the native function. The JVM links it on first use, which happens only if a connection is stuck.
     private static final class Native {
         // bin/murmur permits native access (--enable-native-access).
         @SuppressWarnings("restricted")

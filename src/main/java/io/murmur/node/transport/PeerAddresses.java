@@ -17,52 +17,53 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Maps the configured address of each node to the one that Pekko remoting must use.
+/// Maps the configured address of each node to the address that Pekko remoting must use. Thread-safe.
 ///
-/// Remoting drops messages unless their address is exactly the one that the receiver uses for itself. But a host can
-/// be written in several ways, such as `DB1`, `db1` and `db1.example.org`. So once a node has reported its own
-/// address, and this leads to the same host as the configured one, it is used. Thread-safe.
+/// Pekko remoting drops a message unless its address is exactly the one that the receiver uses for itself. But a host
+/// can be written in several ways, such as `DB1`, `db1` and `db1.example.org`. This class therefore uses the address
+/// that a node reports for itself, if that address leads to the same host as the configured one.
 public final class PeerAddresses {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
-    /// How often all forms of an address are tried for a node that has not answered yet: once in so many heartbeats.
+    /// Every n-th heartbeat to a node that has not replied yet is sent to all forms of its address. This constant is
+    /// n.
     private static final int OTHERWISE_EACH = 4;
 
     private volatile Map<String, NodeAddress> declared = Collections.emptyMap();
     private final Network network;
     private final Executor lookups;
     private final AtomicBoolean lookingUp = new AtomicBoolean();
-    /// The address that a node uses for itself, by its configured address.
+    /// The address that each node uses for itself, keyed by its configured address.
     private final Map<String, String> answering = new ConcurrentHashMap<>();
-    /// Other forms of an address, by the configured address.
+    /// The other forms of each address, keyed by the configured address.
     private final Map<String, List<String>> otherwise = new ConcurrentHashMap<>();
     private final Map<String, Integer> greetings = new ConcurrentHashMap<>();
-    /// Messages about wrong addresses, by the name of the node.
+    /// The error messages about nodes that report a wrong address, keyed by the name of the node.
     private final Map<String, String> strangers = new ConcurrentHashMap<>();
 
-    /// Begins with the configured addresses.
+    /// Creates the mapping from the configured addresses.
     ///
-    /// @param lookups runs lookups, which may block on the name service
+    /// @param lookups runs name lookups, which may block
     public PeerAddresses(List<NodeAddress> nodes, Network network, Executor lookups) {
         this.network = network;
         this.lookups = lookups;
         follow(nodes);
     }
 
-    /// The nodes are these now.
+    /// Replaces the list of known nodes.
     void follow(List<NodeAddress> nodes) {
         Map<String, NodeAddress> byName = new TreeMap<>();
         nodes.forEach(node -> byName.put(node.name(), node));
         declared = byName;
     }
 
-    /// The address that remoting must use for the node configured at `target`.
+    /// Returns the address that Pekko remoting must use for the node that is configured at `target`.
     public String of(String target) {
         return answering.getOrDefault(target, target);
     }
 
-    /// The addresses for a heartbeat or bootstrap message. For a node that has not answered yet, this regularly
-    /// includes all forms of its address. Does not block.
+    /// Returns the addresses to which a heartbeat or bootstrap message is sent. For a node that has not replied yet,
+    /// the result periodically includes all forms of its address. Does not block.
     List<String> forGreeting(String target) {
         if (answering.containsKey(target) || !isDeclared(target)) {
             return List.of(of(target));
@@ -76,7 +77,8 @@ public final class PeerAddresses {
         return all;
     }
 
-    /// Other forms of the host: in lower case, short, fully qualified, and as an IP address.
+    /// Returns the other forms of an address: with the host in lower case, short, fully qualified, and as an IP
+    /// address.
     private List<String> otherFormsOf(String target) {
         int colon = target.lastIndexOf(':');
         String host = target.substring(0, colon);
@@ -108,12 +110,13 @@ public final class PeerAddresses {
         }
     }
 
-    /// Only configured addresses have other forms. Answers go exactly to the address that the sender has given.
+    /// Returns whether `target` is a configured address. Other forms are tried only for configured addresses. A reply
+    /// goes exactly to the address that the sender has given.
     private boolean isDeclared(String target) {
         return declared.values().stream().anyMatch(node -> node.target().equals(target));
     }
 
-    /// Called when a member has reported its name and host.
+    /// Records the host that a member has reported for itself.
     void isAtHost(String name, String host) {
         NodeAddress node = declared.get(name);
         if (node != null) {
@@ -121,7 +124,7 @@ public final class PeerAddresses {
         }
     }
 
-    /// Called when a node has reported its name and address. Does not block.
+    /// Records the address that a node has reported for itself. Does not block.
     void callsItself(String name, String target) {
         NodeAddress node = declared.get(name);
         if (node == null || target.equals(answering.get(node.target()))) {
@@ -146,18 +149,18 @@ public final class PeerAddresses {
                 && colon > 0
                 && !Collections.disjoint(
                         network.addressesOf(target.substring(0, colon)), network.addressesOf(node.host()))) {
-            LOG.info("Node {} calls itself {}, which is the same place as {}", node.name(), target, node.target());
+            LOG.info("Node {} reports the address {}, which is equivalent to {}", node.name(), target, node.target());
             accept(node, target);
             return;
         }
-        String sentence = "a node that says it is " + node.name() + " calls itself " + target + ", but"
-                + " murmur.cluster.nodes has " + node + " here; write the same address on both";
+        String sentence = "a node named " + node.name() + " reports the address " + target + ", but"
+        + " murmur.cluster.nodes has " + node + " here; configure the same address on both nodes";
         if (!sentence.equals(strangers.put(node.name(), sentence))) {
             LOG.warn("{}", sentence);
         }
     }
 
-    /// What is wrong with the address that a node has reported; null if nothing is.
+    /// Returns what is wrong with the address that a node has reported, or null if nothing is wrong.
     public @Nullable String complaintAbout(String name) {
         return strangers.get(name);
     }

@@ -11,8 +11,8 @@ import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 
-/// Gives Pekko's remoting the engines for its connections. Certificates are checked during the handshake, so nothing is
-/// left to verify after it. Thread-safe.
+/// Supplies the TLS engines for the connections of Pekko remoting. Certificates are checked during the handshake, so
+/// the verification methods have nothing left to do. Thread-safe.
 public final class PekkoTls implements SSLEngineProvider {
 
     private final NodeTls tls;
@@ -23,7 +23,7 @@ public final class PekkoTls implements SSLEngineProvider {
         this.plain = new PlainPeers(tls);
     }
 
-    /// What an actor system starts with.
+    /// Returns the setup with which the actor system starts.
     ///
     /// @param tls null if connections between nodes are not encrypted
     public static ActorSystemSetup setup(Config pekko, @Nullable NodeTls tls) {

@@ -16,8 +16,8 @@ import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
 
-/// This node's membership in the Pekko cluster. That cluster transports messages and gives hints about which nodes are
-/// alive, but nothing waits for it. Thread-safe.
+/// Manages this node's membership in the Pekko cluster. That cluster transports messages and gives hints about which
+/// nodes are alive, but no part of Murmur waits for it. Thread-safe.
 public final class PekkoTransport {
 
     private static final Duration LOOK = Duration.ofSeconds(1);
@@ -32,16 +32,16 @@ public final class PekkoTransport {
         this.cluster = Cluster.get(system);
     }
 
-    /// Joins the Pekko cluster through any of these nodes.
+    /// Joins the Pekko cluster through any of the given nodes.
     ///
-    /// @param targets `host:port` of each, without this node
+    /// @param targets the `host:port` of each node, excluding this node
     public void join(List<String> targets) {
         List<Address> addresses = new ArrayList<>(targets.size());
         targets.forEach(target -> addresses.add(addressOf(target)));
         cluster.manager().tell(new JoinSeedNodes(addresses));
     }
 
-    /// Takes a node out of the Pekko cluster that is no member of Murmur's any more.
+    /// Removes a node from the Pekko cluster after it has left the Murmur cluster.
     public void remove(String target) {
         cluster.manager().tell(new Down(addressOf(target)));
     }
@@ -72,7 +72,8 @@ public final class PekkoTransport {
         return status.equals(MemberStatus.up()) || status.equals(MemberStatus.weaklyUp());
     }
 
-    /// The state of the member at `target` in the Pekko cluster, in lower case; "none" if there is no such member.
+    /// Returns the state of the member at `target` in the Pekko cluster, in lower case. Returns "none" if there is no
+    /// such member.
     public String stateOf(String target) {
         if (target.isEmpty()) {
             return "none";

@@ -10,11 +10,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLEngine;
 
-/// The nodes whose remoting does not speak TLS. Thread-safe.
+/// Tracks the nodes whose Pekko remoting does not use TLS. Thread-safe.
 ///
-/// Pekko does not tell an engine that its connection has failed, and never answers on it. So each time it wants to
-/// connect, a connection of its own asks the node: one that speaks TLS answers a greeting, others hang up. What it
-/// finds holds for the next try of Pekko, a fifth of a second later.
+/// Pekko does not notify a TLS engine that its connection has failed, and the receiver never replies on that
+/// connection. So each time Pekko wants to connect, this class probes the node over a separate connection. A node
+/// that uses TLS replies to a TLS handshake, and any other node closes the connection. The result applies to Pekko's
+/// next attempt, a fifth of a second later.
 final class PlainPeers {
 
     private static final int MILLIS_MAX = 2_000;
@@ -27,7 +28,8 @@ final class PlainPeers {
         this.tls = tls;
     }
 
-    /// Whether the node at this address did not speak TLS when it was last asked. Asks again, and does not block.
+    /// Returns whether the node at this address did not use TLS at the last probe. Also starts a new probe in the
+    /// background. Does not block.
     boolean contains(String host, int port) {
         InetSocketAddress address = InetSocketAddress.createUnresolved(host, port);
         if (asked.add(address)) {
@@ -48,7 +50,7 @@ final class PlainPeers {
         }
     }
 
-    /// A node that does not listen may speak TLS when it comes back.
+    /// Probes a node. Returns false if the node is not listening, because it may use TLS when it comes back.
     private boolean isPlain(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), MILLIS_MAX);

@@ -12,7 +12,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The plain ports that this node and the other members tell each other with their heartbeats. Thread-safe.
+/// Tracks the plain ports that the members report to each other with their heartbeats. On its plain port, a node
+/// behaves like one Redis server with all keys. Thread-safe.
 public final class PlainPorts {
 
     private static final PlainPortTold UNKNOWN = new PlainPortTold(0, false, false);
@@ -25,21 +26,23 @@ public final class PlainPorts {
     private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
     private volatile boolean hasSentinelClients;
 
-    /// @param members the latest view from membership; null before the first one
-    /// @param port of this node, as is `isServing`
+    /// @param members supplies the latest membership view, or null before the first view
+    /// @param port the plain port of this node
+    /// @param isServing whether this node serves clients
     public PlainPorts(Supplier<@Nullable MembershipView> members, IntSupplier port, BooleanSupplier isServing) {
         this.members = members;
         this.port = port;
         this.isServing = isServing;
     }
 
-    /// What this node tells the others.
+    /// Returns the report that this node sends to the other members.
     public PlainPortTold own() {
         return new PlainPortTold(port.getAsInt(), isServing.getAsBoolean(), hasSentinelClients);
     }
 
-    /// Notes what a process has told. A new process of a member is heard before membership accepts it. A second one,
-    /// such as a copy, is ignored while the accepted one is reachable.
+    /// Records the report of a process. While a member is unreachable, the report of any of its processes is
+    /// recorded, because a new process reports before membership accepts it. While the accepted process is reachable,
+    /// a second process such as a copy is ignored.
     void hear(NodeId node, long boot, PlainPortTold told) {
         MembershipView view = members.get();
         MemberView member = view == null ? null : view.member(node);
@@ -51,7 +54,8 @@ public final class PlainPorts {
         }
     }
 
-    /// What the accepted process of another member has told last. The port is 0 if it has told nothing.
+    /// Returns the last report from the accepted process of another member. The port is 0 if that process has not
+    /// reported yet.
     public PlainPortTold of(NodeId node) {
         MembershipView view = members.get();
         MemberView member = view == null ? null : view.member(node);
@@ -59,7 +63,8 @@ public final class PlainPorts {
         return member != null && last != null && isAccepted(member, last.boot()) ? last.told() : UNKNOWN;
     }
 
-    /// Notes that the cluster has a Sentinel client. Nodes pass this on, so it holds until all have stopped at once.
+    /// Records that the cluster has a Sentinel client. Nodes pass this flag on to each other, so it stays set until
+    /// all nodes are stopped at the same time.
     public void noteSentinelClient() {
         hasSentinelClients = true;
     }

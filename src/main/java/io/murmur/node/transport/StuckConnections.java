@@ -8,20 +8,21 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Closes connections to unreachable nodes, so that new ones are in use as soon as a network partition ends.
+/// Closes connections to unreachable nodes, so that new connections are in use as soon as a network partition ends.
 ///
-/// During a partition packets are lost without notice. The kernel retransmits unacknowledged data at intervals that
-/// double up to two minutes, so it may notice the end of the partition only that late (RFC 6298, 5.5). Pekko's
-/// connections have no timeout of their own, and the kernel's (`net.ipv4.tcp_retries2`) is for administrators to set.
-/// New connections are tried every two seconds (`connection-timeout`, `outbound-restart-backoff`).
+/// During a partition, packets are lost silently. The kernel retransmits unacknowledged data at intervals that double
+/// up to two minutes (RFC 6298, 5.5), so it may notice the end of the partition two minutes late. Pekko's connections
+/// have no timeout of their own, and only an administrator can set the kernel's timeout (`net.ipv4.tcp_retries2`).
+/// New connections are attempted every two seconds (`connection-timeout`, `outbound-restart-backoff`).
 ///
-/// Only connections to unreachable nodes with several failed retransmissions are closed. Needs Linux; has no effect
-/// elsewhere. Thread-safe.
+/// This class closes only connections to unreachable nodes, and only after several failed retransmissions. It needs
+/// Linux and has no effect on other systems. Thread-safe.
 public final class StuckConnections {
 
     private static final Logger LOG = LoggerFactory.getLogger(StuckConnections.class);
     private static final Duration LOOK = Duration.ofSeconds(1);
-    /// Equals one and a half seconds of silence at the shortest retransmission timeout of 200 ms.
+    /// The number of failed retransmissions after which a connection is closed. It equals 1.5 seconds of silence at
+    /// the shortest retransmission timeout of 200 ms.
     private static final int RETRANSMISSIONS_MIN = 3;
 
     private volatile Set<Integer> silentPorts = Set.of();
@@ -48,16 +49,16 @@ public final class StuckConnections {
         try {
             int ended = end(ports, RETRANSMISSIONS_MIN);
             if (ended > 0) {
-                LOG.info("Ended {} connections to silent nodes; new ones are tried", ended);
+                LOG.info("Closed {} stuck connections to unreachable nodes; reconnecting", ended);
             }
         } catch (IOException | RuntimeException e) {
-            LOG.debug("Connections to silent nodes cannot be looked at", e);
+            LOG.debug("Connections to unreachable nodes cannot be checked", e);
         }
     }
 
-    /// Closes connections to `ports` with at least this many failed retransmissions.
+    /// Closes the connections to `ports` that have at least `retransmissionsMin` failed retransmissions.
     ///
-    /// @return how many
+    /// @return the number of closed connections
     static int end(Set<Integer> ports, int retransmissionsMin) throws IOException {
         Set<String> stuck = TcpTable.read().stream()
                 .filter(connection -> ports.contains(connection.remotePort()))

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The kernel's table of TCP connections (Linux: `/proc/net/tcp`, proc(5)).
+/// Reads the kernel's table of TCP connections (on Linux `/proc/net/tcp`, see proc(5)).
 final class TcpTable {
 
     /// An established connection.
     ///
-    /// @param retransmissions how often in a row the oldest unacknowledged data was sent again
-    /// @param inode identifies the socket
+    /// @param retransmissions how many times in a row the oldest unacknowledged data has been retransmitted
+    /// @param inode the inode that identifies the socket
     record Connection(int remotePort, int retransmissions, String inode) {}
 
     private static final List<Path> FILES = List.of(Path.of("/proc/self/net/tcp"), Path.of("/proc/self/net/tcp6"));
@@ -25,7 +25,8 @@ final class TcpTable {
 
     private TcpTable() {}
 
-    /// The established connections of this network namespace; empty if the system has no such table.
+    /// Returns the established connections of this network namespace, or an empty list if the system has no such
+    /// table.
     static List<Connection> read() throws IOException {
         List<Connection> all = new ArrayList<>();
         for (Path file : FILES) {
@@ -36,7 +37,7 @@ final class TcpTable {
         return all;
     }
 
-    /// @param lines including the header
+    /// @param lines the lines of the table, including the header
     static List<Connection> parse(List<String> lines) {
         return lines.stream()
                 .skip(1)

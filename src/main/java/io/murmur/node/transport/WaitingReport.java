@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Reports which nodes a node without a cluster is waiting for and, after a while, why they do not answer.
-/// Thread-safe.
+/// Reports which nodes this node is waiting for while it has no cluster. After a few seconds, it also probes those
+/// nodes and reports why they do not reply. Thread-safe.
 public final class WaitingReport implements AutoCloseable {
 
     private static final long LOOK_SECONDS = 4;
@@ -34,9 +34,9 @@ public final class WaitingReport implements AutoCloseable {
             Thread.ofPlatform().name("murmur-waiting").daemon(true).factory());
     private @Nullable Waiting now;
 
-    /// Starts the regular checks of silent nodes. Nothing is reported before the first [#waitFor].
+    /// Starts the periodic checks of the awaited nodes. Nothing is reported before the first call of [#waitFor].
     ///
-    /// @param teller receives each message; must not block
+    /// @param teller receives each message and must not block
     public WaitingReport(Consumer<String> teller, ClusterSettings cluster, PeerAddresses peers, Network network) {
         this.teller = teller;
         this.cluster = cluster;
@@ -71,7 +71,7 @@ public final class WaitingReport implements AutoCloseable {
         }
     }
 
-    /// Why an expected node does not answer, and what to check. Blocks.
+    /// Returns why an awaited node does not reply, and what the operator should check. Blocks.
     private String reason(NodeAddress node) {
         String complaint = peers.complaintAbout(node.name());
         if (complaint != null) {
@@ -79,17 +79,17 @@ public final class WaitingReport implements AutoCloseable {
         }
         List<InetAddress> addresses = network.addressesOf(node.host());
         if (addresses.isEmpty()) {
-            return "nobody here knows a machine named " + node.host() + " (" + node + "): correct the name, or make it"
-                    + " known (DNS, /etc/hosts)";
+            return "the host name " + node.host() + " (" + node + ") cannot be resolved: correct the name, or add it"
+            + " to DNS or /etc/hosts";
         }
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(addresses.getFirst(), node.port()), CONNECT_MILLIS_MAX);
-            return "somebody listens at " + node.target() + ", but has not answered: see what its log says";
+            return "a process is listening at " + node.target() + ", but has not replied: check its log";
         } catch (ConnectException refused) {
-            return "nobody listens at " + node.target() + ": start " + node.name()
-                    + ", or look at its murmur.node.bind";
+            return "nothing is listening at " + node.target() + ": start " + node.name()
+            + ", or check its murmur.node.bind";
         } catch (SocketTimeoutException silent) {
-            return "nothing comes back from " + node.target() + ": the machine is off, or a firewall is between";
+            return "the connection to " + node.target() + " timed out: the machine is off, or a firewall blocks it";
         } catch (IOException failed) {
             return node.target() + " cannot be reached: " + failed.getMessage();
         }

@@ -1,5 +1,6 @@
-/// How the node's actors reach other nodes: the Pekko cluster and its encryption, messages to addresses, mailboxes of
-/// members, and what heartbeats tell of them. Before a start, [NetworkCheck] looks for addresses that cannot work.
+/// Connects the node's actors to other nodes. This package manages the Pekko cluster and its encryption, sends
+/// messages to addresses and to the mailboxes of members, and tracks the information that arrives with heartbeats.
+/// Before a start, [NetworkCheck] looks for addresses that cannot work.
 @NullMarked
 package io.murmur.node.transport;
 

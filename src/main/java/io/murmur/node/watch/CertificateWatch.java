@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the certificates of a node, looks at their files while the node runs, and logs what an operator must do
-/// about them: when it is found, and once a day.
+/// Reads the certificates of a node, and checks their files periodically while the node runs. A problem that needs an
+/// operator's action is logged when it is found, and then once a day.
 public final class CertificateWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
@@ -33,13 +33,13 @@ public final class CertificateWatch {
 
     private final Certificates certificates;
     private final Duration early;
-    /// When each sentence was last logged. Used by one thread at a time.
+    /// The time at which each message was last logged. Used by one thread at a time.
     private final Map<String, Instant> logged = new HashMap<>();
     private volatile CertificateState state;
-    /// What is wrong with the certificate in use.
+    /// The problems of the certificate that is in use.
     private volatile List<Flaw> flaws;
 
-    /// @param early how long before a certificate expires there is a warning
+    /// @param early how long before a certificate expires the warnings begin
     CertificateWatch(Certificates certificates, Duration early, Instant now) {
         this.certificates = certificates;
         this.early = early;
@@ -47,9 +47,9 @@ public final class CertificateWatch {
         this.flaws = certificates.flaws(now);
     }
 
-    /// The certificates of a node; null if it encrypts nothing.
+    /// Reads the certificates of a node. Returns null if the node does not use TLS.
     ///
-    /// @throws IOException with a sentence for the operator if the files cannot be used
+    /// @throws IOException with a message for the operator if the files cannot be used
     public static @Nullable Certificates read(NodeSettings settings) throws IOException {
         return settings.tls().isOn() ? Certificates.ofNode(settings.tls().files(), check(settings)) : null;
     }
@@ -62,10 +62,10 @@ public final class CertificateWatch {
                 settings.cluster().addresses().size() == 1);
     }
 
-    /// Tries the certificates that a configuration names.
+    /// Validates the certificates that a configuration names.
     ///
-    /// @return warnings
-    /// @throws BadSettings with a sentence for each reason why clients or other nodes would refuse them
+    /// @return the warnings about the certificates
+    /// @throws BadSettings with a message for each reason why clients or other nodes would refuse the certificates
     public static List<String> require(NodeSettings settings) throws BadSettings {
         Certificates certificates = readable(settings);
         if (certificates == null) {
@@ -79,13 +79,13 @@ public final class CertificateWatch {
                 .toList();
     }
 
-    /// Tries the certificates before a node starts.
+    /// Validates the certificates before a node starts.
     ///
-    /// One that has data starts with whatever can be loaded: it takes a renewed certificate while it runs. An
-    /// authority that it does not know keeps no node from starting, since others may know it.
+    /// A node that has data starts with any certificate that can be loaded, because it picks up a renewed certificate
+    /// while it runs. An unknown authority never prevents a start, because other nodes may know that authority.
     ///
     /// @param isNew whether the node has no data yet
-    /// @throws BadSettings with a sentence for each reason why it must not start
+    /// @throws BadSettings with a message for each reason why the node must not start
     public static void requireForStart(NodeSettings settings, boolean isNew) throws BadSettings {
         Certificates certificates = readable(settings);
         if (certificates != null && isNew) {
@@ -116,9 +116,9 @@ public final class CertificateWatch {
                 .map(Flaw::sentence);
     }
 
-    /// Begins to look for changes, until the actor system ends.
+    /// Starts to check the files for changes until the actor system stops.
     ///
-    /// @param certificates null if the node encrypts nothing; then there is nothing to watch
+    /// @param certificates null if the node does not use TLS. This method then returns null.
     public static @Nullable CertificateWatch start(
             @Nullable Certificates certificates, Duration early, ActorSystem<?> system, NodeMetrics metrics) {
         if (certificates == null) {
@@ -148,7 +148,7 @@ public final class CertificateWatch {
                 .toList());
     }
 
-    /// Looks at the files.
+    /// Reloads the files if they have changed, and logs the problems that are due.
     void look(Instant now) {
         certificates.refresh(now);
         state = certificates.state(now, early);
@@ -156,16 +156,17 @@ public final class CertificateWatch {
         log(now);
     }
 
-    /// How the certificates were when their files were last looked at.
+    /// Returns the state of the certificates at the last check of their files.
     public CertificateState state() {
         return state;
     }
 
-    /// Why other nodes refuse the certificate in use; null if there is no known reason.
+    /// Returns why other nodes refuse the certificate that is in use, or null if no reason is known.
     ///
     /// @param nodes whether connections between nodes are encrypted
     public @Nullable String refusalByNodes(TlsMode nodes) {
-        // A flaw is only doubtful for a node whose file names no others, but the cluster may have grown since.
+        // A flaw counts only as doubtful if the configuration lists no other nodes. But the cluster may have grown
+        // since, so with required TLS every flaw is a reason.
         return flaws.stream()
                 .filter(flaw ->
                         nodes == TlsMode.REQUIRED || (nodes != TlsMode.OFF && flaw.effect() == Flaw.Effect.REFUSED))

@@ -5,13 +5,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Warns when the time of the whole cluster is or was wrong, which comparing the nodes' clocks cannot show. There are
-/// two signs: the time jumps, or stored writes lie in the future. One thread calls [#look], any thread the queries.
+/// Warns if the time of the whole cluster is or was wrong. Comparing the clocks of the nodes cannot detect this.
+/// There are two symptoms: the time jumps, or stored writes have timestamps in the future.
+///
+/// Only one thread may call [#look]. The other methods may be called from any thread.
 public final class ClockWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
 
-    /// Smaller differences are corrections of NTP, or lie within the clock guard.
+    /// The smallest difference that is reported. Smaller differences are NTP corrections or lie within the clock
+    /// guard.
     private static final long NOTED_MILLIS_MIN = 10_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -22,11 +25,11 @@ public final class ClockWatch {
     private final AtomicLong jumpedMillis = new AtomicLong();
     private volatile long aheadMillis;
 
-    /// Call it about once a second.
+    /// Checks for both symptoms. Should be called about once a second.
     ///
     /// @param nanos the monotonic time
-    /// @param wallMillis the time of most clocks
-    /// @param writtenMillis the greatest time of a write on this node
+    /// @param wallMillis the cluster's time, on which most clocks agree
+    /// @param writtenMillis the latest timestamp of a write on this node
     public void look(long nanos, long wallMillis, long writtenMillis) {
         long offset = wallMillis - nanos / NANOS_PER_MILLI;
         long jump = hasLooked ? offset - offsetMillis : 0;
@@ -35,7 +38,8 @@ public final class ClockWatch {
         if (Math.abs(jump) >= NOTED_MILLIS_MIN) {
             jumpedMillis.addAndGet(jump);
             LOG.warn(
-                    "The time of the cluster has jumped {} by {}. Keys expire by it, so check the clocks of all nodes",
+                    "The time of the cluster has jumped {} by {}. Key expiry depends on this time, so check the"
+                    + " clocks of all nodes",
                     jump > 0 ? "ahead" : "back",
                     shown(Math.abs(jump)));
         }
@@ -44,8 +48,8 @@ public final class ClockWatch {
         aheadMillis = ahead >= (wasAhead ? 0 : NOTED_MILLIS_MIN) ? ahead : 0;
         if (aheadMillis > 0 && !wasAhead) {
             LOG.warn(
-                    "This node holds writes from {} in the future: the clocks were ahead, or are behind now. Keys that"
-                            + " got their expiry then live longer by as much",
+                    "This node holds writes from {} in the future: the clocks were ahead, or are behind now. Keys whose"
+                    + " expiry was set at that time live longer by the same amount",
                     shown(ahead));
         }
     }
@@ -55,12 +59,13 @@ public final class ClockWatch {
         return time.toHours() + " h " + time.toMinutesPart() + " min " + time.toSecondsPart() + " s";
     }
 
-    /// How far the newest write lies in the future; 0 if it does not, or only a little.
+    /// Returns how far the newest write lies in the future. Returns 0 if it is not in the future, or only slightly.
     public double writtenAheadSeconds() {
         return aheadMillis / MILLIS_PER_SECOND;
     }
 
-    /// The sum of the jumps of the cluster's time since this process started; those back count as negative.
+    /// Returns the sum of the jumps of the cluster's time since this process started. Backward jumps count as
+    /// negative.
     public double jumpedSeconds() {
         return jumpedMillis.get() / MILLIS_PER_SECOND;
     }

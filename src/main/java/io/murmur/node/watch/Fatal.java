@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Halts the process at once, because continuing could break a guarantee. Nothing is flushed, drained or marked as
-/// clean; the next start recovers from the log.
+/// Halts the process immediately, because continuing could break a guarantee. Nothing is flushed, drained or marked
+/// as clean. The next start recovers from the log.
 public final class Fatal implements Consumer<String> {
 
     /// The exit code of the process.
@@ -15,20 +15,22 @@ public final class Fatal implements Consumer<String> {
     private static final Logger LOG = LoggerFactory.getLogger(Fatal.class);
     private static final long LOG_NANOS_MAX = 2_000_000_000;
 
-    /// Halts the process when any thread fails with an uncaught exception, because the node would miss that thread.
-    /// Virtual threads only run tasks on which nothing depends, so there only an [Error] counts.
+    /// Installs a handler that halts the process when a thread dies from an uncaught exception, because the node
+    /// needs all its threads. Virtual threads run only nonessential tasks, so for them only an [Error] halts the
+    /// process.
     public void watchThreads() {
         Thread.setDefaultUncaughtExceptionHandler((thread, cause) -> {
-            LOG.error("Thread {} broke down", thread.getName(), cause);
+            LOG.error("Thread {} failed with an uncaught exception", thread.getName(), cause);
             if (!thread.isVirtual() || cause instanceof Error) {
-                accept("its thread " + thread.getName() + " broke down: " + cause);
+                accept("its thread " + thread.getName() + " failed: " + cause);
             }
         });
     }
 
     @Override
     public void accept(String sentence) {
-        // Writing to the log blocks forever if its reader has stopped. So halt after a time limit in any case.
+        // Logging blocks forever if the process that reads the log has stopped. So a second thread halts after a
+        // timeout in any case.
         Thread.ofPlatform().name("murmur-end").daemon(true).start(() -> {
             long until = System.nanoTime() + LOG_NANOS_MAX;
             while (System.nanoTime() < until) {

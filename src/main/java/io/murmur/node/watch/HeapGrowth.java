@@ -6,18 +6,18 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
 import javax.management.NotificationEmitter;
 
-/// Keeps the heap at its initial size (`-Xms`) while what is in use fits into it, although it may grow (`-Xmx`). So
-/// there is room for large values, but no memory is taken for garbage.
+/// Keeps the heap at its initial size (`-Xms`) as long as the live objects fit, although the heap may grow up to
+/// `-Xmx`. The node then has capacity for large values, but does not take memory for garbage.
 ///
-/// The serial collector does not do this by itself: it collects old objects only when the heap cannot grow any more.
-/// Other collectors have ways of their own, and are left alone.
+/// The serial collector does not do this by itself. It collects old objects only when the heap cannot grow any
+/// further. Other collectors have their own sizing policies, so this class does nothing for them.
 public final class HeapGrowth {
 
     private static final String OLD_OBJECTS_OF_SERIAL = "Tenured Gen";
 
     private HeapGrowth() {}
 
-    /// Collects from now on when old objects take more than half of their initial space.
+    /// Installs a listener that triggers a collection whenever old objects use more than half of their initial space.
     public static void limit() {
         ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals(OLD_OBJECTS_OF_SERIAL))
@@ -38,15 +38,16 @@ public final class HeapGrowth {
                 null);
     }
 
-    /// If much is really in use, the next collection waits until it has grown by half: each takes time for all of
-    /// it.
+    /// Runs a full collection and sets the next threshold. If many objects are live, the next collection waits until
+    /// the usage has grown by half, because each collection takes time in proportion to all live objects.
     private static void collect(MemoryPoolMXBean pool) {
         System.gc();
         MemoryUsage left = pool.getUsage();
         pool.setUsageThreshold(Math.min(left.getMax(), Math.max(usualBytes(left), left.getUsed() / 2 * 3)));
     }
 
-    /// Pages that were never written to take no memory.
+    /// Returns the normal threshold, which is half of the initial space for old objects. Pages that were never
+    /// written use no memory.
     private static long usualBytes(MemoryUsage old) {
         return old.getInit() / 2;
     }

@@ -14,11 +14,11 @@ import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/// The parent of a node's actors. It starts them and reports when one of them, or all, have stopped. A node must not
-/// continue without one of its actors.
+/// The parent of a node's actors. It starts them, and reports when one of them or the whole actor system has stopped.
+/// A node must not continue without one of its actors.
 public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Command> {
 
-    /// The messages to this actor.
+    /// A message to this actor.
     public sealed interface Command {}
 
     /// Starts an actor and completes `started` with its reference.
@@ -34,9 +34,9 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
 
     private final Consumer<String> lost;
 
-    /// The root actor of a node.
+    /// Creates the root actor of a node.
     ///
-    /// @param lost called with a message when one actor, or all, have stopped by themselves
+    /// @param lost called with a message when an actor or the whole actor system has stopped
     public static Behavior<Command> create(Consumer<String> lost) {
         return Behaviors.setup(context -> {
             context.spawn(sentinel(lost), "sentinel");
@@ -44,12 +44,12 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
         });
     }
 
-    /// Detects the end of the actor system, whatever caused it. It stops together with the other actors, and before
-    /// those that take long.
+    /// Creates an actor that detects the end of the actor system, whatever the cause. It stops together with the
+    /// other actors, and does not wait for those that are slow to stop.
     private static Behavior<Void> sentinel(Consumer<String> lost) {
         return Behaviors.receive(Void.class)
                 .onSignal(PostStop.class, _ -> {
-                    lost.accept("its actor system has ended; why stands above, if anybody said it");
+                    lost.accept("its actor system has terminated; the log above may show the cause");
                     return Behaviors.same();
                 })
                 .build();
@@ -86,13 +86,13 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
     public Behavior<Command> onSignal(Signal signal) throws Exception {
         return switch (signal) {
             case ChildFailed failed -> lose(failed.getRef(), String.valueOf(failed.cause()));
-            case Terminated ended -> lose(ended.getRef(), "it ended");
+            case Terminated ended -> lose(ended.getRef(), "it terminated without an error");
             default -> super.onSignal(signal);
         };
     }
 
     private Behavior<Command> lose(ActorRef<Void> ref, String why) {
-        lost.accept("the actor " + ref.path().name() + " is gone: " + why);
+        lost.accept("the actor " + ref.path().name() + " has stopped: " + why);
         return this;
     }
 }

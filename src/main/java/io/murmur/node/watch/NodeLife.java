@@ -7,7 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// The state of the node. Thread-safe. A node that is stopping does not change its state any more.
+/// Holds the lifecycle state of the node, and logs its changes. Once the node is stopping, the state does not change
+/// any more. Thread-safe.
 public final class NodeLife {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeLife.class);
@@ -21,7 +22,7 @@ public final class NodeLife {
         become(state, detail, Level.ERROR);
     }
 
-    /// Stops serving as an operator has planned, which is no error.
+    /// Marks the node as not serving because an operator has planned this. The change is not logged as an error.
     public void retire(String detail) {
         become(NodeView.State.REFUSED, detail, Level.INFO);
     }
@@ -39,7 +40,7 @@ public final class NodeLife {
         }
     }
 
-    /// The current state.
+    /// Returns the current state.
     public NodeView.Readiness current() {
         return now;
     }
@@ -54,7 +55,7 @@ public final class NodeLife {
         ended.countDown();
     }
 
-    /// Waits for [#end]; returns whether the node stopped cleanly.
+    /// Waits for [#end], and returns whether the node stopped cleanly.
     public boolean awaitEnd() throws InterruptedException {
         ended.await();
         return clean;

@@ -10,12 +10,12 @@ public final class PortWatch {
 
     private PortWatch() {}
 
-    /// Whether no process listens on a port: only then can it be bound.
+    /// Returns whether no process listens on a port. The check tries to bind the port.
     ///
     /// @param host an address of this machine
     public static boolean isFree(String host, int port) {
         try (ServerSocket socket = new ServerSocket()) {
-            // Ignore remaining connections of a listener that has been closed.
+            // Ignore leftover connections of a listener that has been closed.
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
             return true;

@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Delays the readiness of a recovered node until it takes part in the cluster (`src/docs/operations.md`, "A node does
-/// not become ready").
+/// Delays the readiness of a starting node until it is in contact with the other members (see
+/// `src/docs/operations.md`, "A node does not become ready").
 ///
-/// The wait is limited, because other members may never return. It is longest for unreachable members whose process is
-/// running: either the connection is about to be established, or an operator has to look.
+/// The wait is limited, because other members may never return. It is longest for an unreachable member whose process
+/// is running. In that case, either the connection is about to be established or an operator has to investigate.
 ///
 /// @param unreachableMillis how long a member may be silent before it counts as unreachable
 /// @param heartbeatMillis the interval between heartbeats
@@ -38,27 +38,28 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
         }
     }
 
-    /// The unreachable members that accepted a connection at the last check.
+    /// Holds the unreachable members that accepted a TCP connection at the last probe.
     private static final class Running {
         private volatile List<InetSocketAddress> members = List.of();
     }
 
-    /// How long a node waits while its view does not change.
+    /// Returns how long the node waits while its view does not change.
     ///
     /// @param running whether an unreachable member accepts connections
     long millisMax(Sight sight, boolean running) {
         if (sight.silent().isEmpty()) {
             return 0;
         } else if (sight.enough()) {
-            // After a quick restart, others accept the new process only when the old one counts as unreachable.
+            // After a quick restart, other nodes accept the new process only when the old process counts as
+            // unreachable.
             return running ? SILENCES * unreachableMillis : unreachableMillis + HEARTBEATS_MORE * heartbeatMillis;
         }
         return (running ? SILENCES_OF_RUNNING : SILENCES) * unreachableMillis;
     }
 
-    /// Returns when the node takes part, has waited long enough, or is interrupted.
+    /// Blocks until all members are reachable, the wait has timed out, or the thread is interrupted.
     ///
-    /// @param waiting called now and then with the unreachable members whose process is running
+    /// @param waiting called periodically with the unreachable members whose process is running
     public void await(Supplier<Sight> look, Consumer<List<InetSocketAddress>> waiting) {
         Running running = new Running();
         long begun = System.nanoTime();
@@ -92,9 +93,9 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
         }
     }
 
-    /// Returns when there is no obstacle to readiness, however long that takes.
+    /// Blocks until `obstacles` returns null, without a timeout.
     ///
-    /// @param waiting is told the obstacle once a second, unless it is gone within the first one
+    /// @param waiting receives the current obstacle once a second, starting after the first second
     public static void awaitNone(Supplier<@Nullable String> obstacles, Consumer<String> waiting)
             throws InterruptedException {
         long tellNanos = System.nanoTime() + TELL_NANOS;

@@ -11,20 +11,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps a node alive for the others while a long command occupies the thread of its shard, and says when that thread
-/// is stuck. It has a thread of its own, so commands pay nothing for it. Thread-safe.
+/// Monitors the shard's thread. While a long command occupies that thread, this class keeps the node reachable for
+/// the other nodes. It also reports when the thread is stuck. The monitoring runs on a separate thread, so it adds no
+/// cost to commands. Thread-safe.
 public final class ShardWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShardWatch.class);
     private static final long LOOK_MILLIS = 100;
 
-    /// What the node does while the thread is occupied. Called on the thread of the watch.
+    /// The actions that the node takes while the shard's thread is occupied. They are called on the monitoring
+    /// thread.
     public interface Bypass {
 
-        /// Whether frames to other nodes have to go around the thread.
+        /// Sets whether frames to other nodes must bypass the shard's thread.
         void set(boolean isOccupied);
 
-        /// Tells the other nodes that this one is occupied.
+        /// Notifies the other nodes that this node's shard is occupied.
         void announce();
     }
 
@@ -37,13 +39,13 @@ public final class ShardWatch implements AutoCloseable {
     private volatile @Nullable Thread thread;
     private volatile boolean isStuck;
 
-    /// Counts the looks, so a pause of the whole process adds nothing.
+    /// The elapsed time, computed from the number of checks. A pause of the whole process therefore adds nothing.
     private long nanos;
 
-    /// Begins to watch.
+    /// Starts the monitoring.
     ///
-    /// @param isWaiting asked on the loop: whether the shard waits for its disk
-    /// @param stuckMillis after so long without progress the shard counts as stuck
+    /// @param isWaiting whether the shard is waiting for its disk. Called on the shard's thread.
+    /// @param stuckMillis how long the shard may make no progress before it counts as stuck
     public ShardWatch(Executor loop, BooleanSupplier isWaiting, long stuckMillis, Bypass bypass) {
         this.bypass = bypass;
         this.watch = new ThreadWatch(loop, this::cpuNanos, isWaiting, TimeUnit.MILLISECONDS.toNanos(stuckMillis));
@@ -73,13 +75,13 @@ public final class ShardWatch implements AutoCloseable {
     }
 
     private Throwable whereItStands() {
-        Throwable place = new IllegalStateException("the thread stands here");
+        Throwable place = new IllegalStateException("the stack trace of the stuck thread");
         Thread watched = thread;
         place.setStackTrace(watched == null ? new StackTraceElement[0] : watched.getStackTrace());
         return place;
     }
 
-    /// Why the node needs a restart; null while the shard works.
+    /// Returns why the node needs a restart, or null while the shard works.
     public @Nullable String stuck() {
         return isStuck ? sentence : null;
     }

@@ -4,19 +4,19 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/// Watches an event loop from another thread, by giving it a small task and seeing when that has run. One thread
-/// calls [#look].
+/// Monitors an event loop from another thread. It submits a small probe task to the loop and observes when the task
+/// has run. Only one thread may call [#look].
 public final class ThreadWatch {
 
-    /// What the loop is doing.
+    /// The state of the event loop.
     public enum State {
-        /// It takes its tasks.
+        /// The loop runs its tasks promptly.
         FREE,
-        /// It computes, in one long task.
+        /// The loop is using the processor for one long task.
         OCCUPIED,
-        /// It waits, as a rule for the disk.
+        /// The loop is waiting, usually for the disk.
         BLOCKED,
-        /// It has been occupied or blocked for longer than the limit.
+        /// The loop has been occupied or blocked for longer than the limit.
         STUCK
     }
 
@@ -29,12 +29,13 @@ public final class ThreadWatch {
     private volatile boolean wasWaiting;
     private boolean hasLooked;
     private long freeNanos;
-    /// The processor time at the last look; negative if the loop took its tasks then.
+    /// The loop's processor time at the last check. Negative if the loop had run the probe task by then.
     private long usedNanos = -1;
 
-    /// @param cpuNanos the processor time that the thread of the loop has used
-    /// @param isWaiting asked on the loop: whether its work stands still although it takes tasks
-    /// @param stuckNanos how long the loop may be occupied or blocked
+    /// @param cpuNanos the processor time that the loop's thread has used
+    /// @param isWaiting whether the loop's work is stalled although the loop still runs tasks. Called on the loop's
+    ///     thread.
+    /// @param stuckNanos how long the loop may be occupied or blocked before it counts as stuck
     public ThreadWatch(Executor loop, LongSupplier cpuNanos, BooleanSupplier isWaiting, long stuckNanos) {
         this.loop = loop;
         this.cpuNanos = cpuNanos;
@@ -42,9 +43,9 @@ public final class ThreadWatch {
         this.stuckNanos = stuckNanos;
     }
 
-    /// Call it several times a second.
+    /// Returns the state of the loop. Should be called several times a second.
     ///
-    /// @param nanos monotonic time that stands still while the whole process does
+    /// @param nanos a monotonic time that does not advance while the whole process is paused
     public State look(long nanos) {
         boolean hasAnswered = !isAsked;
         if (!hasLooked || (hasAnswered && !wasWaiting)) {

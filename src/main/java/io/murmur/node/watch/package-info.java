@@ -1,7 +1,8 @@
-/// Self-monitoring of a node. It reports that it is ready only when it takes part in the cluster, and it stops when
-/// one of its parts has failed.
+/// Lets a node monitor itself. The node reports that it is ready only when it takes part in the cluster, and it stops
+/// when one of its components has failed.
 ///
-/// Entries: [io.murmur.node.watch.ReadinessGate], [io.murmur.node.watch.PortWatch], [io.murmur.node.watch.Fatal].
+/// The entry points are [io.murmur.node.watch.ReadinessGate], [io.murmur.node.watch.PortWatch] and
+/// [io.murmur.node.watch.Fatal].
 @NullMarked
 package io.murmur.node.watch;
 

@@ -101,7 +101,7 @@ final class SharedUsersTest {
         nodes.start(0);
         IOException refused =
                 assertThrows(IOException.class, () -> nodes.users(0).change("alice", RULES));
-        assertEquals("not all nodes of the cluster know users yet: upgrade the others first", refused.getMessage());
+        assertEquals("not all nodes of the cluster support users yet: upgrade the others first", refused.getMessage());
         assertNull(nodes.users(0).find("alice"));
     }
 

@@ -38,7 +38,7 @@ class RecoveryFileTest {
             Files.write(damaged, new byte[20]);
             IOException refused = assertThrows(IOException.class, () -> RecoveryFile.read(one, CLUSTER));
             assertTrue(
-                    String.valueOf(refused.getMessage()).contains("copy it from the data directory of another node"),
+                    String.valueOf(refused.getMessage()).contains("Copy it from the data directory of another node"),
                     refused::getMessage);
             Files.delete(damaged);
             Files.copy(folder.resolve("other/recovery"), damaged);

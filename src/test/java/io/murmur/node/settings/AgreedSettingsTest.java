@@ -54,8 +54,8 @@ class AgreedSettingsTest {
         var agreed = agreed(AGREED + "murmur.namespaces.users.read-quorum = 3");
         assertEquals(1, agreed.namespaces().named().size());
         assertEquals(
-                List.of("murmur.namespaces.users is not in force, since the cluster was formed without it: its keys go"
-                        + " by murmur.namespaces.default"),
+                List.of("murmur.namespaces.users has no effect, since the cluster was formed without it: its keys use"
+                        + " murmur.namespaces.default"),
                 agreed.overruled());
     }
 
@@ -69,14 +69,14 @@ class AgreedSettingsTest {
                 List.of(
                         "murmur.cluster.nodes does not name c, which is a member of the cluster: this node cannot"
                                 + " reach it until it is named again",
-                        "murmur.cluster.nodes names d, which is no member of the cluster: it is not contacted"
+                        "murmur.cluster.nodes names d, which is not a member of the cluster: it is not contacted"
                                 + " unless it joins",
-                        "murmur.cluster.partitions is 16 in this node's configuration, but stays 256, on which the"
-                                + " cluster has agreed",
-                        "murmur.namespaces.carts is not in this node's configuration, and stays in force, since the"
+                        "murmur.cluster.partitions is 16 in this node's configuration, but stays 256, the value that"
+                                + " the cluster has agreed on",
+                        "murmur.namespaces.carts is not in this node's configuration, but stays in effect, since the"
                                 + " cluster was formed with it",
-                        "murmur.namespaces.default.read-quorum is 3 in this node's configuration, but stays 2, on"
-                                + " which the cluster has agreed"),
+                        "murmur.namespaces.default.read-quorum is 3 in this node's configuration, but stays 2, the"
+                                + " value that the cluster has agreed on"),
                 agreed.overruled());
         assertEquals(2, agreed.namespaces().fallback().readQuorum());
     }

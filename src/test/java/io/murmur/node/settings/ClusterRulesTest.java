@@ -265,7 +265,7 @@ final class ClusterRulesTest {
     @Test
     void refusesWhatAConfigurationFileCouldNotSay() {
         assertRefused("KEY=VALUE", () -> with("all", "write-quorum"));
-        assertRefused("its keys are", () -> with("all", "colour=red"));
+        assertRefused("the keys are", () -> with("all", "colour=red"));
         assertRefused("write-quorum", () -> with("all", "write-quorum=4"));
         assertRefused("protocol", () -> with("new", "protocol=chain"));
         for (String name : List.of("", ":", "a b", "a{b", "a:b", "n".repeat(300))) {

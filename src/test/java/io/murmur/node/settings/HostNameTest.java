@@ -27,7 +27,7 @@ final class HostNameTest {
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.256", "-db1", "db1..org", "db1,db2", "mühle"})
     void refusesNamesThatRemotingCannotReach(String host) {
-        assertEquals("is no host name or IPv4 address", HostName.flaw(host, false));
+        assertEquals("is not a host name or IPv4 address", HostName.flaw(host, false));
     }
 
     @Test

@@ -90,7 +90,7 @@ final class MistakesTest {
                 Mistake.of("murmur.cluster.nodes += \"c=10.0.0.4:7355\"", "has c twice"),
                 Mistake.of("murmur.cluster.nodes += \"d=10.0.0.3:7355\"", "two nodes at 10.0.0.3:7355"),
                 Mistake.of("murmur.cluster.nodes += \"d=my_db:7355\"", "has d=my_db:7355", "an underscore"),
-                Mistake.of("murmur.cluster.nodes += \"d=10.0.0.256:7355\"", "10.0.0.256 is no host name or IPv4"),
+                Mistake.of("murmur.cluster.nodes += \"d=10.0.0.256:7355\"", "10.0.0.256 is not a host name or IPv4"),
                 Mistake.of("murmur.cluster.nodes += \"d=DB4:7355\", \"e=db4.:7355\"", "has two nodes at db4.:7355"),
                 Mistake.of("murmur.node.data = \"~/v\"", "murmur.node.data is \"~/v\"", "only shells replace ~"),
                 Mistake.of("murmur.node.data = \"${BASE}/v\"", "\"${BASE}/v\"", "without variables in quotes"),
@@ -118,7 +118,7 @@ final class MistakesTest {
     private static Stream<Mistake> inKeys() {
         return Stream.of(
                 Mistake.of(
-                        "murmur.ports.reddis = 1", "murmur.ports.reddis is no key", "did you mean murmur.ports.redis?"),
+                        "murmur.ports.reddis = 1", "murmur.ports.reddis is not a Murmur setting", "did you mean murmur.ports.redis?"),
                 Mistake.of("murmur.node.replicas = 3", "did you mean murmur.cluster.replicas?"),
                 Mistake.of(
                         "murmur.log.colour-of-the-sky = 1",

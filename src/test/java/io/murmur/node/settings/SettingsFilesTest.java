@@ -160,7 +160,7 @@ final class SettingsFilesTest {
         List<String> problems = bad.problems();
         assertEquals(3, problems.size(), problems::toString);
         assertTrue(
-                problems.contains("the environment variable MURMUR_PORTS_HTPP sets no key of Murmur; did you mean"
+                problems.contains("the environment variable MURMUR_PORTS_HTPP matches no Murmur setting; did you mean"
                         + " MURMUR_PORTS_HTTP?"),
                 problems::toString);
         assertTrue(problems.getLast()
@@ -183,7 +183,7 @@ final class SettingsFilesTest {
             assertTrue(bad.getMessage().contains("shared.conf"), bad.getMessage());
         }
         String said = refusalOf(good("include \"shared.conf\""));
-        assertTrue(said.endsWith(": it includes shared.conf, which does not exist in the same folder"), said);
+        assertTrue(said.endsWith(": it includes shared.conf, which does not exist in the same directory"), said);
         String whole = refusalOf(good("include file(\"/none/shared.conf\")"));
         assertTrue(whole.endsWith(": it includes /none/shared.conf, which does not exist"), whole);
     }
@@ -225,7 +225,7 @@ final class SettingsFilesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "murmur.log.level = \"info      | 3: the quotation mark at the end of a text is missing",
+                "murmur.log.level = \"info      | 3: the closing quotation mark of a string is missing",
                 "murmur.log { level = info       | 4: the file ends within a block: a closing } is missing",
                 "murmur.log { level = info } }   | 3: this } closes no block",
                 "murmur.log.level = ${LEVEL}     | 3: ${LEVEL} has no value; set this variable in the environment of"
@@ -324,7 +324,7 @@ final class SettingsFilesTest {
             assertTrue(including.contains("wide.conf is saved as UTF-16"), including);
         }
         String latin = refusalOf(Files.write(folder.resolve("latin.conf"), text.getBytes(StandardCharsets.ISO_8859_1)));
-        assertTrue(latin.contains("latin.conf: 3) has bytes that are no UTF-8"), latin);
+        assertTrue(latin.contains("latin.conf: 3) contains bytes that are not valid UTF-8"), latin);
     }
 
     @Test
@@ -342,7 +342,7 @@ final class SettingsFilesTest {
 
     @Test
     void refusesFolder() {
-        assertTrue(refusalOf(folder).contains(folder + " is a folder"), refusalOf(folder));
+        assertTrue(refusalOf(folder).contains(folder + " is a directory"), refusalOf(folder));
     }
 
     private static String refusalOf(Path file) {

@@ -88,7 +88,7 @@ final class PeerAddressesTest {
             peers.callsItself("n1", itself);
             assertEquals("db1:7355", peers.of("db1:7355"));
             String said = String.valueOf(peers.complaintAbout("n1"));
-            assertTrue(said.contains("calls itself " + itself) && said.contains("n1=db1:7355"), said);
+            assertTrue(said.contains("reports the address " + itself) && said.contains("n1=db1:7355"), said);
         }
         peers.callsItself("n1", "db1:7355");
         assertNull(peers.complaintAbout("n1"));

@@ -13,7 +13,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// A node learns that one of its actors or its actor system has ended.
+/// A node learns that one of its actors or its actor system has terminated.
 class NodeGuardianTest {
 
     private static final long SECONDS_MAX = 30;
@@ -40,12 +40,12 @@ class NodeGuardianTest {
         // The root actor may not have started before it has started another one.
         NodeGuardian.start(system, Behaviors.empty(), "idle", Props.empty());
         system.classicSystem().terminate();
-        assertTrue(told().contains("its actor system has ended"));
+        assertTrue(told().contains("its actor system has terminated"));
     }
 
     @Test
     void reportsEndOfActor() throws Exception {
         NodeGuardian.start(system, Behaviors.stopped(), "short", Props.empty());
-        assertTrue(told().contains("the actor short is gone"));
+        assertTrue(told().contains("the actor short has stopped"));
     }
 }
