@@ -1,4 +1,4 @@
-/// The stored form of online backups. [ArchiveOptions] opens an [Archive], which holds any number of backups.
+/// The stored form of online backups. [ArchiveOpener] opens an [Archive], which holds any number of backups.
 ///
 /// A backup is a [Manifest] and the chunks that it lists. Each partition of a namespace is a stack of layers: the first
 /// has all keys, and each further one has the keys that changed or were deleted since. A layer is a sorted sequence of

@@ -1,7 +1,7 @@
 package io.murmur.cli.backup;
 
 import io.murmur.cli.archive.Archive;
-import io.murmur.cli.archive.ArchiveOptions;
+import io.murmur.cli.archive.ArchiveOpener;
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
 import java.io.IOException;
@@ -55,15 +55,15 @@ final class ArchiveActionOptions {
     /// The directory of `--verify`, unless it has online backups.
     @Nullable
     Path copyToVerify() throws CommandFailed {
-        Path directory = verify == null || name != null ? null : ArchiveOptions.directoryOf(verify);
+        Path directory = verify == null || name != null ? null : ArchiveOpener.directoryOf(verify);
         return directory == null || Archive.isIn(directory) ? null : directory;
     }
 
-    void run(ArchiveOptions options, PrintWriter out) throws IOException, CommandFailed {
+    void run(ArchiveOpener opener, PrintWriter out) throws IOException, CommandFailed {
         if (keep != null && keep < 1) {
             throw new CommandFailed(ExitCode.USAGE, "--keep must be at least 1");
         }
-        try (Archive archive = options.open(Stream.of(list, verify, prune)
+        try (Archive archive = opener.open(Stream.of(list, verify, prune)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElseThrow())) {

@@ -1,6 +1,7 @@
 package io.murmur.cli.backup;
 
 import io.murmur.cli.archive.Archive;
+import io.murmur.cli.archive.ArchiveOpener;
 import io.murmur.cli.archive.ArchiveOptions;
 import io.murmur.cli.archive.Manifest;
 import io.murmur.cli.command.CommandFailed;
@@ -82,7 +83,7 @@ public final class BackupCommand implements Callable<Integer> {
             if (existing != null) {
                 return tell(Backup.verify(existing), existing);
             }
-            actions.run(archives, spec.commandLine().getOut());
+            actions.run(archives.opener(), spec.commandLine().getOut());
             return ExitCode.OK;
         }
         if (!actions.isGiven() && data == null && target != null) {
@@ -94,7 +95,7 @@ public final class BackupCommand implements Callable<Integer> {
         }
         // A copy is never encrypted or uploaded, so it must not accept the options for that.
         boolean hasOthers = spec.commandLine().getParseResult().matchedOptions().size() > 2;
-        Path copy = target == null || hasOthers ? null : ArchiveOptions.directoryOf(target);
+        Path copy = target == null || hasOthers ? null : ArchiveOpener.directoryOf(target);
         if (data != null && copy != null) {
             return tell(Backup.copy(data, copy), copy);
         }
@@ -108,8 +109,9 @@ public final class BackupCommand implements Callable<Integer> {
     private int backUpCluster(String to) throws IOException, CommandFailed, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         ProgressLine progress = new ProgressLine(out, isTerminal);
+        ArchiveOpener opener = archives.opener();
         try (ClusterReader cluster = source.open(progress);
-                Archive archive = requiresExisting ? archives.open(to) : archives.openOrCreate(to)) {
+                Archive archive = requiresExisting ? opener.open(to) : opener.openOrCreate(to)) {
             if (archive.isNew()) {
                 spec.commandLine()
                         .getErr()

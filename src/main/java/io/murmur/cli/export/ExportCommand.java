@@ -2,15 +2,12 @@ package io.murmur.cli.export;
 
 import io.murmur.cli.command.CommandFailed;
 import io.murmur.cli.command.ExitCode;
-import io.murmur.cli.load.KeyNames;
 import io.murmur.cli.load.ProgressLine;
-import io.murmur.machine.Key;
 import io.murmur.storage.failure.FileTrouble;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -28,9 +25,6 @@ import picocli.CommandLine.Spec;
         description = "Writes all keys of a running cluster to an RDB file that Redis opens.",
         mixinStandardHelpOptions = true)
 public final class ExportCommand implements Callable<Integer> {
-
-    /// The oldest Redis that opens each version of the file.
-    private static final Map<Integer, String> REDIS_BY_VERSION = Map.of(9, "5.0", 10, "7.0", 11, "7.2", 12, "7.4");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -85,41 +79,11 @@ public final class ExportCommand implements Callable<Integer> {
         }
     }
 
-    /// The servers that can read the file.
-    ///
-    /// @throws CommandFailed if some would crash, and the user has not chosen
-    private String serversFor(RdbFileSink sink) throws CommandFailed {
-        String usual = "Redis " + REDIS_BY_VERSION.get(sink.version()) + " or later";
-        Key stream = sink.versionedStream();
-        if (stream == null) {
-            return usual;
-        } else if (streamFormat == null) {
-            throw new CommandFailed(
-                    ExitCode.FAILURE,
-                    "nothing was exported, because old and new servers encode an entry of the stream "
-                            + KeyNames.printable(stream.toString()) + " differently, and crash on the other form. Add"
-                            + " --stream-format new for Redis 8.8, Valkey 9.1 and later, or --stream-format old");
-        }
-        return streamFormat.equals("new")
-                ? "Redis 8.8, Valkey 9.1 or later, and can crash older servers"
-                : usual + ", and can crash Redis 8.8, Valkey 9.1 and later";
-    }
-
     /// Returns what the user is told, behind the name of the file.
     private String write(FileChannel channel) throws IOException, CommandFailed, InterruptedException {
         ProgressLine progress = new ProgressLine(spec.commandLine().getOut(), isTerminal);
         try (ClusterReader cluster = source.open(progress)) {
-            RdbFileSink sink = new RdbFileSink(channel, "new".equals(streamFormat));
-            cluster.read(sink);
-            RdbFileSink.Counts counts = sink.finish();
-            List<String> lines = new ArrayList<>();
-            lines.add(" has " + KeyNames.count(counts.keys()) + ". It needs " + serversFor(sink) + ".");
-            if (counts.conflicts() > 0) {
-                lines.add(KeyNames.count(counts.conflicts())
-                        + " had concurrent values. The file has the one that GET returns.");
-            }
-            lines.addAll(cluster.warnings());
-            return String.join("\n", lines) + "\n";
+            return new RdbExport(streamFormat).write(cluster, channel);
         } finally {
             progress.clear();
         }

@@ -16,11 +16,7 @@ public final class FitOptions {
                     + " for each reason.")
     private boolean namesAll;
 
-    public boolean skipsUnfit() {
-        return skipsUnfit;
-    }
-
-    public boolean namesAll() {
-        return namesAll;
+    public FitSettings settings() {
+        return new FitSettings(skipsUnfit, namesAll);
     }
 }

@@ -12,16 +12,16 @@ import java.util.stream.Stream;
 public final class FitReport {
 
     private final Fit fit;
-    private final FitOptions options;
+    private final FitSettings settings;
     private final Consumer<String> out;
     private final Findings unfit = new Findings();
     private final Findings different = new Findings();
     private long expired;
 
     /// @param out prints a line
-    public FitReport(Fit fit, FitOptions options, Consumer<String> out) {
+    public FitReport(Fit fit, FitSettings settings, Consumer<String> out) {
         this.fit = fit;
-        this.options = options;
+        this.settings = settings;
         this.out = out;
     }
 
@@ -56,7 +56,7 @@ public final class FitReport {
 
     /// The full list is printed during the check, because it may not fit into memory.
     private void printName(String label, String reason, String name) {
-        if (options.namesAll() && !name.isEmpty()) {
+        if (settings.namesAll() && !name.isEmpty()) {
             out.accept(label + KeyNames.masked(name) + ": " + reason);
         }
     }
@@ -85,7 +85,7 @@ public final class FitReport {
         }
         Findings.print("This does not fit:", unfit.all(), out);
         Findings.print("This will work differently:", different.all(), out);
-        if (!options.namesAll()
+        if (!settings.namesAll()
                 && Stream.concat(unfit.all().stream(), different.all().stream())
                         .anyMatch(Findings.Finding::isShortened)) {
             out.accept("Add --all-names to list every key.");

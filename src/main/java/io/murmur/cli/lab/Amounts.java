@@ -4,9 +4,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import picocli.CommandLine.TypeConversionException;
 
-/// Parses the numbers in the options of the lab. Each method throws a [TypeConversionException] that says what is
+/// Parses the numbers in the options of the lab. Each method throws an [IllegalArgumentException] that says what is
 /// allowed.
 final class Amounts {
 
@@ -46,7 +45,7 @@ final class Amounts {
 
     private static double require(boolean fits, double value, String text, String allowed) {
         if (!fits) {
-            throw new TypeConversionException("\"" + text + "\" is not " + allowed);
+            throw new IllegalArgumentException("\"" + text + "\" is not " + allowed);
         }
         return value;
     }

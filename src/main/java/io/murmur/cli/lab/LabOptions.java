@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /// The options that describe the network and the workload.
 final class LabOptions {
@@ -116,21 +117,30 @@ final class LabOptions {
     static final class Millis implements ITypeConverter<Double> {
         @Override
         public Double convert(String text) {
-            return Amounts.millis(text);
+            return parse(text, Amounts::millis);
         }
     }
 
     static final class Percent implements ITypeConverter<Double> {
         @Override
         public Double convert(String text) {
-            return Amounts.percent(text);
+            return parse(text, Amounts::percent);
         }
     }
 
     static final class ValueBytes implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String text) {
-            return Amounts.valueBytes(text);
+            return parse(text, Amounts::valueBytes);
+        }
+    }
+
+    /// Applies `parser`, and reports invalid text in the way that picocli expects.
+    private static <T> T parse(String text, Function<String, T> parser) {
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException invalid) {
+            throw new TypeConversionException(invalid.getMessage());
         }
     }
 

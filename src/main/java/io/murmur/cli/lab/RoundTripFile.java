@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import picocli.CommandLine.TypeConversionException;
 
 /// Reads a file with a line for each pair of locations: two names and the round trip between them in milliseconds.
 ///
@@ -125,7 +124,7 @@ final class RoundTripFile {
             if (millis.put(List.copyOf(pair), parsed) != null) {
                 throw wrong(where + " repeats the round trip from " + pair.getFirst() + " to " + pair.getLast());
             }
-        } catch (TypeConversionException invalid) {
+        } catch (IllegalArgumentException invalid) {
             throw wrong(where + ": " + invalid.getMessage());
         }
         pair.stream()

@@ -16,13 +16,13 @@ final class CutOverSignal {
     private final InputStream input;
     private boolean isGiven;
 
-    CutOverSignal(ImportOptions options, InputStream input) {
+    CutOverSignal(ImportSettings.CutOverSettings settings, InputStream input) {
         this.file = Objects.requireNonNullElse(
-                        options.cutOverFile,
+                        settings.file(),
                         Path.of("murmur-cut-over-" + ProcessHandle.current().pid()))
                 .toAbsolutePath();
         this.input = input;
-        this.isGiven = options.cutsOverAtOnce;
+        this.isGiven = settings.isImmediate();
     }
 
     /// Says how to give the signal. Earlier input does not count. It can even be a file of the JVM, if standard

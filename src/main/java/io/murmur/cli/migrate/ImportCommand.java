@@ -6,14 +6,10 @@ import io.murmur.cli.command.Json;
 import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.cli.command.NodeClient;
 import io.murmur.cli.load.TargetCluster;
-import io.murmur.cli.load.TargetSession;
-import io.murmur.cli.migrate.source.Snapshot;
-import io.murmur.cli.migrate.source.SourceServers;
 import io.murmur.cli.migrate.source.SourceUrl;
 import io.murmur.storage.failure.FileTrouble;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -70,7 +66,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailed, InterruptedException, IOException {
         CommandLine line = Objects.requireNonNull(spec).commandLine();
-        ImportOutput output = new ImportOutput(options.isJson ? line.getErr() : line.getOut(), isTerminal);
+        ImportOutput output = new ImportOutput(options.isJson() ? line.getErr() : line.getOut(), isTerminal);
         String error = "the import has failed; see standard error";
         try {
             run(output);
@@ -84,7 +80,7 @@ public final class ImportCommand implements Callable<Integer> {
             throw failed;
         } finally {
             output.progress().clear();
-            if (options.isJson) {
+            if (options.isJson()) {
                 line.getOut().print(Json.of(output.document(error)));
                 line.getOut().flush();
             }
@@ -92,34 +88,33 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private void run(ImportOutput output) throws CommandFailed, InterruptedException, IOException {
+        ImportSettings settings = options.settings();
         SourceUrl url = SourceUrl.isUrl(source)
-                ? SourceUrl.parse(source, environment.get(SourceUrl.PASSWORD_VARIABLE), options.sourceAuthorities)
+                ? SourceUrl.parse(source, environment.get(SourceUrl.PASSWORD_VARIABLE), settings.sourceAuthorities())
                 : null;
-        requireOptions(url != null);
+        requireOptions(settings, url != null);
         TargetCluster cluster;
         try (NodeClient node = servers.open()) {
             cluster = TargetCluster.of(node, output::say);
         }
-        try (TargetSession session = cluster.session()) {
-            KeyImport keys = new KeyImport(cluster, session, options, output);
-            if (url == null) {
-                importFile(keys, output);
-            } else {
-                importServer(url, keys, output);
-            }
+        Import keys = new Import(cluster, settings, output);
+        if (url == null) {
+            keys.fromFile(source);
+        } else {
+            keys.fromServer(url, input);
         }
     }
 
-    private void requireOptions(boolean isServer) throws CommandFailed {
-        Path cutOverFile = options.cutOverFile;
-        Path spool = options.spool;
-        if (options.replaces && options.keepsExisting) {
+    private void requireOptions(ImportSettings settings, boolean isServer) throws CommandFailed {
+        Path cutOverFile = settings.cutOver().file();
+        Path spool = settings.spool();
+        if (settings.replaces() && settings.keepsExisting()) {
             throw wrong("--replace and --keep-existing exclude each other");
-        } else if (isServer && options.keepsExisting) {
+        } else if (isServer && settings.keepsExisting()) {
             throw wrong("--keep-existing is only for files, because the changes of Redis would overwrite keys");
-        } else if (!isServer && options.isAboutServer()) {
+        } else if (!isServer && settings.needsServer()) {
             throw wrong("the options for cut-over, scan, spool and authorities need a redis:// URL");
-        } else if (options.scans && options.isAboutCutOver()) {
+        } else if (settings.scans() && settings.cutOver().isGiven()) {
             throw wrong("--scan follows no changes, so it has no cut-over");
         } else if (cutOverFile != null && Files.exists(cutOverFile)) {
             throw wrong(cutOverFile + " exists already; remove it, or use --cut-over");
@@ -135,27 +130,5 @@ public final class ImportCommand implements Callable<Integer> {
 
     private static CommandFailed wrong(String reason) {
         return new CommandFailed(ExitCode.USAGE, "the import cannot start: " + reason);
-    }
-
-    private void importFile(KeyImport keys, ImportOutput output)
-            throws CommandFailed, InterruptedException, IOException {
-        try (FileChannel file = FileChannel.open(Path.of(source))) {
-            Snapshot snapshot = new Snapshot(source, file);
-            keys.survey(source, snapshot);
-            if (!snapshot.hasChecksum()) {
-                output.say("The file has no checksum, so damage within its values cannot be detected.");
-            }
-            if (keys.mayLoad()) {
-                keys.load(snapshot, (_, _) -> {});
-            }
-        }
-    }
-
-    private void importServer(SourceUrl url, KeyImport keys, ImportOutput output)
-            throws CommandFailed, InterruptedException, IOException {
-        try (SourceServers redis = SourceServers.find(url, output::say);
-                ServerImport running = new ServerImport(redis, keys, options, output)) {
-            running.run(new CutOverSignal(options, input));
-        }
     }
 }

@@ -10,63 +10,69 @@ import picocli.CommandLine.Option;
 final class ImportOptions {
 
     @Option(names = "--dry-run", description = "Only report what would be imported.")
-    boolean isDryRun;
+    private boolean isDryRun;
 
     @Option(names = "--replace", description = "Overwrite keys that the cluster has already.")
-    boolean replaces;
+    private boolean replaces;
 
     @Option(names = "--keep-existing", description = "Leave keys that the cluster has already. Only for a file.")
-    boolean keepsExisting;
+    private boolean keepsExisting;
 
     @Mixin
-    final FitOptions fit = new FitOptions();
+    private final FitOptions fit = new FitOptions();
 
     @Option(
             names = "--use-namespaces",
             description = "Import keys whose prefix selects another namespace than the default one.")
-    boolean usesNamespaces;
+    private boolean usesNamespaces;
 
     @Option(names = "--json", description = "Print the result as JSON, and all other text to standard error.")
-    boolean isJson;
+    private boolean isJson;
 
     @Option(names = "--cut-over", description = "Cut over as soon as the cluster has caught up with Redis.")
-    boolean cutsOverAtOnce;
+    private boolean cutsOverAtOnce;
 
     @Option(
             names = "--cut-over-file",
             paramLabel = "FILE",
             description = "Cut over when this file appears. Enter does the same. Default: murmur-cut-over-PID.")
-    @Nullable
-    Path cutOverFile;
+    private @Nullable Path cutOverFile;
 
     @Option(
             names = "--stop-writes",
             description = "At the cut-over, make Redis refuse writes (min-replicas-to-write). Without this option,"
                     + " the cut-over waits until you have stopped the clients that write.")
-    boolean stopsWrites;
+    private boolean stopsWrites;
 
     @Option(names = "--scan", description = "Copy with SCAN and DUMP, and follow no changes. Redis need not fork.")
-    boolean scans;
+    private boolean scans;
 
     @Option(
             names = "--spool",
             paramLabel = "DIRECTORY",
             description = "Where the snapshot and the changes of Redis wait. Default: the temporary directory.")
-    @Nullable
-    Path spool;
+    private @Nullable Path spool;
 
     @Option(
             names = "--source-authorities",
             paramLabel = "FILE",
             description = "The certificates (PEM) that signed the one of a rediss:// server. Default: those of Java.")
-    @Nullable
-    Path sourceAuthorities;
+    private @Nullable Path sourceAuthorities;
 
-    boolean isAboutCutOver() {
-        return cutsOverAtOnce || cutOverFile != null || stopsWrites;
+    boolean isJson() {
+        return isJson;
     }
 
-    boolean isAboutServer() {
-        return isAboutCutOver() || scans || spool != null || sourceAuthorities != null;
+    ImportSettings settings() {
+        return new ImportSettings(
+                isDryRun,
+                replaces,
+                keepsExisting,
+                fit.settings(),
+                usesNamespaces,
+                new ImportSettings.CutOverSettings(cutsOverAtOnce, cutOverFile, stopsWrites),
+                scans,
+                spool,
+                sourceAuthorities);
     }
 }

@@ -24,21 +24,21 @@ final class KeyImport {
 
     private final TargetCluster cluster;
     private final TargetSession session;
-    private final ImportOptions options;
+    private final ImportSettings settings;
     private final ImportOutput output;
     private final Fit fit;
     private final FitReport fitReport;
     private final Survey survey;
     private Survey.@Nullable Report report;
 
-    KeyImport(TargetCluster cluster, TargetSession session, ImportOptions options, ImportOutput output)
+    KeyImport(TargetCluster cluster, TargetSession session, ImportSettings settings, ImportOutput output)
             throws CommandFailed, InterruptedException {
         this.cluster = cluster;
         this.session = session;
-        this.options = options;
+        this.settings = settings;
         this.output = output;
-        this.fit = new Fit(cluster, session, options.usesNamespaces);
-        this.fitReport = new FitReport(fit, options.fit, output::say);
+        this.fit = new Fit(cluster, session, settings.usesNamespaces());
+        this.fitReport = new FitReport(fit, settings.fit(), output::say);
         this.survey = new Survey(cluster, session, fitReport);
     }
 
@@ -52,7 +52,7 @@ final class KeyImport {
 
     /// The same cluster for following and comparing.
     Destination destination() {
-        return new Destination(cluster, session, fit, options.fit.skipsUnfit());
+        return new Destination(cluster, session, fit, settings.fit().skipsUnfit());
     }
 
     /// Reads all keys, and prints the report.
@@ -71,18 +71,18 @@ final class KeyImport {
     boolean mayLoad() throws CommandFailed {
         Survey.Report found = Objects.requireNonNull(report);
         List<String> advice = new ArrayList<>();
-        if (!found.unfit().isEmpty() && !options.fit.skipsUnfit()) {
+        if (!found.unfit().isEmpty() && !settings.fit().skipsUnfit()) {
             advice.add("some data does not fit: remove the causes, or add --skip-unfit to leave it out");
         }
-        if (!found.existing().isEmpty() && !options.replaces && !options.keepsExisting) {
+        if (!found.existing().isEmpty() && !settings.replaces() && !settings.keepsExisting()) {
             advice.add("some keys exist already: add --replace or, for a file, --keep-existing");
         }
         if (!advice.isEmpty()) {
             throw new CommandFailed(ExitCode.FAILURE, "nothing was imported, because " + String.join("; and ", advice));
-        } else if (options.isDryRun) {
+        } else if (settings.isDryRun()) {
             output.say("This was a dry run. Nothing was written.");
         }
-        return !options.isDryRun;
+        return !settings.isDryRun();
     }
 
     /// Loads the keys that fit.
@@ -92,7 +92,7 @@ final class KeyImport {
         Survey.Report found = Objects.requireNonNull(report);
         long sinceNanos = System.nanoTime();
         LoadResult result;
-        try (KeyLoader loader = new KeyLoader(cluster, options.replaces)) {
+        try (KeyLoader loader = new KeyLoader(cluster, settings.replaces())) {
             try {
                 source.forEach(entry -> add(entry, loader, found, observer));
                 result = loader.finish();

@@ -31,39 +31,39 @@ final class ServerImport implements AutoCloseable {
 
     private final SourceServers redis;
     private final KeyImport keys;
-    private final ImportOptions options;
+    private final ImportSettings settings;
     private final ImportOutput output;
     private final Destination destination;
     private final ClientWrites clientWrites = new ClientWrites();
     private final List<ReplicationLink> links = new ArrayList<>();
 
-    ServerImport(SourceServers redis, KeyImport keys, ImportOptions options, ImportOutput output) {
+    ServerImport(SourceServers redis, KeyImport keys, ImportSettings settings, ImportOutput output) {
         this.redis = redis;
         this.keys = keys;
-        this.options = options;
+        this.settings = settings;
         this.output = output;
         this.destination = keys.destination();
     }
 
     void run(CutOverSignal signal) throws CommandFailed, InterruptedException, IOException {
-        if (options.stopsWrites || !keys.isTargetEmpty()) {
+        if (settings.cutOver().stopsWrites() || !keys.isTargetEmpty()) {
             WriteStop.refuseEarlierStop(redis.all());
         }
-        if (!keys.isTargetEmpty() && !options.replaces) {
+        if (!keys.isTargetEmpty() && !settings.replaces()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "the cluster has keys, which changes in Redis could overwrite; empty it, or add --replace");
         }
-        WriteStop stop = options.stopsWrites ? new WriteStop(redis.all()) : null;
-        if (!keys.isTargetEmpty() && !options.isDryRun) {
+        WriteStop stop = settings.cutOver().stopsWrites() ? new WriteStop(redis.all()) : null;
+        if (!keys.isTargetEmpty() && !settings.isDryRun()) {
             destination.noteEarlierKeys();
         }
         long sinceNanos = System.nanoTime();
-        String refusal = options.scans ? null : startLinks();
+        String refusal = settings.scans() ? null : startLinks();
         if (refusal != null) {
             closeLinks();
             output.say(refusal);
-            if (options.isAboutCutOver()) {
+            if (settings.cutOver().isGiven()) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
                         "there is no cut-over without PSYNC; allow it, or stop the clients that write and use --scan");
@@ -78,7 +78,7 @@ final class ServerImport implements AutoCloseable {
 
     /// Returns null, or a sentence about the server that has refused.
     private @Nullable String startLinks() throws IOException, CommandFailed, InterruptedException {
-        Path spool = Objects.requireNonNullElse(options.spool, Path.of(System.getProperty("java.io.tmpdir")));
+        Path spool = Objects.requireNonNullElse(settings.spool(), Path.of(System.getProperty("java.io.tmpdir")));
         for (SourceServer server : redis.all()) {
             output.say("Asking " + server + " for a snapshot.");
             links.add(new ReplicationLink(server, spool));

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Fences precede keys, so that no key is unprotected.
 /// Users come last, because they can change the password that the other steps need.
 record Restore(
-        SelectedKeys keys, TargetCluster cluster, RestoreOptions options, PrintWriter out, ProgressLine progress) {
+        SelectedKeys keys, TargetCluster cluster, RestoreSettings settings, PrintWriter out, ProgressLine progress) {
 
     private static final int REFUSALS_SHOWN = 10;
 
@@ -45,7 +45,7 @@ record Restore(
             List<ClusterState.Namespace> sources =
                     keys.namespaces().stream().filter(survey::hasKeysOf).toList();
             refuseMissing(sources);
-            if (selection.hasWholeNamespaces() && !options.allowsDefault) {
+            if (selection.hasWholeNamespaces() && !settings.allowsDefault()) {
                 MissingNamespaces.mention(keys.namespaces(), selection, cluster, out);
             }
             List<String> scripts = scriptsThatFit(selection.isFull() ? state.scripts() : List.of(), survey);
@@ -53,10 +53,10 @@ record Restore(
             boolean needsTokens = selection.isFull()
                     || sources.stream()
                             .anyMatch(source -> List.of("raft", "paxos").contains(source.protocol()));
-            TokenRestore tokens = needsTokens && !options.allowsLowerTokens
+            TokenRestore tokens = needsTokens && !settings.allowsLowerTokens()
                     ? TokenRestore.prepare(state, isSameCluster, cluster, session, out)
                     : TokenRestore.NONE;
-            if (options.isDryRun) {
+            if (settings.isDryRun()) {
                 out.println("This was a dry run; nothing was written.");
             } else {
                 tokens.apply(isSameCluster, cluster, session, out);
@@ -69,11 +69,11 @@ record Restore(
     /// its password has leaked.
     private @Nullable UserRestore planUsers(TargetSession session, boolean isSameCluster)
             throws CommandFailed, InterruptedException {
-        if (!keys.selection().isFull() || options.skipsUsers) {
+        if (!keys.selection().isFull() || settings.skipsUsers()) {
             return null;
         }
-        UserRestore users = new UserRestore(keys.backup().state().users(), session, options.replaces);
-        if (isSameCluster && !options.wantsUsers) {
+        UserRestore users = new UserRestore(keys.backup().state().users(), session, settings.replaces());
+        if (isSameCluster && !settings.wantsUsers()) {
             users.printSkipped(out);
             return null;
         }
@@ -82,18 +82,18 @@ record Restore(
     }
 
     private void refuseMissing(List<ClusterState.Namespace> sources) throws CommandFailed {
-        if (!options.allowsDefault) {
+        if (!settings.allowsDefault()) {
             MissingNamespaces.refuse(sources, keys.selection(), cluster);
         }
     }
 
     /// Reads all selected keys, and prints what would become of them. A dry run also compares those that exist.
     private Survey survey(TargetSession session) throws IOException, CommandFailed, InterruptedException {
-        Survey survey = new Survey(cluster, new FitReport(new Fit(cluster, session, true), options.fit, progress::say));
-        DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(options, progress::say));
+        Survey survey = new Survey(cluster, new FitReport(new Fit(cluster, session, true), settings.fit(), progress::say));
+        DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(settings, progress::say));
         try {
             keys.forEach((source, key) -> {
-                if (survey.add(source, key) && options.isDryRun) {
+                if (survey.add(source, key) && settings.isDryRun()) {
                     dryRun.add(key);
                 }
                 progress.show(() -> "Checked " + survey.keys() + " keys");
@@ -110,7 +110,7 @@ record Restore(
                             + " backup may have the key (--backup)");
         }
         survey.print(out);
-        if (options.isDryRun) {
+        if (settings.isDryRun()) {
             dryRun.finish();
         }
         return survey;
@@ -123,7 +123,7 @@ record Restore(
             out.println("Does not fit: " + KeyNames.count(scripts.size(), "script")
                     + "; scripts need a raft or paxos namespace.");
         }
-        if ((!fit || survey.misfits() > 0) && !options.fit.skipsUnfit()) {
+        if ((!fit || survey.misfits() > 0) && !settings.fit().skipsUnfit()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "a part of the backup does not fit into this cluster; nothing was restored. Add --skip-unfit"
@@ -182,8 +182,8 @@ record Restore(
 
     private LoadResult load(Survey survey) throws IOException, CommandFailed, InterruptedException {
         long expected = survey.keys() - survey.misfits();
-        SkippedKeys skipped = new SkippedKeys(options, progress::say);
-        try (KeyLoader loader = new KeyLoader(cluster, options.replaces, skipped::add)) {
+        SkippedKeys skipped = new SkippedKeys(settings, progress::say);
+        try (KeyLoader loader = new KeyLoader(cluster, settings.replaces(), skipped::add)) {
             try {
                 keys.forEach((source, key) -> {
                     if (survey.fits(source, key)) {

@@ -74,12 +74,13 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, CommandFailed, InterruptedException {
         selecting.check(spec.commandLine());
-        if (options.wantsUsers && (options.skipsUsers || !selecting.selectsAll())) {
+        RestoreSettings settings = options.settings();
+        if (settings.wantsUsers() && (settings.skipsUsers() || !selecting.selectsAll())) {
             throw new ParameterException(
                     spec.commandLine(), "--users cannot be combined with --skip-users, or with a selection of keys.");
         }
         PrintWriter out = spec.commandLine().getOut();
-        try (Archive archive = archives.open(target);
+        try (Archive archive = archives.opener().open(target);
                 NodeClient node = servers.open()) {
             NodeStatus.Cluster cluster = node.status().cluster();
             String clusterId = cluster == null ? "" : cluster.id();
@@ -93,7 +94,7 @@ public final class RestoreCommand implements Callable<Integer> {
             out.flush();
             SelectedKeys keys = new SelectedKeys(archive, backup, selecting.of(backup.state()));
             ProgressLine progress = new ProgressLine(out, isTerminal);
-            new Restore(keys, TargetCluster.of(node, progress::say), options, out, progress)
+            new Restore(keys, TargetCluster.of(node, progress::say), settings, out, progress)
                     .run(clusterId.equals(backup.clusterId()));
             return ExitCode.OK;
         } catch (DamagedFile damaged) {

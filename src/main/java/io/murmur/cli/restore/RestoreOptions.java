@@ -10,29 +10,34 @@ final class RestoreOptions {
     @Option(
             names = "--replace",
             description = "Overwrite keys that exist, and users if they are restored. Nothing else is deleted.")
-    boolean replaces;
+    private boolean replaces;
 
     @Option(names = "--dry-run", description = "Check the backup and the cluster, and write nothing.")
-    boolean isDryRun;
+    private boolean isDryRun;
 
     @Option(
             names = "--users",
             description = "Restore users also into the cluster that the backup is from. Deleted ones come back.")
-    boolean wantsUsers;
+    private boolean wantsUsers;
 
     @Option(names = "--skip-users", description = "Do not restore users.")
-    boolean skipsUsers;
+    private boolean skipsUsers;
 
     @Mixin
-    final FitOptions fit = new FitOptions();
+    private final FitOptions fit = new FitOptions();
 
     @Option(
             names = "--into-default",
             description = "Put the keys of namespaces that the cluster lacks into its default namespace.")
-    boolean allowsDefault;
+    private boolean allowsDefault;
 
     @Option(
             names = "--allow-lower-tokens",
             description = "Do not make sure that new fencing tokens exceed those in the backup.")
-    boolean allowsLowerTokens;
+    private boolean allowsLowerTokens;
+
+    RestoreSettings settings() {
+        return new RestoreSettings(
+                replaces, isDryRun, wantsUsers, skipsUsers, fit.settings(), allowsDefault, allowsLowerTokens);
+    }
 }

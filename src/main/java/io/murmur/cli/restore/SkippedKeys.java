@@ -9,15 +9,15 @@ import java.util.function.Consumer;
 /// Counts the keys that exist in the cluster, and names those that differ from the backup. Thread-safe.
 final class SkippedKeys {
 
-    private final RestoreOptions options;
+    private final RestoreSettings settings;
     private final Consumer<String> out;
     private final Findings differing = new Findings();
     private long existing;
     private long unfinished;
 
     /// @param out prints a line
-    SkippedKeys(RestoreOptions options, Consumer<String> out) {
-        this.options = options;
+    SkippedKeys(RestoreSettings settings, Consumer<String> out) {
+        this.settings = settings;
         this.out = out;
     }
 
@@ -35,7 +35,7 @@ final class SkippedKeys {
     private void addDiffering(Key key, String reason) {
         existing++;
         differing.add(reason, key.toString());
-        if (options.fit.namesAll()) {
+        if (settings.fit().namesAll()) {
             out.accept("Differs: " + KeyNames.masked(key.toString()) + ": " + reason);
         }
     }
@@ -46,8 +46,8 @@ final class SkippedKeys {
                     + ".");
         }
         String exist = existing == 1 ? "1 key exists" : existing + " keys exist";
-        if (options.isDryRun) {
-            out.accept(exist + ", and would be " + (options.replaces ? "overwritten." : "left unchanged."));
+        if (settings.isDryRun()) {
+            out.accept(exist + ", and would be " + (settings.replaces() ? "overwritten." : "left unchanged."));
         } else if (existing > 0) {
             out.accept(exist + " and stayed unchanged; --replace overwrites existing keys.");
         }
@@ -55,7 +55,7 @@ final class SkippedKeys {
             out.accept("None of them differs from the backup.");
         }
         Findings.print("These differ from the backup:", differing.all(), out);
-        if (!options.fit.namesAll() && differing.all().stream().anyMatch(Findings.Finding::isShortened)) {
+        if (!settings.fit().namesAll() && differing.all().stream().anyMatch(Findings.Finding::isShortened)) {
             out.accept("Add --all-names to list every key.");
         }
     }

@@ -62,7 +62,7 @@ final class ArchiveCommandsTest {
     void refusesWrongArguments() {
         backup(ExitCode.USAGE, "--prune");
         assertTrue(backup(ExitCode.USAGE, "--list", "--s3-path-style").contains("s3://BUCKET"));
-        assertThrows(CommandFailed.class, () -> ArchiveOptions.directoryOf("me@host:/backups"));
+        assertThrows(CommandFailed.class, () -> ArchiveOpener.directoryOf("me@host:/backups"));
         backup(ExitCode.USAGE, "--prune", "--keep", "0");
         backup(ExitCode.USAGE, "--list", "--keep", "1");
         assertTrue(backup(ExitCode.FAILURE, "--list").contains("holds no online backups"));

@@ -16,7 +16,7 @@ final class CutOverSignalTest {
     void onlyALineAfterThePromptCounts() throws IOException {
         try (PipedOutputStream keyboard = new PipedOutputStream();
                 PipedInputStream input = new PipedInputStream(keyboard, 1 << 16)) {
-            CutOverSignal signal = new CutOverSignal(new ImportOptions(), input);
+            CutOverSignal signal = new CutOverSignal(new ImportSettings.CutOverSettings(false, null, false), input);
             keyboard.write("early\n".repeat(5_000).getBytes(StandardCharsets.UTF_8));
             assertTrue(signal.prompt().contains("press Enter"));
             assertFalse(signal.isGiven());

@@ -100,7 +100,7 @@ final class RestoreCommandTest {
         Map<String, List<DumpedKey>> parts = Stream.of(keys)
                 .sorted(Comparator.comparing(DumpedKey::key))
                 .collect(Collectors.groupingBy(key -> namespaceOf(key.key().toString())));
-        try (Archive archive = new ArchiveOptions(Map.of()).openOrCreate(directory.toString());
+        try (Archive archive = new ArchiveOptions(Map.of()).opener().openOrCreate(directory.toString());
                 BackupWriter writer = archive.begin(clusterId)) {
             List<ClusterState.Namespace> namespaces = new ArrayList<>();
             for (Map.Entry<String, List<DumpedKey>> namespace : parts.entrySet()) {
@@ -402,7 +402,7 @@ final class RestoreCommandTest {
     @Test
     void saysHowToRerunWithTheSameBackup() throws Exception {
         backUp(text("rerun", "a"));
-        try (Archive archive = new ArchiveOptions(Map.of()).open(directory.toString())) {
+        try (Archive archive = new ArchiveOptions(Map.of()).opener().open(directory.toString())) {
             assertSays("run it again with --backup " + archive.names().getLast(), restore(ExitCode.OK));
         }
     }
@@ -410,7 +410,7 @@ final class RestoreCommandTest {
     @Test
     void needsNoNamespaceThatHasNothingToRestore() throws Exception {
         var unused = new ClusterState.Namespace("unused", "raft", List.of("unused", "protocol=raft"));
-        try (Archive archive = new ArchiveOptions(Map.of()).openOrCreate(directory.toString());
+        try (Archive archive = new ArchiveOptions(Map.of()).opener().openOrCreate(directory.toString());
                 BackupWriter writer = archive.begin(clusterId)) {
             writer.commit(new ClusterState(Instant.now(), List.of(unused), List.of(), List.of(), Map.of()));
         }
