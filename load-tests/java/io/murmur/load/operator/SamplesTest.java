@@ -3,7 +3,7 @@ package io.murmur.load.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cli.load.TargetNode;
+import io.murmur.backup.load.TargetNode;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.Ports;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.murmur.load.target;
 
-import io.murmur.cli.local.FreePorts;
+import io.murmur.lab.local.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -11,7 +11,7 @@ import io.murmur.cli.dev.DevCommand;
 import io.murmur.cli.explain.ExplainCommand;
 import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.lab.LabCommand;
-import io.murmur.cli.local.Surroundings;
+import io.murmur.cli.command.Surroundings;
 import io.murmur.cli.migrate.ImportCommand;
 import io.murmur.cli.node.LogSetup;
 import io.murmur.cli.node.NodeCommand;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.ExitCode;
 import io.murmur.load.target.Ports;
 import java.io.IOException;
 import java.net.InetAddress;

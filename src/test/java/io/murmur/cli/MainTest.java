@@ -3,7 +3,7 @@ package io.murmur.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.ExitCode;
 import io.murmur.cli.node.RefusedStart;
 import java.io.IOException;
 import java.io.PrintWriter;

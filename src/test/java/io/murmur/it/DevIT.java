@@ -3,7 +3,7 @@ package io.murmur.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cli.process.PortProbe;
+import io.murmur.tool.PortProbe;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
 import java.io.IOException;

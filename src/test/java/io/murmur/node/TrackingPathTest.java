@@ -8,7 +8,7 @@ import io.lettuce.core.TrackingArgs;
 import io.lettuce.core.support.caching.CacheAccessor;
 import io.lettuce.core.support.caching.CacheFrontend;
 import io.lettuce.core.support.caching.ClientSideCaching;
-import io.murmur.cli.proxy.FaultProxy;
+import io.murmur.lab.proxy.FaultProxy;
 import io.murmur.load.target.Ports;
 import io.murmur.node.settings.NodePlace;
 import io.murmur.server.redis.fixture.RawClient;

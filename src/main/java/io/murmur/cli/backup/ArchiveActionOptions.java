@@ -1,9 +1,10 @@
 package io.murmur.cli.backup;
 
-import io.murmur.cli.archive.Archive;
-import io.murmur.cli.archive.ArchiveOpener;
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
+import io.murmur.backup.ArchiveActions;
+import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.ArchiveOpener;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,14 +1,13 @@
 package io.murmur.cli.backup;
 
-import io.murmur.cli.archive.Archive;
-import io.murmur.cli.archive.ArchiveOpener;
-import io.murmur.cli.archive.ArchiveOptions;
-import io.murmur.cli.archive.Manifest;
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
-import io.murmur.cli.export.ClusterReader;
-import io.murmur.cli.export.ReadOptions;
-import io.murmur.cli.load.ProgressLine;
+import io.murmur.backup.OnlineBackup;
+import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.ArchiveOpener;
+import io.murmur.backup.archive.Manifest;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.export.ClusterReader;
+import io.murmur.backup.load.ProgressLine;
 import io.murmur.storage.Backup;
 import java.io.IOException;
 import java.io.PrintWriter;

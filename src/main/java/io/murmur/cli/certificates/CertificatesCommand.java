@@ -1,7 +1,7 @@
 package io.murmur.cli.certificates;
 
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.tls.CertificateAuthority;
 import io.murmur.tls.OwnKey;
 import io.murmur.tls.node.NodeHosts;

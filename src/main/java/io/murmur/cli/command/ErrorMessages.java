@@ -1,5 +1,7 @@
 package io.murmur.cli.command;
 
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.storage.failure.FileTrouble;
 import java.io.IOException;

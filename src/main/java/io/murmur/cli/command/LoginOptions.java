@@ -1,5 +1,9 @@
 package io.murmur.cli.command;
 
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeHttp;
 import io.murmur.access.rules.User;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.settings.NodeSettings;

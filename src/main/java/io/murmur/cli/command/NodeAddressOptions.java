@@ -1,5 +1,8 @@
 package io.murmur.cli.command;
 
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.NodeClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

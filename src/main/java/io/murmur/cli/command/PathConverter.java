@@ -1,5 +1,6 @@
 package io.murmur.cli.command;
 
+import io.murmur.tool.PathArgument;
 import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

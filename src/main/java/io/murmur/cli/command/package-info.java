@@ -1,4 +1,4 @@
-/// What all commands share: the top-level command, common options, exit codes, error messages and output formats.
+/// The parts that all commands share: the top-level command, common options, converters and error messages.
 @NullMarked
 package io.murmur.cli.command;
 

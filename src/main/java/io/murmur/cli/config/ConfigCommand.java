@@ -1,6 +1,6 @@
 package io.murmur.cli.config;
 
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.ExitCode;
 import io.murmur.node.access.OpenNodeCheck;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.EffectiveValue;

@@ -1,6 +1,6 @@
 package io.murmur.cli.explain;
 
-import io.murmur.cli.command.TextTable;
+import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.Explanation;
 import java.util.List;
 

@@ -1,8 +1,12 @@
 package io.murmur.cli.export;
 
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
-import io.murmur.cli.load.ProgressLine;
+import io.murmur.backup.export.ClusterReader;
+import io.murmur.backup.export.RdbExport;
+import io.murmur.backup.export.UnfinishedFile;
+import io.murmur.cli.backup.ReadOptions;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.load.ProgressLine;
 import io.murmur.storage.failure.FileTrouble;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

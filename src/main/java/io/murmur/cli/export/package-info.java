@@ -1,6 +1,4 @@
-/// Reads all keys of a running cluster through `KV.BACKUP`, for `murmur backup` and `murmur export`.
-///
-/// [io.murmur.cli.export.ClusterReader] is the entry. See `src/docs/design-backup.md`.
+/// `murmur export`: writes all keys of a running cluster to an RDB file. The logic is in `io.murmur.backup.export`.
 @NullMarked
 package io.murmur.cli.export;
 

@@ -1,10 +1,15 @@
 package io.murmur.cli.lab;
 
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
-import io.murmur.cli.command.Json;
-import io.murmur.cli.local.OwnProgram;
-import io.murmur.cli.local.Surroundings;
+import io.murmur.lab.Lab;
+import io.murmur.lab.LabPage;
+import io.murmur.lab.LabResult;
+import io.murmur.lab.LabText;
+import io.murmur.lab.Progress;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.Json;
+import io.murmur.lab.local.OwnProgram;
+import io.murmur.cli.command.Surroundings;
 import io.murmur.cli.process.GracefulExit;
 import io.murmur.storage.Directories;
 import java.io.IOException;

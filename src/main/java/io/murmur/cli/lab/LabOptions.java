@@ -1,8 +1,15 @@
 package io.murmur.cli.lab;
 
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
-import io.murmur.cli.probe.Protocol;
+import io.murmur.lab.Amounts;
+import io.murmur.lab.Durations;
+import io.murmur.lab.Lab;
+import io.murmur.lab.Mix;
+import io.murmur.lab.Need;
+import io.murmur.lab.Network;
+import io.murmur.lab.RoundTripFile;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.lab.probe.Protocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

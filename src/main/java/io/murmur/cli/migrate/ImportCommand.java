@@ -1,12 +1,15 @@
 package io.murmur.cli.migrate;
 
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
-import io.murmur.cli.command.Json;
+import io.murmur.backup.migrate.Import;
+import io.murmur.backup.migrate.ImportOutput;
+import io.murmur.backup.migrate.ImportSettings;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.Json;
 import io.murmur.cli.command.NodeAddressOptions;
-import io.murmur.cli.command.NodeClient;
-import io.murmur.cli.load.TargetCluster;
-import io.murmur.cli.migrate.source.SourceUrl;
+import io.murmur.tool.NodeClient;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.migrate.source.SourceUrl;
 import io.murmur.storage.failure.FileTrouble;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,7 @@
 package io.murmur.cli.migrate;
 
-import io.murmur.cli.fit.FitOptions;
+import io.murmur.backup.migrate.ImportSettings;
+import io.murmur.cli.restore.FitOptions;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

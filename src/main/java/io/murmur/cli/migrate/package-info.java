@@ -1,7 +1,6 @@
-/// `murmur import`: moves the keys of an RDB file or a running Redis into a cluster.
+/// `murmur import`: imports the keys of an RDB file or a running Redis. The logic is in `io.murmur.backup.migrate`.
 ///
-/// Every import reads its source twice: first for a report, then to load it. [io.murmur.cli.migrate.ImportCommand] is
-/// the entry. `src/docs/migrating.md` describes its use, and `cli.migrate.follow` how it follows a running Redis.
+/// The package is not named after the command, because `import` is a Java keyword.
 @NullMarked
 package io.murmur.cli.migrate;
 

@@ -1,10 +1,10 @@
 package io.murmur.cli.node;
 
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.cli.process.GracefulExit;
 import io.murmur.cli.process.ParentWatch;
-import io.murmur.cli.process.PortProbe;
+import io.murmur.tool.PortProbe;
 import io.murmur.cli.process.ProcessControl;
 import io.murmur.node.access.OpenNodeCheck;
 import io.murmur.node.configuration.BadSettings;

@@ -1,6 +1,6 @@
 package io.murmur.cli.outages;
 
-import io.murmur.cli.command.TextTable;
+import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.OutageDocument;
 import io.murmur.server.http.status.Texts;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.murmur.cli.plan;
 
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.cli.command.NodeAddressOptions;
-import io.murmur.cli.command.NodeClient;
+import io.murmur.tool.NodeClient;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
 import java.io.PrintWriter;

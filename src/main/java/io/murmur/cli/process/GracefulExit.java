@@ -1,6 +1,6 @@
 package io.murmur.cli.process;
 
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.ExitCode;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

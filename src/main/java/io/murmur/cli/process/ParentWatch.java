@@ -1,6 +1,6 @@
 package io.murmur.cli.process;
 
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 
 /// Stops this process when its parent has ended, even if that was killed. The end of standard input shows it.

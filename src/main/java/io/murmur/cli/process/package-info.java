@@ -1,4 +1,4 @@
-/// Controls the process of a command: signals, its parent, ports and exit.
+/// Controls the process of a command: signals, its parent process, its DNS cache and its exit.
 @NullMarked
 package io.murmur.cli.process;
 

@@ -1,6 +1,6 @@
 package io.murmur.cli.recover;
 
-import io.murmur.cli.command.TextTable;
+import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.RecoveryDocument;
 import java.time.Instant;
 import java.time.ZoneOffset;

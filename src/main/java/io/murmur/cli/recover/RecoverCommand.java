@@ -1,10 +1,10 @@
 package io.murmur.cli.recover;
 
-import io.murmur.cli.command.Address;
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.cli.command.NodeAddressOptions;
-import io.murmur.cli.command.NodeClient;
+import io.murmur.tool.NodeClient;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.RecoveryDocument;
 import io.murmur.server.http.status.StatusJson;

@@ -1,6 +1,6 @@
 package io.murmur.cli.restore;
 
-import io.murmur.cli.fit.FitOptions;
+import io.murmur.backup.restore.RestoreSettings;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

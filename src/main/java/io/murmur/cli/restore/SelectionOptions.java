@@ -1,8 +1,9 @@
 package io.murmur.cli.restore;
 
-import io.murmur.cli.archive.ClusterState;
-import io.murmur.cli.command.CommandFailed;
-import io.murmur.cli.command.ExitCode;
+import io.murmur.backup.restore.Selection;
+import io.murmur.backup.archive.ClusterState;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.nio.charset.StandardCharsets;

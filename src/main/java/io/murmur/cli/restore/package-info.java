@@ -1,7 +1,4 @@
-/// `murmur restore`: loads an online backup into a running cluster.
-///
-/// A restore reads the backup twice. The first pass ([Survey]) finds damage and keys that do not fit, and writes
-/// nothing. The second pass loads the keys. [Restore] has the order of all steps.
+/// `murmur restore`: loads a backup into a running cluster. The logic is in `io.murmur.backup.restore`.
 @NullMarked
 package io.murmur.cli.restore;
 

@@ -1,6 +1,6 @@
 package io.murmur.cli.status;
 
-import io.murmur.cli.command.Address;
+import io.murmur.tool.Address;
 import io.murmur.server.http.status.NodeStatus;
 
 /// The result of a request to one address.

@@ -1,6 +1,6 @@
 package io.murmur.cli.status;
 
-import io.murmur.cli.command.Address;
+import io.murmur.tool.Address;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeStatus.Member;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.murmur.cli.status;
 
-import io.murmur.cli.command.Address;
+import io.murmur.tool.Address;
 import io.murmur.cli.command.AddressConverter;
-import io.murmur.cli.command.CommandFailed;
+import io.murmur.tool.CommandFailed;
 import io.murmur.cli.command.LoginOptions;
 import io.murmur.cli.command.TimeoutConverter;
 import java.io.PrintWriter;

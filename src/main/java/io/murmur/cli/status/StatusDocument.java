@@ -1,6 +1,6 @@
 package io.murmur.cli.status;
 
-import io.murmur.cli.command.Json;
+import io.murmur.tool.Json;
 import java.util.List;
 
 /// The JSON output.

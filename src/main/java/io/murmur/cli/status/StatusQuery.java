@@ -1,7 +1,7 @@
 package io.murmur.cli.status;
 
-import io.murmur.cli.command.Address;
-import io.murmur.cli.command.NodeHttp;
+import io.murmur.tool.Address;
+import io.murmur.tool.NodeHttp;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
 import java.io.IOException;

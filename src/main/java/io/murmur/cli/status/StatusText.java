@@ -1,6 +1,6 @@
 package io.murmur.cli.status;
 
-import io.murmur.cli.command.TextTable;
+import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.Texts;
 import java.util.ArrayList;

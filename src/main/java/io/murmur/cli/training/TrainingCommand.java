@@ -2,7 +2,7 @@ package io.murmur.cli.training;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.ExitCode;
 import io.murmur.cli.node.NodeLauncher;
 import io.murmur.cli.node.RefusedStart;
 import io.murmur.cli.node.RunningNode;

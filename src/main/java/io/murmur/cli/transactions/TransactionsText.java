@@ -1,6 +1,6 @@
 package io.murmur.cli.transactions;
 
-import io.murmur.cli.command.TextTable;
+import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.Texts;
 import io.murmur.server.http.status.TransactionsDocument;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.murmur.cli.verify;
 
-import io.murmur.cli.command.TextTable;
+import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.LedVerification;
 import io.murmur.server.http.status.Verification;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.murmur.cli.verify;
 
-import io.murmur.cli.command.Address;
-import io.murmur.cli.command.TextTable;
+import io.murmur.tool.Address;
+import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.OutageDocument;
 import io.murmur.server.http.status.Texts;
 import io.murmur.server.http.status.Verification;

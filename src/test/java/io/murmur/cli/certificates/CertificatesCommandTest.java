@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.ErrorMessages;
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.ExitCode;
 import io.murmur.tls.OpenSsl;
 import io.murmur.tls.OwnKey;
 import java.io.IOException;

@@ -1,5 +1,10 @@
 package io.murmur.cli.command;
 
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeClient;
+import io.murmur.tool.NodeHttp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;

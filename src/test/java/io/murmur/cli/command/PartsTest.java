@@ -1,5 +1,7 @@
 package io.murmur.cli.command;
 
+import io.murmur.tool.Address;
+import io.murmur.tool.NodeHttp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

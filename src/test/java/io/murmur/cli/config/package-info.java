@@ -1,2 +1,3 @@
 /// Tests of `murmur config`.
 package io.murmur.cli.config;
+

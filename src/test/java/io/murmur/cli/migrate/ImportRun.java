@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.ErrorMessages;
-import io.murmur.cli.load.TargetNode;
+import io.murmur.backup.load.TargetNode;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

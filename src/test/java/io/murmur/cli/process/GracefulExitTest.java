@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.ExitCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

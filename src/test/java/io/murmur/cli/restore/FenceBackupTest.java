@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.backup.BackupCommand;
-import io.murmur.cli.export.Layout;
-import io.murmur.cli.load.TargetCommand;
-import io.murmur.cli.load.TargetNode;
-import io.murmur.cli.load.TargetSession;
-import io.murmur.cli.redis.Words;
+import io.murmur.backup.export.Layout;
+import io.murmur.backup.load.TargetCommand;
+import io.murmur.backup.load.TargetNode;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.tool.redis.Words;
 import io.murmur.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,21 +1,22 @@
 package io.murmur.cli.restore;
 
+import io.murmur.backup.restore.TokenRestore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cli.archive.Archive;
-import io.murmur.cli.archive.ArchiveOptions;
-import io.murmur.cli.archive.BackupWriter;
-import io.murmur.cli.archive.ClusterState;
-import io.murmur.cli.archive.Manifest;
-import io.murmur.cli.command.CommandFailed;
+import io.murmur.backup.archive.Archive;
+import io.murmur.cli.backup.ArchiveOptions;
+import io.murmur.backup.archive.BackupWriter;
+import io.murmur.backup.archive.ClusterState;
+import io.murmur.backup.archive.Manifest;
+import io.murmur.tool.CommandFailed;
 import io.murmur.cli.command.ErrorMessages;
-import io.murmur.cli.command.ExitCode;
-import io.murmur.cli.load.TargetNode;
-import io.murmur.cli.load.TargetSession;
-import io.murmur.cli.redis.Words;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.load.TargetNode;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.tool.redis.Words;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpReader;

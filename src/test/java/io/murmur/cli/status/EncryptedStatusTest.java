@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.ErrorMessages;
-import io.murmur.cli.command.ExitCode;
+import io.murmur.tool.ExitCode;
 import io.murmur.cli.explain.ExplainCommand;
 import io.murmur.cli.verify.VerifyCommand;
 import io.murmur.server.http.FakeNodeView;

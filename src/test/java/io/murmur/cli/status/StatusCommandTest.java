@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.murmur.cli.command.Address;
-import io.murmur.cli.command.NodeHttp;
+import io.murmur.tool.Address;
+import io.murmur.tool.NodeHttp;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.ServerFixture;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cli.command.Address;
+import io.murmur.tool.Address;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;

@@ -3,7 +3,7 @@ package io.murmur.cli.transactions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cli.command.Address;
+import io.murmur.tool.Address;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.machine.NodeId;

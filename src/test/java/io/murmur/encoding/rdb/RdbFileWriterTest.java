@@ -2,8 +2,8 @@ package io.murmur.encoding.rdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.cli.redis.RedisConnection;
-import io.murmur.cli.redis.Words;
+import io.murmur.tool.redis.RedisConnection;
+import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.StreamContent.StreamId;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;

@@ -3,7 +3,7 @@ package io.murmur.examples.foldersync;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
-import io.murmur.cli.proxy.FaultProxy;
+import io.murmur.lab.proxy.FaultProxy;
 import io.murmur.load.target.Ports;
 import io.murmur.node.MurmurNode;
 import io.murmur.node.settings.NodePlace;

@@ -24,6 +24,9 @@ final class Modules {
     private static final String ANY_ACTOR = "actor.*";
     private static final String ANYTHING = "*";
 
+    /// The modules that [#ANYTHING] does not include. A row must name them to use them.
+    private static final List<String> TOP = List.of("node", "tool", "backup", "lab", "cli");
+
     private static final Map<String, List<String>> ALLOWED = new LinkedHashMap<>();
 
     static {
@@ -138,7 +141,37 @@ final class Modules {
         module("linear", "machine", "resp", "engine", "access");
         module("sim", ANY_CORE);
         module("node", ANYTHING);
-        module("cli", ANYTHING, "node");
+        // These run in the process of a command, as clients of the nodes.
+        module("tool", "machine", "resp", "tls", "server.http", "node");
+        module(
+                "backup",
+                "tool",
+                "bytes",
+                "machine",
+                "machine.dialogue",
+                "encoding",
+                "resp",
+                "engine",
+                "cluster.namespace",
+                "consensus",
+                "access",
+                "storage",
+                "tls",
+                "server.http",
+                "server.redis");
+        module(
+                "lab",
+                "tool",
+                "machine",
+                "machine.trace",
+                "resp",
+                "cluster.ring",
+                "linear",
+                "wire",
+                "storage",
+                "server.http",
+                "node");
+        module("cli", ANYTHING, "node", "tool", "backup", "lab");
     }
 
     private final String root;
@@ -205,7 +238,7 @@ final class Modules {
 
     private static boolean matches(String seen, String to, JavaClass target) {
         return switch (seen) {
-            case ANYTHING -> !to.equals("node") && !to.equals("cli");
+            case ANYTHING -> !TOP.contains(to);
             case ANY_CORE -> CORE.stream().anyMatch(part -> isUnder(to, part));
             case ANY_ACTOR -> to.equals("actor") || (to.startsWith("actor.") && isDialogue(target));
             default -> seen.equals(to);

@@ -9,12 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Only the servers, the node, the command line, the storage plug-in and the thread of partitions may catch all
+/// Only the servers, the node, the command line, the backup tools, the storage plug-in and the shard may catch all
 /// exceptions.
 final class CatchCheck implements Check {
 
-    private static final List<String> EDGES =
-            List.of("io.murmur.server", "io.murmur.node", "io.murmur.cli", "io.murmur.storage", "io.murmur.shard");
+    private static final List<String> EDGES = List.of(
+            "io.murmur.server",
+            "io.murmur.node",
+            "io.murmur.cli",
+            "io.murmur.backup",
+            "io.murmur.storage",
+            "io.murmur.shard");
     private static final List<String> EVERYTHING = List.of("Throwable", "Exception", "RuntimeException", "Error");
 
     @Override

@@ -1,0 +1,102 @@
+package io.murmur.backup;
+
+import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.ClusterState;
+import io.murmur.backup.archive.DamagedFile;
+import io.murmur.backup.archive.Manifest;
+import io.murmur.backup.archive.Pruning;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.TextTable;
+import io.murmur.backup.load.KeyNames;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// `backup --list`, `--verify` and `--prune` for a target with online backups.
+public record ArchiveActions(Archive archive, PrintWriter out) {
+
+    private static final double MEBI = 1 << 20;
+
+    public void list() throws IOException, CommandFailed {
+        TextTable table = new TextTable();
+        table.row(List.of("NAME", "STARTED", "CLUSTER", "KEYS", "SIZE", "UPLOADED", "NAMESPACES"));
+        List<String> names = archive.names();
+        List<String> damage = new ArrayList<>();
+        for (String name : names) {
+            try {
+                table.row(row(archive.manifest(name)));
+            } catch (DamagedFile damaged) {
+                table.row(List.of(name, "damaged"));
+                damage.add(damaged.getMessage());
+            }
+        }
+        out.print(names.isEmpty() ? archive.location() + " has no complete backup\n" : table.text());
+        out.flush();
+        if (!damage.isEmpty()) {
+            throw new CommandFailed(ExitCode.REFUSED, String.join("\n", damage));
+        }
+    }
+
+    private static List<String> row(Manifest backup) {
+        return List.of(
+                backup.name(),
+                backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS).toString(),
+                backup.clusterId(),
+                Long.toString(backup.keys()),
+                size(backup.bytes()),
+                size(backup.uploadedBytes()),
+                backup.state().namespaces().stream()
+                        .map(ClusterState.Namespace::name)
+                        .collect(Collectors.joining(",")));
+    }
+
+    /// @param name null for all backups
+    public void verify(@Nullable String name) throws IOException, CommandFailed {
+        List<String> names = name == null ? archive.names() : List.of(name);
+        if (names.isEmpty()) {
+            throw new CommandFailed(ExitCode.REFUSED, archive.location() + " has no complete backup");
+        }
+        int damaged = 0;
+        for (String one : names.reversed()) {
+            damaged += isIntact(one) ? 0 : 1;
+            out.flush();
+        }
+        if (damaged > 0) {
+            throw new CommandFailed(ExitCode.REFUSED, damaged + " of " + names.size() + " backups cannot be restored");
+        }
+    }
+
+    private boolean isIntact(String name) throws IOException {
+        try {
+            Manifest backup = archive.find(name);
+            out.println(name + " is intact: " + KeyNames.count(archive.verify(backup)) + ", " + size(backup.bytes()));
+            return true;
+        } catch (DamagedFile damaged) {
+            out.println(name + ": " + damaged.getMessage());
+            return false;
+        }
+    }
+
+    public void prune(int keep) throws IOException {
+        Pruning.Result result = archive.prune(keep);
+        result.deleted().forEach(name -> out.println("Deleted " + name));
+        String space = archive.keepsDeletedFiles()
+                ? "Marked " + size(result.freedBytes())
+                        + " as deleted. The bucket keeps old versions, so only a lifecycle rule frees that space."
+                : "Freed " + size(result.freedBytes()) + ".";
+        out.println("Backups kept: " + result.kept() + ". " + space);
+        if (result.isBackupRunning()) {
+            out.println("A backup is running, so no chunks were deleted. The next prune frees their space.");
+        }
+    }
+
+    private static String size(long bytes) {
+        return String.format(Locale.ROOT, "%.1f MiB", bytes / MEBI);
+    }
+}

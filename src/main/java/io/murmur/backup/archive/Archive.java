@@ -1,0 +1,210 @@
+package io.murmur.backup.archive;
+
+import io.murmur.backup.archive.store.Store;
+import io.murmur.tool.Pause;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The backups in one target.
+public final class Archive implements AutoCloseable {
+
+    private static final String MANIFESTS = "backups/";
+    private static final Pattern NAME = Pattern.compile("\\d{8}T\\d{6}Z-[0-9a-f]{4}");
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /// How many manifests a new backup searches for one of its cluster.
+    private static final int SEARCHED_MAX = 32;
+
+    private static final Duration PRUNE_WAIT_MAX = Lease.LIFETIME.multipliedBy(2);
+    private static final long POLL_MILLIS = 1000;
+
+    private final Store store;
+    private final SealedFiles files;
+    private boolean isNew;
+
+    private Archive(Store store, @Nullable ArchiveKey key) {
+        this.store = store;
+        this.files = new SealedFiles(store, key);
+    }
+
+    /// @param create whether an empty store becomes an archive
+    public static Archive open(Store store, @Nullable ArchiveKey key, boolean create) throws IOException {
+        Archive archive = new Archive(store, key);
+        if (!Descriptor.check(store, key)) {
+            if (!archive.names().isEmpty()) {
+                throw new DamagedFile(
+                        store.locate(Descriptor.NAME),
+                        "is missing; make a backup to a new target, with the same key if any, and copy its file of"
+                                + " this name");
+            } else if (!create) {
+                throw new IOException(store.locate("") + " holds no online backups: it has no file " + Descriptor.NAME);
+            } else if (!store.isEmpty()) {
+                throw new IOException(
+                        store.locate("") + " has other files than online backups; choose an empty target");
+            }
+            Descriptor.create(store, key);
+            archive.isNew = true;
+        }
+        return archive;
+    }
+
+    /// Whether a directory is an archive, or what is left of one.
+    public static boolean isIn(Path directory) {
+        return Files.exists(directory.resolve(Descriptor.NAME)) || Files.exists(directory.resolve(SealedFiles.CHUNKS));
+    }
+
+    /// Whether the target was empty or missing until it was opened.
+    public boolean isNew() {
+        return isNew;
+    }
+
+    /// See [Store#keepsDeletedFiles].
+    public boolean keepsDeletedFiles() {
+        return store.keepsDeletedFiles();
+    }
+
+    /// The target, for messages.
+    public String location() {
+        return store.locate("");
+    }
+
+    /// Begins a backup, after a running prune has ended. Until the writer is closed, a prune deletes no chunks.
+    public BackupWriter begin(String clusterId) throws IOException {
+        Lease lease = new Lease(store, Lease.BACKUP);
+        try {
+            awaitPrunes(lease);
+            lease.deleteExpired();
+            return new BackupWriter(this, files, lease, clusterId);
+        } catch (IOException failure) {
+            lease.close();
+            throw failure;
+        }
+    }
+
+    void awaitPrunes(Lease lease) throws IOException {
+        long deadline = System.nanoTime() + PRUNE_WAIT_MAX.toNanos();
+        try {
+            while (lease.sees(Lease.PRUNE)) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new IOException("a prune of " + location() + " is still running; retry when it has ended");
+                }
+                Pause.millis(POLL_MILLIS);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for a prune");
+        }
+    }
+
+    /// The names of the complete backups, oldest first.
+    public List<String> names() throws IOException {
+        List<String> names = new ArrayList<>();
+        store.list(MANIFESTS, file -> names.add(file.name().substring(MANIFESTS.length())));
+        return names.stream().filter(NAME.asMatchPredicate()).sorted().toList();
+    }
+
+    /// The backup with this name, or the newest one for null.
+    public Manifest find(@Nullable String name) throws IOException {
+        List<String> names = names();
+        if (names.isEmpty()) {
+            throw new IOException(location() + " has no complete backup");
+        } else if (name != null && !names.contains(name)) {
+            throw new IOException(
+                    location() + " has no backup named " + name + "; bin/murmur backup --list shows the names");
+        }
+        return manifest(name == null ? names.getLast() : name);
+    }
+
+    /// Reads the manifest of one of the [#names].
+    public Manifest manifest(String name) throws IOException {
+        Manifest manifest = ManifestFormat.read(files, manifestFile(name));
+        if (!manifest.name().equals(name)) {
+            throw files.damaged(manifestFile(name), "has the content of another file");
+        }
+        return manifest;
+    }
+
+    /// Reads the keys of one namespace of a backup.
+    public KeyReader read(Manifest manifest, String namespace) {
+        return reader(
+                manifest,
+                manifest.parts().stream()
+                        .filter(part -> part.namespace().equals(namespace))
+                        .toList());
+    }
+
+    /// Reads all keys and fences of a backup, and returns the number of keys.
+    ///
+    /// @throws DamagedFile for the first file that is missing or damaged
+    public long verify(Manifest manifest) throws IOException {
+        KeyReader reader = reader(manifest, manifest.parts());
+        long keys = 0;
+        while (reader.next() != null) {
+            keys++;
+        }
+        return keys - manifest.fences();
+    }
+
+    private KeyReader reader(Manifest manifest, List<Manifest.Part> parts) {
+        return new KeyReader(files, manifestFile(manifest.name()), parts);
+    }
+
+    /// Deletes all but the newest `keep` backups of each cluster, and the chunks that no backup needs.
+    public Pruning.Result prune(int keep) throws IOException {
+        try (Lease lease = new Lease(store, Lease.PRUNE)) {
+            return new Pruning(this, store, lease).run(keep);
+        }
+    }
+
+    /// The newest backup of a cluster that has an intact manifest.
+    @Nullable
+    Manifest newestOf(String clusterId) throws IOException {
+        for (String name : names().reversed().stream().limit(SEARCHED_MAX).toList()) {
+            try {
+                Manifest manifest = manifest(name);
+                if (manifest.clusterId().equals(clusterId)) {
+                    return manifest;
+                }
+            } catch (DamagedFile damaged) {
+                // A damaged backup must not prevent new ones.
+            }
+        }
+        return null;
+    }
+
+    /// The start time with a random suffix. If the clock is behind the newest backup, the time is one second after
+    /// that.
+    String nameFor(Instant startedAt) throws IOException {
+        Instant time = startedAt;
+        List<String> names = names();
+        if (!names.isEmpty()) {
+            Instant next = TIME.parse(
+                            names.getLast().substring(0, names.getLast().indexOf('-')), Instant::from)
+                    .plusSeconds(1);
+            time = next.isAfter(time) ? next : time;
+        }
+        return TIME.format(time) + "-" + UUID.randomUUID().toString().substring(0, 4);
+    }
+
+    public static String manifestFile(String name) {
+        return MANIFESTS + name;
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,132 @@
+package io.murmur.backup.archive;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.stream.Stream;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.KDF;
+import javax.crypto.Mac;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.HKDFParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/// The key of an encrypted archive. Separate keys for contents and for names are derived from it with HKDF.
+final class ArchiveKey {
+
+    private static final int SECRET_BYTES_MIN = 32;
+    private static final int SECRET_BYTES_MAX = 4096;
+    private static final int KEY_BYTES = 32;
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BYTES = 16;
+
+    private final SecretKey contents;
+    private final SecretKey names;
+    private final String check;
+    private final SecureRandom random = new SecureRandom();
+
+    private ArchiveKey(byte[] secret) {
+        this.contents = new SecretKeySpec(derive(secret, "contents"), "AES");
+        this.names = new SecretKeySpec(derive(secret, "names"), "HmacSHA256");
+        this.check = HexFormat.of().formatHex(derive(secret, "check"));
+    }
+
+    /// Reads a key file. Line breaks at its end do not count, since editors add and remove them.
+    static ArchiveKey read(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new IOException("the key file " + file + " is a directory");
+        }
+        byte[] stored;
+        try (InputStream in = Files.newInputStream(file)) {
+            stored = in.readNBytes(SECRET_BYTES_MAX + 1);
+        }
+        byte[] secret = normalized(stored);
+        int length = secret.length;
+        while (length > 0 && (secret[length - 1] == '\n' || secret[length - 1] == '\r')) {
+            length--;
+        }
+        if (length < SECRET_BYTES_MIN || stored.length > SECRET_BYTES_MAX) {
+            throw new IOException("the key file " + file + " must have " + SECRET_BYTES_MIN + " to " + SECRET_BYTES_MAX
+                    + " random characters; create one with: openssl rand -base64 32");
+        }
+        return new ArchiveKey(Arrays.copyOf(secret, length));
+    }
+
+    /// A key of ASCII text is the same in every encoding, with any line ends and surrounding spaces.
+    private static byte[] normalized(byte[] stored) {
+        return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16BE, StandardCharsets.UTF_16LE)
+                .map(charset -> new String(stored, charset)
+                        .replace("\uFEFF", "")
+                        .replace("\r\n", "\n")
+                        .strip())
+                .filter(text -> text.matches("[\\p{Print}\n]+"))
+                .findFirst()
+                .map(text -> text.getBytes(StandardCharsets.US_ASCII))
+                .orElse(stored);
+    }
+
+    private static byte[] derive(byte[] secret, String purpose) {
+        byte[] label = ("murmur backup " + purpose).getBytes(StandardCharsets.UTF_8);
+        try {
+            return KDF.getInstance("HKDF-SHA256")
+                    .deriveData(HKDFParameterSpec.ofExtract().addIKM(secret).thenExpand(label, KEY_BYTES));
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every JDK has HKDF", impossible);
+        }
+    }
+
+    /// A public value that tells a wrong key from a damaged file.
+    String check() {
+        return check;
+    }
+
+    /// A hash that only the owner of the key can compute, so that a name does not confirm a guess of the content.
+    byte[] hash(byte[] content) throws GeneralSecurityException {
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(names);
+        return mac.doFinal(content);
+    }
+
+    /// Encrypts the content of a file. The name is authenticated too, so files cannot be swapped.
+    byte[] encrypt(String name, byte[] plain) {
+        byte[] nonce = new byte[NONCE_BYTES];
+        random.nextBytes(nonce);
+        byte[] sealed = Arrays.copyOf(nonce, NONCE_BYTES + plain.length + TAG_BYTES);
+        try {
+            cipher(Cipher.ENCRYPT_MODE, name, sealed).doFinal(plain, 0, plain.length, sealed, NONCE_BYTES);
+            return sealed;
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every JDK has AES-GCM", impossible);
+        }
+    }
+
+    /// Null if the bytes were not encrypted with this key for this name.
+    byte @Nullable [] decrypt(String name, byte[] sealed) {
+        if (sealed.length < NONCE_BYTES + TAG_BYTES) {
+            return null;
+        }
+        try {
+            return cipher(Cipher.DECRYPT_MODE, name, sealed).doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES);
+        } catch (AEADBadTagException changed) {
+            return null;
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every JDK has AES-GCM", impossible);
+        }
+    }
+
+    private Cipher cipher(int mode, String name, byte[] sealed) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, contents, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, sealed, 0, NONCE_BYTES));
+        cipher.updateAAD(name.getBytes(StandardCharsets.UTF_8));
+        return cipher;
+    }
+}

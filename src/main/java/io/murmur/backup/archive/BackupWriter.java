@@ -1,0 +1,207 @@
+package io.murmur.backup.archive;
+
+import io.murmur.encoding.rdb.DumpedKey;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Writes one backup: first its parts, one at a time, and then the manifest. Not thread-safe.
+///
+/// Each part is compared with the same part of the cluster's previous backup. The keys that are written so far are
+/// noted in the target from time to time, and a backup that follows an interrupted one compares with those instead.
+public final class BackupWriter implements AutoCloseable {
+
+    /// The manifest of what an interrupted backup had written.
+    static final String UNFINISHED = "unfinished";
+
+    private static final Duration NOTE_INTERVAL = Duration.ofSeconds(10);
+
+    /// Each backup writes one in so many parts in full. That limits the layers without making any backup large.
+    private static final int REWRITE_CYCLE = 16;
+
+    private static final int LAYERS_ALWAYS_KEPT = 2;
+
+    private record Place(String namespace, int partition) {}
+
+    private final Archive archive;
+    private final SealedFiles files;
+    private final Lease lease;
+    private final String clusterId;
+    private final long sequence;
+    private final Uploads uploads;
+    private final Map<Place, Manifest.Part> earlier = new LinkedHashMap<>();
+    private final Map<Place, Manifest.Part> finished = new LinkedHashMap<>();
+    private final Set<Place> begun = new HashSet<>();
+    private @Nullable Part open;
+    private long notedNanos = System.nanoTime();
+    private boolean isCommitted;
+
+    BackupWriter(Archive archive, SealedFiles files, Lease lease, String clusterId) throws IOException {
+        this.archive = archive;
+        this.files = files;
+        this.lease = lease;
+        this.clusterId = clusterId;
+        this.uploads = new Uploads(files);
+        Manifest previous = archive.newestOf(clusterId);
+        this.sequence = previous == null ? 1 : previous.sequence() + 1;
+        Stream.of(previous, unfinished())
+                .filter(Objects::nonNull)
+                .filter(manifest -> manifest.clusterId().equals(clusterId))
+                .flatMap(manifest -> manifest.parts().stream())
+                .forEach(part -> earlier.put(new Place(part.namespace(), part.partition()), part));
+    }
+
+    private @Nullable Manifest unfinished() throws IOException {
+        try {
+            return ManifestFormat.read(files, UNFINISHED);
+        } catch (DamagedFile missingOrDamaged) {
+            return null;
+        }
+    }
+
+    /// The keys of one partition of a namespace.
+    public final class Part {
+
+        private final Place place;
+        private final PartWriter writer;
+
+        private Part(Place place) {
+            this.place = place;
+            this.writer = new PartWriter(files, uploads, layersBelow(place));
+        }
+
+        /// Adds a key that is greater than all before it.
+        public void add(DumpedKey key) throws IOException {
+            checkOpen();
+            // After a failure the layer can end within an entry, so it must not be noted.
+            open = null;
+            writer.add(key);
+            open = this;
+            noteProgressIfDue();
+        }
+
+        public void finish() throws IOException {
+            checkOpen();
+            open = null;
+            finished.put(place, writer.finish(place.namespace(), place.partition()));
+            noteProgressIfDue();
+        }
+
+        private void checkOpen() {
+            if (!equals(open)) {
+                throw new IllegalStateException(place + " is finished, or another part has begun");
+            }
+        }
+    }
+
+    /// Begins a part. This discards an unfinished part, and whatever was written for the same partition before.
+    public Part part(String namespace, int partition) {
+        Place place = new Place(namespace, partition);
+        begun.add(place);
+        finished.remove(place);
+        open = new Part(place);
+        return open;
+    }
+
+    private List<Manifest.Layer> layersBelow(Place place) {
+        Manifest.Part part = earlier.get(place);
+        if (part == null) {
+            return List.of();
+        }
+        List<Manifest.Layer> layers = part.layers();
+        long currentBytes = part.bytes() + part.keys() * LayerEntry.OVERHEAD_BYTES;
+        long outdatedBytes = layers.stream().mapToLong(Manifest.Layer::bytes).sum() - currentBytes;
+        boolean isDue = layers.size() > LAYERS_ALWAYS_KEPT && (sequence + place.partition()) % REWRITE_CYCLE == 0;
+        // Interrupted backups add layers without advancing the sequence.
+        boolean isDeep = layers.size() > LAYERS_ALWAYS_KEPT + REWRITE_CYCLE;
+        return isDue || isDeep || outdatedBytes > currentBytes / 2 ? List.of() : layers;
+    }
+
+    /// What has been written to the target so far, after compression.
+    public long uploadedBytes() {
+        return uploads.bytes();
+    }
+
+    /// Completes the backup. Every part that was begun must be finished.
+    public Manifest commit(ClusterState state) throws IOException {
+        if (isCommitted || !finished.keySet().containsAll(begun)) {
+            throw new IllegalStateException("the backup is complete already, or has an unfinished part");
+        }
+        uploads.awaitAll();
+        String name = archive.nameFor(state.startedAt());
+        String file = Archive.manifestFile(name);
+        Manifest draft = manifest(name, state, 0);
+        // Only a process that was suspended for minutes can have been overtaken by a prune.
+        if (!lease.isUnbroken()) {
+            archive.awaitPrunes(lease);
+        }
+        checkChunksExist(draft);
+        if (draft.fences() > 0) {
+            Descriptor.allowFences(files.store(), files.key());
+        }
+        Manifest manifest =
+                manifest(name, state, uploads.bytes() + files.seal(file, ManifestFormat.encode(draft)).length);
+        files.store().delete(UNFINISHED);
+        lease.whileHeld(() -> files.write(file, ManifestFormat.encode(manifest)));
+        isCommitted = true;
+        return manifest;
+    }
+
+    private void checkChunksExist(Manifest manifest) throws IOException {
+        Set<String> missing = manifest.files().collect(Collectors.toCollection(HashSet::new));
+        files.store().list(SealedFiles.CHUNKS, file -> missing.remove(file.name()));
+        if (!missing.isEmpty()) {
+            throw files.damaged(missing.iterator().next(), "was deleted while the backup ran; run it again");
+        }
+    }
+
+    private Manifest manifest(String name, ClusterState state, long uploadedBytes) {
+        return new Manifest(name, clusterId, sequence, state, uploadedBytes, withKeys(finished));
+    }
+
+    private static List<Manifest.Part> withKeys(Map<Place, Manifest.Part> parts) {
+        return parts.values().stream().filter(part -> !part.layers().isEmpty()).toList();
+    }
+
+    private void noteProgressIfDue() throws IOException {
+        if (System.nanoTime() - notedNanos > NOTE_INTERVAL.toNanos()) {
+            noteProgress();
+        }
+    }
+
+    private void noteProgress() throws IOException {
+        Map<Place, Manifest.Part> parts = new LinkedHashMap<>(earlier);
+        parts.putAll(finished);
+        if (open != null) {
+            Manifest.Part partial = open.writer.soFar(open.place.namespace(), open.place.partition());
+            parts.put(open.place, partial);
+        }
+        uploads.awaitAll();
+        ClusterState none = new ClusterState(Instant.EPOCH, List.of(), List.of(), List.of(), Map.of());
+        files.write(
+                UNFINISHED,
+                ManifestFormat.encode(new Manifest(UNFINISHED, clusterId, sequence, none, 0, withKeys(parts))));
+        notedNanos = System.nanoTime();
+    }
+
+    /// Without a commit, the files stay for the next backup to use.
+    @Override
+    public void close() {
+        try (lease) {
+            if (!isCommitted) {
+                noteProgress();
+            }
+        } catch (IOException failure) {
+            // The backup has failed already. Without the note, the next one only uploads more.
+        }
+    }
+}

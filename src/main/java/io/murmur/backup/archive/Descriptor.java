@@ -1,0 +1,76 @@
+package io.murmur.backup.archive;
+
+import io.murmur.backup.archive.store.Store;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The file that marks a target as an archive, and gives its format and whether it is encrypted.
+final class Descriptor {
+
+    static final String NAME = "murmur-backups";
+
+    private static final Pattern FORMAT = Pattern.compile("Murmur backups, format (\\d{1,6})\n(.*)", Pattern.DOTALL);
+    private static final String PLAIN = "not encrypted\n";
+    private static final String ENCRYPTED = "encrypted, key check ";
+
+    /// Some backup has fences. Earlier releases refuse this format, because they would restore it without them.
+    private static final int WITH_FENCES = 2;
+
+    private Descriptor() {}
+
+    static void create(Store store, @Nullable ArchiveKey key) throws IOException {
+        store.write(NAME, contentOf(key, SealedFiles.FORMAT));
+    }
+
+    /// Call this before the manifest of a backup with fences is written.
+    static void allowFences(Store store, @Nullable ArchiveKey key) throws IOException {
+        if (!Arrays.equals(store.read(NAME), contentOf(key, WITH_FENCES))) {
+            store.write(NAME, contentOf(key, WITH_FENCES));
+        }
+    }
+
+    private static byte[] contentOf(@Nullable ArchiveKey key, int format) {
+        String text = "Murmur backups, format " + format + "\n" + encryption(key);
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// Whether the store is an archive.
+    ///
+    /// @throws IOException if it is one that cannot be used with this version and key
+    static boolean check(Store store, @Nullable ArchiveKey key) throws IOException {
+        byte[] stored = store.read(NAME);
+        if (stored == null) {
+            return false;
+        }
+        Matcher text = FORMAT.matcher(new String(stored, StandardCharsets.UTF_8));
+        if (!text.matches()) {
+            throw new DamagedFile(store.locate(NAME), "is not a file of a Murmur backup");
+        }
+        int format = Integer.parseInt(text.group(1));
+        if (format != SealedFiles.FORMAT && format != WITH_FENCES) {
+            throw new IOException(store.locate("") + " has backup format " + format
+                    + ", but this version reads only formats up to " + WITH_FENCES + "; use a newer version of Murmur");
+        }
+        String found = text.group(2);
+        if (found.equals(encryption(key))) {
+            return true;
+        } else if (found.equals(PLAIN)) {
+            throw new IOException(store.locate("")
+                    + " is not encrypted; leave out --key-file, or use a new target for encrypted backups");
+        } else if (!found.matches(ENCRYPTED + "[0-9a-f]{64}\n")) {
+            throw new DamagedFile(store.locate(NAME), "is truncated or was changed");
+        }
+        throw new IOException(store.locate("")
+                + (key == null
+                        ? " is encrypted; name its key with --key-file"
+                        : " is encrypted with another key than that of --key-file"));
+    }
+
+    private static String encryption(@Nullable ArchiveKey key) {
+        return key == null ? PLAIN : ENCRYPTED + key.check() + "\n";
+    }
+}

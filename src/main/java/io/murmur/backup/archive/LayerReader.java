@@ -1,0 +1,81 @@
+package io.murmur.backup.archive;
+
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the entries of a layer. It fetches the next chunk while the current one is read.
+final class LayerReader {
+
+    private final SealedFiles files;
+    private final List<String> chunks;
+    private final DataInputStream entries = new DataInputStream(new Joiner());
+    private ByteBuffer chunk = ByteBuffer.allocate(0);
+    private int opened;
+    private @Nullable Transfer<byte[]> ahead;
+    private @Nullable LayerEntry current;
+
+    LayerReader(SealedFiles files, Manifest.Layer layer) {
+        this.files = files;
+        this.chunks = layer.chunks();
+        this.ahead = fetch(0);
+    }
+
+    /// Null before the first [#advance], and after the last entry.
+    @Nullable
+    LayerEntry current() {
+        return current;
+    }
+
+    void advance() throws IOException {
+        LayerEntry previous = current;
+        try {
+            current = LayerEntry.readFrom(entries);
+        } catch (EOFException malformed) {
+            throw damaged("has an incomplete entry");
+        }
+        if (previous != null && current != null && previous.key().compareTo(current.key()) >= 0) {
+            throw damaged("has keys in the wrong order");
+        }
+    }
+
+    private DamagedFile damaged(String problem) {
+        return files.damaged(SealedFiles.chunkFile(chunks.get(opened - 1)), problem);
+    }
+
+    private @Nullable Transfer<byte[]> fetch(int index) {
+        return index < chunks.size() ? new Transfer<>(() -> files.readChunk(chunks.get(index))) : null;
+    }
+
+    private boolean hasBytes() throws IOException {
+        while (!chunk.hasRemaining() && ahead != null) {
+            chunk = ByteBuffer.wrap(ahead.await());
+            ahead = fetch(++opened);
+        }
+        return chunk.hasRemaining();
+    }
+
+    private final class Joiner extends InputStream {
+
+        @Override
+        public int read() throws IOException {
+            return hasBytes() ? Byte.toUnsignedInt(chunk.get()) : -1;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            if (length == 0) {
+                return 0;
+            } else if (!hasBytes()) {
+                return -1;
+            }
+            int piece = Math.min(length, chunk.remaining());
+            chunk.get(target, offset, piece);
+            return piece;
+        }
+    }
+}

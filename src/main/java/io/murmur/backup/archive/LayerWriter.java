@@ -1,0 +1,67 @@
+package io.murmur.backup.archive;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Cuts the entries of a layer into chunks, and uploads them. An entry can span chunks.
+final class LayerWriter {
+
+    private static final int CHUNK_BYTES = 1 << 20;
+
+    private final Uploads uploads;
+    private final List<String> chunks = new ArrayList<>();
+    private final ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+    private final DataOutputStream entries = new DataOutputStream(new Cutter());
+    private long bytes;
+
+    LayerWriter(Uploads uploads) {
+        this.uploads = uploads;
+    }
+
+    void add(LayerEntry entry) throws IOException {
+        entry.writeTo(entries);
+    }
+
+    /// Ends the current chunk, and returns the entries so far as a layer on top of `below`.
+    /// An empty layer is left out.
+    List<Manifest.Layer> flushOnto(List<Manifest.Layer> below) throws IOException {
+        if (chunk.size() > 0) {
+            cut();
+        }
+        return chunks.isEmpty()
+                ? below
+                : Stream.concat(below.stream(), Stream.of(new Manifest.Layer(bytes, chunks)))
+                        .toList();
+    }
+
+    private void cut() throws IOException {
+        chunks.add(uploads.add(chunk.toByteArray()));
+        bytes += chunk.size();
+        chunk.reset();
+    }
+
+    private final class Cutter extends OutputStream {
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] source, int offset, int length) throws IOException {
+            for (int done = 0; done < length; ) {
+                int piece = Math.min(length - done, CHUNK_BYTES - chunk.size());
+                chunk.write(source, offset + done, piece);
+                done += piece;
+                if (chunk.size() == CHUNK_BYTES) {
+                    cut();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.murmur.backup.archive;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// The bytes of a manifest.
+final class ManifestFormat {
+
+    private static final int HASH_BYTES = 32;
+
+    private ManifestFormat() {}
+
+    static byte[] encode(Manifest manifest) {
+        BytesWriter out = new BytesWriter(1 << 12);
+        text(out, manifest.name());
+        text(out, manifest.clusterId());
+        out.varint(manifest.sequence()).i64(manifest.uploadedBytes());
+        state(out, manifest.state());
+        list(out, manifest.parts(), part -> part(out, part));
+        return out.toByteArray();
+    }
+
+    static Manifest read(SealedFiles files, String name) throws IOException {
+        BytesReader in = new BytesReader(files.read(name));
+        try {
+            String backup = text(in);
+            String clusterId = text(in);
+            long sequence = in.varint();
+            long uploadedBytes = in.i64();
+            Manifest manifest =
+                    new Manifest(backup, clusterId, sequence, state(in), uploadedBytes, list(in, ManifestFormat::part));
+            in.expectEnd();
+            return manifest;
+        } catch (MalformedBytes | IllegalArgumentException malformed) {
+            throw files.damaged(name, "is no manifest: " + malformed.getMessage());
+        }
+    }
+
+    private static void state(BytesWriter out, ClusterState state) {
+        out.i64(state.startedAt().toEpochMilli());
+        list(out, state.namespaces(), namespace -> {
+            text(out, namespace.name());
+            text(out, namespace.protocol());
+            list(out, namespace.planWords(), word -> text(out, word));
+        });
+        list(out, state.users(), user -> text(out, user));
+        list(out, state.scripts(), script -> text(out, script));
+        list(
+                out,
+                state.fencingTokens().entrySet(),
+                token -> text(out, token.getKey()).varint(token.getValue()));
+    }
+
+    private static ClusterState state(BytesReader in) {
+        Instant startedAt = Instant.ofEpochMilli(in.i64());
+        List<ClusterState.Namespace> namespaces =
+                list(in, _ -> new ClusterState.Namespace(text(in), text(in), list(in, ManifestFormat::text)));
+        List<String> users = list(in, ManifestFormat::text);
+        List<String> scripts = list(in, ManifestFormat::text);
+        Map<String, Long> tokens = list(in, _ -> Map.entry(text(in), in.varint())).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
+        return new ClusterState(startedAt, namespaces, users, scripts, tokens);
+    }
+
+    private static void part(BytesWriter out, Manifest.Part part) {
+        text(out, part.namespace()).varint(part.partition()).varint(part.keys()).varint(part.bytes());
+        list(out, part.layers(), layer -> {
+            out.varint(layer.bytes());
+            list(out, layer.chunks(), hash -> out.raw(HexFormat.of().parseHex(hash)));
+        });
+    }
+
+    private static Manifest.Part part(BytesReader in) {
+        return new Manifest.Part(
+                text(in), in.count(Integer.MAX_VALUE), in.varint(), in.varint(), list(in, ManifestFormat::layer));
+    }
+
+    private static Manifest.Layer layer(BytesReader in) {
+        return new Manifest.Layer(in.varint(), list(in, _ -> HexFormat.of().formatHex(in.raw(HASH_BYTES))));
+    }
+
+    private static BytesWriter text(BytesWriter out, String text) {
+        return out.bytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String text(BytesReader in) {
+        return new String(in.bytes(), StandardCharsets.UTF_8);
+    }
+
+    private static <T> void list(BytesWriter out, Collection<T> elements, Consumer<T> writer) {
+        out.varint(elements.size());
+        elements.forEach(writer);
+    }
+
+    private static <T> List<T> list(BytesReader in, Function<BytesReader, T> reader) {
+        List<T> elements = new ArrayList<>();
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            elements.add(reader.apply(in));
+        }
+        return elements;
+    }
+}

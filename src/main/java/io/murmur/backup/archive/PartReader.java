@@ -1,0 +1,62 @@
+package io.murmur.backup.archive;
+
+import io.murmur.encoding.rdb.DumpedKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the keys of a part in ascending order, by merging its layers.
+///
+/// It decodes nothing beyond the key that it returns until it is asked for the next one. [PartWriter] relies on that to
+/// read the intact beginning of a damaged part.
+final class PartReader {
+
+    /// Newest first.
+    private final List<LayerReader> layers;
+
+    /// The layers whose current entry has been used.
+    private final List<LayerReader> used;
+
+    PartReader(SealedFiles files, List<Manifest.Layer> layers) {
+        this.layers = layers.reversed().stream()
+                .map(layer -> new LayerReader(files, layer))
+                .toList();
+        this.used = new ArrayList<>(this.layers);
+    }
+
+    /// The next key; null after the last one.
+    ///
+    /// @throws DamagedFile if a chunk is missing or damaged
+    @Nullable
+    DumpedKey next() throws IOException {
+        LayerEntry entry = nextEntry();
+        while (entry != null && entry.content() == null) {
+            entry = nextEntry();
+        }
+        return entry == null ? null : entry.content();
+    }
+
+    private @Nullable LayerEntry nextEntry() throws IOException {
+        for (LayerReader layer : used) {
+            layer.advance();
+        }
+        used.clear();
+        LayerEntry lowest = null;
+        for (LayerReader layer : layers) {
+            LayerEntry entry = layer.current();
+            if (entry == null) {
+                continue;
+            }
+            int order = lowest == null ? -1 : entry.key().compareTo(lowest.key());
+            if (order < 0) {
+                lowest = entry;
+                used.clear();
+            }
+            if (order <= 0) {
+                used.add(layer);
+            }
+        }
+        return lowest;
+    }
+}

@@ -1,0 +1,136 @@
+package io.murmur.backup.archive;
+
+import io.murmur.backup.archive.store.Store;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Deletes old backups. Manifests go first, so an interrupted prune leaves no backup without its chunks.
+public final class Pruning {
+
+    /// What a prune has done.
+    ///
+    /// @param deleted the names of the deleted backups
+    /// @param isBackupRunning whether chunks were left alone, because a running backup may need them
+    public record Result(List<String> deleted, int kept, long freedBytes, boolean isBackupRunning) {
+
+        public Result {
+            deleted = List.copyOf(deleted);
+        }
+    }
+
+    /// A chunk, or the temporary file of one.
+    private static final Pattern CHUNK = Pattern.compile(SealedFiles.CHUNKS + "[0-9a-f]{2}/[0-9a-f]{64}(\\..*\\.tmp)?");
+
+    private static final int PARALLEL_DELETES = 16;
+
+    private final Archive archive;
+    private final Store store;
+    private final Lease lease;
+
+    Pruning(Archive archive, Store store, Lease lease) {
+        this.archive = archive;
+        this.store = store;
+        this.lease = lease;
+    }
+
+    Result run(int keep) throws IOException {
+        // This comes before the list of backups. Otherwise a backup could end in between, and be missed by both.
+        boolean isBackupRunning = lease.sees(Lease.BACKUP);
+        List<String> names = archive.names();
+        List<String> old = new ArrayList<>();
+        Set<String> needed = new HashSet<>();
+        Map<String, Integer> seenByCluster = new HashMap<>();
+        // These always stay, so that the backups after a FLUSHALL do not displace the last one with data.
+        Map<String, Manifest> newestWithKeys = new HashMap<>();
+        Set<String> prunedClusters = new HashSet<>();
+        for (String name : names.reversed()) {
+            Manifest manifest = manifest(name);
+            boolean stays = manifest.keys() > 0 && newestWithKeys.putIfAbsent(manifest.clusterId(), manifest) == null;
+            if (seenByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep && !stays) {
+                old.addFirst(name);
+                prunedClusters.add(manifest.clusterId());
+            } else {
+                manifest.files().forEach(needed::add);
+            }
+        }
+        List<Store.Listed> unused = chunksBut(needed);
+        newestWithKeys.keySet().retainAll(prunedClusters);
+        for (Manifest newest : newestWithKeys.values()) {
+            requireIntact(newest);
+        }
+        delete(old.stream().map(Archive::manifestFile).toList());
+        lease.deleteExpired();
+        if (isBackupRunning) {
+            return new Result(old, names.size() - old.size(), 0, true);
+        }
+        delete(unused.stream().map(Store.Listed::name).toList());
+        long freedBytes = unused.stream().mapToLong(Store.Listed::bytes).sum();
+        return new Result(old, names.size() - old.size(), freedBytes, false);
+    }
+
+    private Manifest manifest(String name) throws IOException {
+        try {
+            return archive.manifest(name);
+        } catch (DamagedFile damaged) {
+            throw new IOException(
+                    damaged.getMessage() + ". Nothing was pruned; delete that file to give up this backup", damaged);
+        }
+    }
+
+    private void requireIntact(Manifest backup) throws IOException {
+        try {
+            archive.verify(backup);
+        } catch (DamagedFile damaged) {
+            throw new IOException(
+                    damaged.getMessage() + ". Nothing was pruned, because " + backup.name()
+                            + " needs it; make a new backup first",
+                    damaged);
+        }
+    }
+
+    /// Fails if a needed chunk is missing, since an older backup may then be the last intact one.
+    private List<Store.Listed> chunksBut(Set<String> needed) throws IOException {
+        List<Store.Listed> unused = new ArrayList<>();
+        Set<String> missing = new HashSet<>(needed);
+        store.list(SealedFiles.CHUNKS, file -> {
+            missing.remove(file.name());
+            if (!needed.contains(file.name()) && CHUNK.matcher(file.name()).matches()) {
+                unused.add(file);
+            }
+        });
+        if (!missing.isEmpty()) {
+            throw new DamagedFile(
+                    store.locate(missing.iterator().next()),
+                    "is missing. Nothing was pruned; bin/murmur backup --verify shows which backups need it");
+        }
+        return unused;
+    }
+
+    private void delete(List<String> names) throws IOException {
+        for (int from = 0; from < names.size(); from += PARALLEL_DELETES) {
+            if (!lease.isUnbroken()) {
+                throw new IOException("the prune was held up for minutes, and a backup may have begun; run it again");
+            }
+            List<String> batch = names.subList(from, Math.min(names.size(), from + PARALLEL_DELETES));
+            lease.whileHeld(() -> {
+                for (Transfer<String> deletion :
+                        batch.stream().map(this::startDeleting).toList()) {
+                    deletion.await();
+                }
+            });
+        }
+    }
+
+    private Transfer<String> startDeleting(String name) {
+        return new Transfer<>(() -> {
+            store.delete(name);
+            return name;
+        });
+    }
+}

@@ -1,0 +1,130 @@
+package io.murmur.backup.archive;
+
+import io.murmur.backup.archive.store.Store;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.zip.CRC32C;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
+import org.jspecify.annotations.Nullable;
+
+/// Writes and reads the files of an archive: compressed, encrypted if there is a key, and with a checksum. Thread-safe.
+record SealedFiles(Store store, @Nullable ArchiveKey key) {
+
+    static final int FORMAT = 1;
+    static final String CHUNKS = "chunks/";
+
+    private static final byte[] MAGIC = "MURMURAR".getBytes(StandardCharsets.US_ASCII);
+    private static final int HEADER_BYTES = MAGIC.length + 1 + 2 * Integer.BYTES;
+    private static final int CONTENT_BYTES_MAX = 1 << 30;
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    static String chunkFile(String hash) {
+        return CHUNKS + hash.substring(0, 2) + "/" + hash;
+    }
+
+    /// The hash that names a chunk with this content.
+    String hashOf(byte[] content) {
+        try {
+            return HexFormat.of()
+                    .formatHex(
+                            key == null ? MessageDigest.getInstance("SHA-256").digest(content) : key.hash(content));
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every JDK has SHA-256", impossible);
+        }
+    }
+
+    byte[] readChunk(String hash) throws IOException {
+        byte[] content = read(chunkFile(hash));
+        if (!hashOf(content).equals(hash)) {
+            throw damaged(chunkFile(hash), "has the content of another file");
+        }
+        return content;
+    }
+
+    /// Returns the size of the file.
+    int write(String name, byte[] content) throws IOException {
+        byte[] file = seal(name, content);
+        store.write(name, file);
+        return file.length;
+    }
+
+    byte[] seal(String name, byte[] content) throws IOException {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (Deflater deflater = new Deflater(Deflater.BEST_SPEED);
+                OutputStream out = new DeflaterOutputStream(compressed, deflater, BUFFER_BYTES)) {
+            out.write(content);
+        }
+        byte[] body = key == null ? compressed.toByteArray() : key.encrypt(name, compressed.toByteArray());
+        return ByteBuffer.allocate(HEADER_BYTES + body.length)
+                .put(MAGIC)
+                .put((byte) FORMAT)
+                .putInt(body.length)
+                .putInt(checksum(body))
+                .put(body)
+                .array();
+    }
+
+    byte[] read(String name) throws IOException {
+        byte[] file = store.read(name);
+        if (file == null) {
+            throw damaged(name, "is missing");
+        }
+        byte[] body = bodyOf(name, file);
+        byte[] compressed = key == null ? body : key.decrypt(name, body);
+        if (compressed == null) {
+            throw damaged(name, "was changed, renamed, or encrypted with another key");
+        }
+        try (Inflater inflater = new Inflater();
+                InputStream in =
+                        new InflaterInputStream(new ByteArrayInputStream(compressed), inflater, BUFFER_BYTES)) {
+            return in.readNBytes(CONTENT_BYTES_MAX);
+        } catch (IOException malformed) {
+            throw damaged(name, "cannot be decompressed");
+        }
+    }
+
+    private byte[] bodyOf(String name, byte[] file) throws IOException {
+        int compared = Math.min(file.length, MAGIC.length);
+        if (!Arrays.equals(file, 0, compared, MAGIC, 0, compared)) {
+            throw damaged(name, "is not a file of a Murmur backup");
+        } else if (file.length < HEADER_BYTES) {
+            throw damaged(name, "is truncated");
+        }
+        ByteBuffer header = ByteBuffer.wrap(file).position(MAGIC.length);
+        int format = Byte.toUnsignedInt(header.get());
+        // A newer version would have changed the descriptor first.
+        if (format != FORMAT) {
+            throw damaged(name, "has the unknown format " + format);
+        }
+        byte[] body = Arrays.copyOfRange(file, HEADER_BYTES, file.length);
+        int length = header.getInt();
+        if (body.length < length) {
+            throw damaged(name, "is truncated");
+        } else if (body.length != length || header.getInt() != checksum(body)) {
+            throw damaged(name, "has a wrong checksum");
+        }
+        return body;
+    }
+
+    DamagedFile damaged(String name, String problem) {
+        return new DamagedFile(store.locate(name), problem);
+    }
+
+    private static int checksum(byte[] body) {
+        CRC32C crc = new CRC32C();
+        crc.update(body);
+        return (int) crc.getValue();
+    }
+}

@@ -1,0 +1,33 @@
+package io.murmur.backup.archive;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/// A read or write of a file that runs on a thread of its own.
+final class Transfer<T> {
+
+    private final FutureTask<T> task;
+
+    Transfer(Callable<T> work) {
+        this.task = new FutureTask<>(work);
+        Thread.ofVirtual().name("backup-transfer").start(task);
+    }
+
+    /// Waits for the result, or throws what the transfer has thrown.
+    T await() throws IOException {
+        try {
+            return task.get();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for the backup target");
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof IOException cause) {
+                throw cause;
+            }
+            throw new IllegalStateException("a transfer has failed", failed);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.murmur.backup.archive.store;
+
+import io.murmur.storage.failure.FileTrouble;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A store in a directory. The directories that it creates are private to the user, since backups hold all data.
+public final class DirectoryStore implements Store {
+
+    /// The end of the name of a file that is still being written.
+    public static final String TEMPORARY = ".tmp";
+
+    private static final List<String> LEFT_BY_SYSTEMS = List.of("lost+found", ".DS_Store", "Thumbs.db", "desktop.ini");
+
+    private final Path root;
+
+    public DirectoryStore(Path root) {
+        this.root = root.toAbsolutePath().normalize();
+    }
+
+    @Override
+    public byte @Nullable [] read(String name) throws IOException {
+        try {
+            return Files.readAllBytes(root.resolve(name));
+        } catch (NoSuchFileException missing) {
+            return null;
+        }
+    }
+
+    @Override
+    public void write(String name, byte[] content) throws IOException {
+        Path file = root.resolve(name);
+        Path directory = file.resolveSibling("");
+        Path temporary = root.resolve(name + "." + UUID.randomUUID() + TEMPORARY);
+        try {
+            create(directory);
+            writeAndSync(temporary, content);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            sync(directory);
+        } catch (IOException failure) {
+            discard(temporary, failure);
+            String what = FileTrouble.isLackOfRoom(failure) ? " is full: " : " cannot be written: ";
+            throw new IOException("the backup target " + root + what + FileTrouble.sentence(failure), failure);
+        }
+    }
+
+    private static void writeAndSync(Path file, byte[] content) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            ByteBuffer rest = ByteBuffer.wrap(content);
+            while (rest.hasRemaining()) {
+                channel.write(rest);
+            }
+            channel.force(true);
+        }
+    }
+
+    private static void discard(Path temporary, IOException failure) {
+        try {
+            Files.deleteIfExists(temporary);
+        } catch (IOException also) {
+            failure.addSuppressed(also);
+        }
+    }
+
+    private static void create(Path directory) throws IOException {
+        Path parent = directory.getParent();
+        if (parent != null && !Files.isDirectory(directory)) {
+            create(parent);
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            sync(parent);
+        }
+    }
+
+    private static void sync(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Files.deleteIfExists(root.resolve(name));
+    }
+
+    @Override
+    public void list(String directory, Consumer<Listed> visitor) throws IOException {
+        visit(root.resolve(directory), visitor);
+    }
+
+    private void visit(Path path, Consumer<Listed> visitor) throws IOException {
+        try {
+            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+            if (file.isDirectory()) {
+                visitChildren(path, visitor);
+            } else {
+                visitor.accept(new Listed(
+                        root.relativize(path).toString(),
+                        file.size(),
+                        file.lastModifiedTime().toInstant()));
+            }
+        } catch (NoSuchFileException gone) {
+            // Another process may rename or delete files during a listing.
+        }
+    }
+
+    private void visitChildren(Path directory, Consumer<Listed> visitor) throws IOException {
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
+            for (Path child : children) {
+                visit(child, visitor);
+            }
+        }
+    }
+
+    /// A freshly formatted volume counts as empty, and so does one with only the remains of an interrupted write.
+    @Override
+    public boolean isEmpty() throws IOException {
+        try (Stream<Path> children = Files.list(root)) {
+            return children.allMatch(child -> LEFT_BY_SYSTEMS.stream().anyMatch(child::endsWith)
+                    || child.toString().endsWith(TEMPORARY));
+        } catch (NoSuchFileException missing) {
+            return true;
+        }
+    }
+
+    @Override
+    public String locate(String name) {
+        return root.resolve(name).toString();
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,70 @@
+package io.murmur.backup.archive.store;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The access key for an S3 store.
+///
+/// @param sessionToken only for temporary credentials
+public record S3Credentials(
+        String keyId, String secret, @Nullable String sessionToken) {
+
+    private static final String KEY_ID = "AWS_ACCESS_KEY_ID";
+    private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
+    private static final String TOKEN = "AWS_SESSION_TOKEN";
+    private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
+
+    /// Takes the credentials from `file`, or else from the environment, or else from the file that the environment
+    /// names. No metadata service is asked.
+    public static S3Credentials find(@Nullable Path file, Map<String, String> environment) throws IOException {
+        String shared = environment.get("AWS_SHARED_CREDENTIALS_FILE");
+        if (file == null && (shared == null || environment.containsKey(KEY_ID))) {
+            return of(environment, "the environment");
+        }
+        Path source = file == null ? Path.of(shared) : file;
+        String profile = environment.getOrDefault("AWS_PROFILE", "default");
+        return of(read(source, profile), "the profile " + profile + " of " + source);
+    }
+
+    /// Reads a file in the format of `~/.aws/credentials`. Lines before the first heading count for every profile.
+    private static Map<String, String> read(Path file, String profile) throws IOException {
+        Map<String, String> values = new TreeMap<>();
+        boolean applies = true;
+        for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
+            // The first line can begin with the byte order mark of UTF-8.
+            String[] sides = line.replace("\u00EF\u00BB\u00BF", "").strip().split("\\s*=\\s*", 2);
+            if (sides[0].startsWith("[")) {
+                applies = sides[0].equals("[" + profile + "]");
+            } else if (applies && sides.length == 2) {
+                values.put(sides[0].toUpperCase(Locale.ROOT), sides[1]);
+            }
+        }
+        return values;
+    }
+
+    private static S3Credentials of(Map<String, String> values, String source) throws IOException {
+        String keyId = values.getOrDefault(KEY_ID, "").strip();
+        String secret = values.getOrDefault(SECRET, "").strip();
+        String token = values.getOrDefault(TOKEN, "").strip();
+        if (keyId.isEmpty() || secret.isEmpty()) {
+            throw new IOException("there are no S3 credentials in " + source + "; set " + KEY_ID + " and " + SECRET
+                    + ", or name a file that has both with --s3-credentials-file");
+        }
+        if (!PRINTABLE.matcher(keyId + token).matches()) {
+            throw new IOException("the S3 credentials in " + source + " contain spaces or unprintable characters");
+        }
+        return new S3Credentials(keyId, secret, token.isEmpty() ? null : token);
+    }
+
+    @Override
+    public String toString() {
+        return keyId;
+    }
+}

@@ -1,0 +1,55 @@
+package io.murmur.backup.archive.store;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.xml.XMLConstants;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/// An XML element in a reply of an S3 store.
+record S3Document(Element element) {
+
+    /// The root element; null if the bytes are no XML.
+    static @Nullable S3Document parse(byte[] xml) {
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
+            factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            DocumentBuilder parser = factory.newDocumentBuilder();
+            // The default prints each error.
+            parser.setErrorHandler(new DefaultHandler());
+            return new S3Document(parser.parse(new ByteArrayInputStream(xml)).getDocumentElement());
+        } catch (SAXException | IOException malformed) {
+            return null;
+        } catch (ParserConfigurationException impossible) {
+            throw new IllegalStateException("the JDK's parser has these features", impossible);
+        }
+    }
+
+    boolean is(String tag) {
+        return element.getTagName().equals(tag);
+    }
+
+    List<S3Document> all(String tag) {
+        NodeList found = element.getElementsByTagName(tag);
+        return IntStream.range(0, found.getLength())
+                .mapToObj(at -> new S3Document((Element) found.item(at)))
+                .toList();
+    }
+
+    /// The text of the first element with this tag; empty if there is none.
+    String text(String tag) {
+        return all(tag).stream()
+                .findFirst()
+                .map(first -> first.element.getTextContent())
+                .orElse("");
+    }
+}

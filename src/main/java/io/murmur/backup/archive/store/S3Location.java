@@ -1,0 +1,62 @@
+package io.murmur.backup.archive.store;
+
+import java.net.URI;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Where the files of a target are in an S3 store.
+///
+/// @param bucketUrl the URL of the bucket, without a final `/`
+/// @param prefix empty, or ends with `/`
+public record S3Location(String bucketUrl, String bucket, String prefix) {
+
+    public static final String SCHEME = "s3://";
+
+    private static final Pattern TARGET =
+            Pattern.compile("s3://([A-Za-z0-9][A-Za-z0-9._-]*)((?:/(?!\\.\\.?(?:/|$))[^/]+)*)/?");
+    private static final Pattern ENDPOINT =
+            Pattern.compile("(https?)://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:\\d{1,5})?/?");
+    private static final Pattern WITHOUT_SUBDOMAINS = Pattern.compile("[0-9.]+|\\[.*|[^.]+");
+
+    /// Parses `s3://bucket/prefix`.
+    ///
+    /// @param pathStyle whether the bucket goes into the path even if it could go into the host name
+    /// @throws IllegalArgumentException with a message for the user
+    public static S3Location of(String target, String endpoint, boolean pathStyle) {
+        Matcher place = TARGET.matcher(target);
+        if (!place.matches()) {
+            throw new IllegalArgumentException(target + " does not have the form s3://BUCKET/PREFIX");
+        }
+        Matcher server = ENDPOINT.matcher(endpoint);
+        if (!server.matches()
+                || URI.create(endpoint).getHost() == null
+                || URI.create(endpoint).getPort() > 0xFFFF) {
+            throw new IllegalArgumentException("the S3 endpoint must have the form https://HOST or http://HOST:PORT");
+        }
+        String scheme = server.group(1);
+        String port = Objects.requireNonNullElse(server.group(3), "");
+        String host = server.group(2) + (port.equals(scheme.equals("https") ? ":443" : ":80") ? "" : port);
+        String bucket = place.group(1);
+        boolean inPath = pathStyle
+                || WITHOUT_SUBDOMAINS.matcher(server.group(2)).matches()
+                || !bucket.matches("[a-z0-9-]*[a-z0-9]");
+        String prefix = place.group(2).isEmpty() ? "" : place.group(2).substring(1) + "/";
+        return new S3Location(scheme + "://" + (inPath ? host + "/" + bucket : bucket + "." + host), bucket, prefix);
+    }
+
+    URI file(String name) {
+        return URI.create(bucketUrl + "/" + S3Signature.escape(prefix + name).replace("%2F", "/"));
+    }
+
+    /// @param token where the previous page ended; empty for the first page
+    URI listing(String directory, String token, int filesMax) {
+        String next = token.isEmpty() ? "" : "continuation-token=" + S3Signature.escape(token) + "&";
+        return URI.create(bucketUrl + "/?" + next + "list-type=2&max-keys=" + filesMax + "&prefix="
+                + S3Signature.escape(prefix + directory));
+    }
+
+    String locate(String name) {
+        return SCHEME + bucket + "/" + prefix + name;
+    }
+}

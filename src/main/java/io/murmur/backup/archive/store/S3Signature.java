@@ -1,0 +1,103 @@
+package io.murmur.backup.archive.store;
+
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/// Signs requests with AWS Signature Version 4.
+record S3Signature(S3Credentials credentials, String region) {
+
+    private static final String ALGORITHM = "AWS4-HMAC-SHA256";
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /// The headers that authorize a request.
+    ///
+    /// @param uri with path and query escaped by [#escape], the query sorted by name, and no default port
+    Map<String, String> headers(String method, URI uri, byte[] body, Instant now) {
+        String time = TIME.format(now);
+        String bodyHash = sha256(body);
+        SortedMap<String, String> headers = new TreeMap<>();
+        headers.put("host", uri.getRawAuthority());
+        headers.put("x-amz-content-sha256", bodyHash);
+        headers.put("x-amz-date", time);
+        if (method.equals("PUT")) {
+            // A bucket with Object Lock refuses uploads without it.
+            headers.put("content-md5", Base64.getEncoder().encodeToString(digest("MD5", body)));
+        }
+        if (credentials.sessionToken() != null) {
+            headers.put("x-amz-security-token", credentials.sessionToken());
+        }
+        String names = String.join(";", headers.keySet());
+        StringBuilder lines = new StringBuilder();
+        headers.forEach(
+                (name, value) -> lines.append(name).append(':').append(value).append('\n'));
+        String query = Objects.requireNonNullElse(uri.getRawQuery(), "");
+        String request = String.join("\n", method, uri.getRawPath(), query, lines, names, bodyHash);
+
+        List<String> steps = List.of(time.substring(0, time.indexOf('T')), region, "s3", "aws4_request");
+        String scope = String.join("/", steps);
+        byte[] key = utf8("AWS4" + credentials.secret());
+        for (String step : steps) {
+            key = hmac(key, step);
+        }
+        byte[] signature = hmac(key, String.join("\n", ALGORITHM, time, scope, sha256(utf8(request))));
+        headers.put(
+                "authorization",
+                ALGORITHM + " Credential=" + credentials.keyId() + "/" + scope + ", SignedHeaders=" + names
+                        + ", Signature=" + HexFormat.of().formatHex(signature));
+        // The HTTP client adds this header itself.
+        headers.remove("host");
+        return headers;
+    }
+
+    /// Escapes all but the unreserved characters of RFC 3986.
+    static String escape(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~");
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String sha256(byte[] bytes) {
+        return HexFormat.of().formatHex(digest("SHA-256", bytes));
+    }
+
+    private static byte[] digest(String algorithm, byte[] bytes) {
+        try {
+            return MessageDigest.getInstance(algorithm).digest(bytes);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every JDK has " + algorithm, impossible);
+        }
+    }
+
+    private static byte[] hmac(byte[] key, String text) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key, "HmacSHA256"));
+            return mac.doFinal(utf8(text));
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every JDK has HMAC-SHA256", impossible);
+        }
+    }
+}

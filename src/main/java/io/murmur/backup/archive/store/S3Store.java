@@ -1,0 +1,273 @@
+package io.murmur.backup.archive.store;
+
+import io.murmur.tool.Pause;
+import io.murmur.storage.failure.FileTrouble;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/// A store in a bucket of Amazon S3 or a compatible server.
+///
+/// It needs only four requests, since files are small: get, put, delete and list. It sends them with the JDK's HTTP
+/// client. The SDKs of AWS and MinIO would add a second HTTP stack to the jar of every node, and recent AWS SDKs send
+/// checksums that other servers refuse.
+///
+/// All four requests are idempotent. They are retried after network errors, timeouts, and replies that ask for it.
+public final class S3Store implements Store {
+
+    /// How long to try a request.
+    ///
+    /// @param timeout for one attempt, including the transfer
+    /// @param firstPause before the second attempt; it doubles with each further one
+    public record Retries(int attempts, Duration timeout, Duration firstPause) {
+
+        public static final Retries DEFAULT = new Retries(7, Duration.ofSeconds(60), Duration.ofMillis(250));
+    }
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int PAGE_FILES = 1000;
+    private static final Set<Integer> TRANSIENT = Set.of(408, 429, 500, 502, 503, 504);
+    private static final int NOT_FOUND = 404;
+
+    private final S3Location location;
+    private final S3Signature signature;
+    private final Retries retries;
+    private final HttpClient http;
+    private volatile boolean isVersioned;
+
+    /// @param tls null to trust the authorities of the JDK
+    public S3Store(
+            S3Location location, String region, S3Credentials credentials, @Nullable SSLContext tls, Retries retries) {
+        this.location = location;
+        this.signature = new S3Signature(credentials, region);
+        this.retries = retries;
+        HttpClient.Builder client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+        this.http = (tls == null ? client : client.sslContext(tls)).build();
+    }
+
+    @Override
+    public byte @Nullable [] read(String name) throws IOException {
+        HttpResponse<byte[]> reply = send("GET", location.file(name), new byte[0]);
+        return isMissing(reply) ? null : bodyOf(reply, "read", name);
+    }
+
+    @Override
+    public void write(String name, byte[] content) throws IOException {
+        bodyOf(send("PUT", location.file(name), content), "write", name);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        HttpResponse<byte[]> reply = send("DELETE", location.file(name), new byte[0]);
+        if (!isMissing(reply)) {
+            bodyOf(reply, "delete", name);
+        }
+        if (reply.headers().allValues("x-amz-delete-marker").contains("true")) {
+            isVersioned = true;
+        }
+    }
+
+    @Override
+    public boolean keepsDeletedFiles() {
+        return isVersioned;
+    }
+
+    @Override
+    public void list(String directory, Consumer<Listed> visitor) throws IOException {
+        String token = "";
+        do {
+            token = listPage(directory, token, visitor);
+        } while (!token.isEmpty());
+    }
+
+    /// Returns the token of the next page; empty after the last one.
+    private String listPage(String directory, String token, Consumer<Listed> visitor) throws IOException {
+        URI uri = location.listing(directory, token, PAGE_FILES);
+        S3Document page = S3Document.parse(bodyOf(send("GET", uri, new byte[0]), "list", directory));
+        if (page == null || !page.is("ListBucketResult")) {
+            throw noListing();
+        }
+        for (S3Document file : page.all("Contents")) {
+            // Web consoles create empty objects that stand for directories.
+            if (!file.text("Key").endsWith("/")) {
+                visitor.accept(listed(file));
+            }
+        }
+        boolean hasMore = page.text("IsTruncated").equals("true");
+        String next = page.text("NextContinuationToken");
+        if (hasMore && (next.isEmpty() || next.equals(token))) {
+            throw noListing();
+        }
+        return hasMore ? next : "";
+    }
+
+    private Listed listed(S3Document file) throws IOException {
+        String key = file.text("Key");
+        if (!key.startsWith(location.prefix())) {
+            throw noListing();
+        }
+        try {
+            return new Listed(
+                    key.substring(location.prefix().length()),
+                    Long.parseLong(file.text("Size")),
+                    Instant.parse(file.text("LastModified")));
+        } catch (NumberFormatException | DateTimeParseException malformed) {
+            throw noListing();
+        }
+    }
+
+    private IOException noListing() {
+        return new IOException(
+                location.bucketUrl() + " does not answer like an S3 bucket; check --s3-endpoint and --s3-path-style");
+    }
+
+    @Override
+    public boolean isEmpty() throws IOException {
+        List<Listed> found = new ArrayList<>();
+        return listPage("", "", found::add).isEmpty() && found.isEmpty();
+    }
+
+    @Override
+    public String locate(String name) {
+        return location.locate(name);
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+
+    private HttpResponse<byte[]> send(String method, URI uri, byte[] body) throws IOException {
+        try {
+            for (int attempt = 1; attempt < retries.attempts(); attempt++) {
+                HttpResponse<byte[]> reply = finalReply(method, uri, body);
+                if (reply != null) {
+                    return reply;
+                }
+                Pause.millis(retries.firstPause().toMillis() << (attempt - 1));
+            }
+            return sendOnce(method, uri, body);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for " + location.bucketUrl());
+        }
+    }
+
+    /// Null if the request should be retried.
+    private @Nullable HttpResponse<byte[]> finalReply(String method, URI uri, byte[] body)
+            throws IOException, InterruptedException {
+        try {
+            HttpResponse<byte[]> reply = sendOnce(method, uri, body);
+            return TRANSIENT.contains(reply.statusCode())
+                            || errorOf(reply, "Code").equals("RequestTimeout")
+                    ? null
+                    : reply;
+        } catch (IOException failure) {
+            if (isUntrusted(failure)) {
+                throw failure;
+            }
+            return null;
+        }
+    }
+
+    private HttpResponse<byte[]> sendOnce(String method, URI uri, byte[] body)
+            throws IOException, InterruptedException {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        signature.headers(method, uri, body, Instant.now()).forEach(request::header);
+        // The client's own timeout ends with the headers of the reply, so it would miss a body that stalls.
+        Future<HttpResponse<byte[]>> reply = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+        try {
+            return reply.get(retries.timeout().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException late) {
+            throw unreachable("no reply within " + retries.timeout().toSeconds() + " s", late);
+        } catch (ExecutionException failed) {
+            throw unreachable(reasonOf(Objects.requireNonNullElse(failed.getCause(), failed)), failed);
+        } finally {
+            reply.cancel(true);
+        }
+    }
+
+    private IOException unreachable(String reason, Exception cause) {
+        return new IOException("the S3 store at " + location.bucketUrl() + " cannot be reached: " + reason, cause);
+    }
+
+    private static String reasonOf(Throwable failure) {
+        if (isUntrusted(failure)) {
+            return "its certificate is not accepted (" + failure.getMessage()
+                    + "); name its authority with --s3-authorities";
+        } else if (failure instanceof ConnectException) {
+            return "the host is unknown or refuses connections; check --s3-endpoint and --s3-path-style";
+        } else if (failure instanceof SSLException) {
+            return "TLS has failed (" + failure.getMessage() + "); a server without TLS needs http://";
+        }
+        return FileTrouble.sentence(failure);
+    }
+
+    private static boolean isUntrusted(@Nullable Throwable failure) {
+        return failure != null && (failure instanceof CertificateException || isUntrusted(failure.getCause()));
+    }
+
+    private static boolean isMissing(HttpResponse<byte[]> reply) {
+        return reply.statusCode() == NOT_FOUND && !errorOf(reply, "Code").equals("NoSuchBucket");
+    }
+
+    private static boolean isSuccess(HttpResponse<byte[]> reply) {
+        return reply.statusCode() / 100 == 2;
+    }
+
+    private static String errorOf(HttpResponse<byte[]> reply, String field) {
+        S3Document error = isSuccess(reply) ? null : S3Document.parse(reply.body());
+        return error == null ? "" : error.text(field);
+    }
+
+    private byte[] bodyOf(HttpResponse<byte[]> reply, String action, String name) throws IOException {
+        if (isSuccess(reply)) {
+            return reply.body();
+        }
+        String code = errorOf(reply, "Code");
+        String details = ("HTTP " + reply.statusCode() + " " + code + " " + errorOf(reply, "Message")).strip();
+        throw new IOException("the S3 store refuses to " + action + " " + locate(name) + ": " + causeOf(reply, code)
+                + " (" + details + ")");
+    }
+
+    private String causeOf(HttpResponse<byte[]> reply, String code) {
+        String region = reply.headers().firstValue("x-amz-bucket-region").orElse(errorOf(reply, "Region"));
+        if (!region.isEmpty() && !region.equals(signature.region())) {
+            return "the bucket is in another region; add --s3-region " + region;
+        }
+        return switch (code) {
+            case "InvalidAccessKeyId" -> "the credentials are wrong: it does not know the access key";
+            case "SignatureDoesNotMatch" -> "the credentials are wrong: the secret does not belong to the access key";
+            case "ExpiredToken", "InvalidToken" -> "the credentials are wrong: the session token is not valid any more";
+            case "AccessDenied" -> "the credentials lack the permission, or are wrong";
+            case "NoSuchBucket" -> "the bucket does not exist";
+            case "RequestTimeTooSkewed" -> "the clock of this machine differs from that of the store";
+            case "QuotaExceeded", "XMinioStorageFull", "XMinioAdminBucketQuotaExceeded", "InsufficientStorage" ->
+                "the target is full";
+            default ->
+                reply.statusCode() >= 500 ? "the store has failed or is full; see its log" : "check the --s3 options";
+        };
+    }
+}

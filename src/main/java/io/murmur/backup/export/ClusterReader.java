@@ -1,0 +1,179 @@
+package io.murmur.backup.export;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.tool.Pause;
+import io.murmur.tool.redis.Words;
+import io.murmur.cluster.namespace.CommitProtocol;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Reads all keys of a running cluster, one namespace after the other. They include every write that was acknowledged
+/// before [#read] was called. Not thread-safe.
+public final class ClusterReader implements AutoCloseable {
+
+    private static final int CUTS_MAX = 10;
+    private static final long PAUSE_MILLIS_PER_CUT = 1_000;
+
+    private final TargetCluster cluster;
+    private final TargetSession session;
+    private final BackupCalls calls;
+    private final Pace pace;
+    private final Layout layout;
+    private final Map<String, Long> tokens = new TreeMap<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    /// Null while only keys are read.
+    private @Nullable FenceReader fences;
+
+    public ClusterReader(TargetCluster cluster, Pace pace) throws CommandFailed, InterruptedException {
+        this.cluster = cluster;
+        this.session = cluster.session();
+        this.calls = new BackupCalls(session);
+        this.pace = pace;
+        this.layout = Layout.of(calls.send("LAYOUT"));
+    }
+
+    public Layout layout() {
+        return layout;
+    }
+
+    /// The highest fencing token of each namespace that was read. Without fences, only `raft` ones have it.
+    public Map<String, Long> fencingTokens() {
+        return Map.copyOf(tokens);
+    }
+
+    /// What the keys that were read may lack, as sentences.
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /// Reads the keys and the fences. A part of fences that begins again replaces the earlier one.
+    public void read(KeySink sink, KeySink fenceSink) throws IOException, CommandFailed, InterruptedException {
+        if (layout.hasFenceBackups()) {
+            fences = new FenceReader(calls, pace, fenceSink);
+        } else if (layout.namespaces().stream()
+                .anyMatch(space -> !space.groups().isEmpty())) {
+            warnings.add("This backup has no fences, because a member of the cluster runs an earlier release.");
+        }
+        read(sink);
+    }
+
+    public void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        // All at first: a coordinator that fails later must not block the backup with newer transactions.
+        for (Layout.Space space : layout.namespaces()) {
+            if (space.isRaft()) {
+                new CutReader(calls, space, space.groups(), pace).drain();
+            }
+        }
+        for (Layout.Space space : layout.namespaces()) {
+            if (space.isRaft()) {
+                readRaft(space, sink);
+            } else {
+                readPaged(space, sink);
+            }
+        }
+        if (fences != null) {
+            updateTokens(fences);
+        }
+        if (!Layout.of(calls.send("LAYOUT")).namespaces().equals(layout.namespaces())) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE, "a plan has changed the namespaces meanwhile; run the command again");
+        }
+    }
+
+    /// A lock can protect the keys of a group that is read later than its own. Their fences may then be above all
+    /// counters, and would lock out every client of a restored cluster whose clock is behind.
+    private void updateTokens(FenceReader reader) throws IOException, CommandFailed, InterruptedException {
+        for (Layout.Space space : layout.namespaces()) {
+            if (!space.groups().isEmpty()
+                    && tokens.values().stream().allMatch(token -> token < reader.highestFence())) {
+                tokens.merge(space.name(), reader.lastToken(space), Math::max);
+            }
+        }
+    }
+
+    private void readPaged(Layout.Space space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        PagedReader reader = new PagedReader(calls, layout, space, pace);
+        reader.read(sink);
+        if (fences != null && !space.groups().isEmpty()) {
+            tokens.put(space.name(), fences.readPaxos(space));
+        }
+        if (reader.hasMissedReplicas()) {
+            warnings.add("Not all replicas of namespace " + space.name()
+                    + " were reachable. Writes and deletes that only those replicas have are missing.");
+        }
+    }
+
+    /// Groups that share no transactions have a cut each, so that a new leader causes less to be read again.
+    private void readRaft(Layout.Space space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        List<List<Long>> cuts = space.setting("commit").equals(CommitProtocol.OFF.word())
+                ? space.groups().stream().map(List::of).toList()
+                : List.of(space.groups());
+        for (List<Long> groups : cuts) {
+            tokens.merge(space.name(), readCut(space, groups, sink), Math::max);
+        }
+    }
+
+    private long readCut(Layout.Space space, List<Long> groups, KeySink sink)
+            throws IOException, CommandFailed, InterruptedException {
+        sink.mark();
+        for (int cuts = 0; cuts < CUTS_MAX; cuts++) {
+            try {
+                return new CutReader(calls, space, groups, pace).read(sink, fences);
+            } catch (BackupCalls.CutLost lost) {
+                sink.rewind();
+                // Leaders often change in a burst, as in a restart or a plan.
+                Pause.millis(cuts * PAUSE_MILLIS_PER_CUT);
+            }
+        }
+        throw new CommandFailed(
+                ExitCode.FAILURE,
+                "the leaders of namespace " + space.name() + " have changed or stalled " + CUTS_MAX
+                        + " times while it was read; check murmur status, and run the command again");
+    }
+
+    /// The users, as `ACL LIST` shows them.
+    public List<String> users() throws CommandFailed, InterruptedException {
+        return Words.elements(session.require(0, "ACL", "LIST")).stream()
+                .map(Words::text)
+                .toList();
+    }
+
+    /// The sources of `SCRIPT LOAD`, with one character for each byte. All groups of a namespace have the same ones.
+    public List<String> scripts() throws CommandFailed, InterruptedException {
+        Set<String> sources = new LinkedHashSet<>();
+        for (Layout.Space space : layout.namespaces()) {
+            if (!space.groups().isEmpty()) {
+                Words.elements(calls.send("SCRIPTS", space.groups().getFirst()))
+                        .forEach(one -> sources.add(new String(BackupCalls.bytesOf(one), StandardCharsets.ISO_8859_1)));
+            }
+        }
+        return List.copyOf(sources);
+    }
+
+    /// Tells each node that is reachable that a backup is complete.
+    public void reportBackup() {
+        for (TargetSession node : cluster.sessionPerNode()) {
+            try (node) {
+                var _ = new BackupCalls(node).attempt("DONE");
+            } catch (CommandFailed refused) {
+                warnings.add("A node was not told about this backup: " + refused.getMessage());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}

@@ -1,0 +1,53 @@
+package io.murmur.backup.export;
+
+import io.murmur.tool.redis.Words;
+import io.murmur.cluster.namespace.ReplicationProtocol;
+import io.murmur.resp.Reply;
+import java.util.List;
+
+/// The reply to `KV.BACKUP LAYOUT`.
+///
+/// @param replicas the most that a partition has
+/// @param hasFenceBackups whether all members can list fences and raise the counters of tokens
+public record Layout(String clusterId, int partitions, int replicas, List<Space> namespaces, boolean hasFenceBackups) {
+
+    /// A namespace.
+    ///
+    /// @param settings as `murmur plan namespace` takes them
+    /// @param groups the numbers of its Raft or Paxos groups; none if it is leaderless
+    public record Space(String name, List<String> settings, List<Long> groups) {
+
+        /// The value of a setting; empty if the namespace has none of that name.
+        public String setting(String key) {
+            return settings.stream()
+                    .filter(word -> word.startsWith(key + "="))
+                    .map(word -> word.substring(key.length() + 1))
+                    .findFirst()
+                    .orElse("");
+        }
+
+        boolean isRaft() {
+            return setting("protocol").equals(ReplicationProtocol.RAFT.word());
+        }
+    }
+
+    public static Layout of(Reply reply) {
+        List<Reply> fields = Words.elements(reply);
+        return new Layout(
+                Words.text(fields.get(0)),
+                (int) Words.number(fields.get(1), 0),
+                (int) Words.number(fields.get(2), 0),
+                Words.elements(fields.get(3)).stream()
+                        .map(Words::elements)
+                        .map(space -> new Space(
+                                Words.text(space.get(0)),
+                                Words.elements(space.get(1)).stream()
+                                        .map(Words::text)
+                                        .toList(),
+                                Words.elements(space.get(2)).stream()
+                                        .map(group -> Words.number(group, 0))
+                                        .toList()))
+                        .toList(),
+                fields.size() > 4 && Words.number(fields.get(4), 0) == 1);
+    }
+}

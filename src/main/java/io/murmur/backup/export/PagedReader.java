@@ -1,0 +1,103 @@
+package io.murmur.backup.export;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.Pause;
+import io.murmur.tool.redis.Words;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.machine.dialogue.Quorums;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.io.IOException;
+import java.util.List;
+
+/// Reads a leaderless or `paxos` namespace key by key. Each key is as it was when it was read. Not thread-safe.
+final class PagedReader {
+
+    private static final int READS_AT_ONCE = 64;
+
+    /// So long a page is asked of more replicas than a majority, before one fewer will do.
+    private static final int ATTEMPTS_PER_QUORUM = 10;
+
+    private static final int PAUSE_MILLIS = 500;
+
+    private final BackupCalls calls;
+    private final Layout layout;
+    private final Layout.Space space;
+    private final Pace pace;
+
+    /// So many replicas can be left out, and one of the others still has any acknowledged write.
+    private final int safelyUnasked;
+
+    private int unasked;
+
+    /// The most that were left out so far.
+    private int unaskedMax;
+
+    PagedReader(BackupCalls calls, Layout layout, Layout.Space space, Pace pace) {
+        this.calls = calls;
+        this.layout = layout;
+        this.space = space;
+        this.pace = pace;
+        String writeQuorum = space.setting("write-quorum");
+        this.safelyUnasked = writeQuorum.isEmpty() ? 0 : Integer.parseInt(writeQuorum) - 1;
+        this.unasked = safelyUnasked;
+    }
+
+    /// Whether replicas were missing that may have had the only copy of a write.
+    boolean hasMissedReplicas() {
+        return unaskedMax > safelyUnasked;
+    }
+
+    void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        int parts =
+                space.groups().isEmpty() ? layout.partitions() : space.groups().size();
+        for (int part = 0; part < parts; part++) {
+            sink.beginPart(space.name(), part);
+            // A missing node may be back, or may have no replica of this part.
+            unasked = safelyUnasked;
+            for (Reply from = Replies.ZERO; from instanceof Reply.Whole(var hash); ) {
+                pace.beforePage(space.name(), part, parts, hash);
+                List<Reply> page = Words.elements(
+                        page(space.groups().isEmpty() ? part : space.groups().get(part), hash));
+                addAll(Words.elements(page.get(1)), sink);
+                from = page.getFirst();
+            }
+            sink.endPart();
+        }
+    }
+
+    private void addAll(List<Reply> keys, KeySink sink) throws IOException {
+        for (Reply one : keys) {
+            List<Reply> fields = Words.elements(one);
+            DumpedKey key = new DumpedKey(
+                    Key.ofOwned(BackupCalls.bytesOf(fields.get(0))),
+                    Words.number(fields.get(1), DumpedKey.NEVER),
+                    Value.ofOwned(BackupCalls.bytesOf(fields.get(2))),
+                    Words.elements(fields.get(3)).stream()
+                            .map(sibling -> Value.ofOwned(BackupCalls.bytesOf(sibling)))
+                            .toList());
+            pace.count(key);
+            sink.add(key);
+        }
+    }
+
+    /// After repeated errors the keys are read one at a time, since they may be too large to be read together.
+    private Reply page(long part, long hash) throws CommandFailed, InterruptedException {
+        Reply reply = calls.attempt("KEYS", space.name(), part, hash, unasked, READS_AT_ONCE);
+        for (int attempts = 1; reply instanceof Reply.Failure && asksMoreThanMajority(); attempts++) {
+            if (unasked < unaskedMax || attempts % ATTEMPTS_PER_QUORUM == 0) {
+                unaskedMax = Math.max(unaskedMax, ++unasked);
+            } else {
+                Pause.millis(PAUSE_MILLIS);
+            }
+            reply = calls.attempt("KEYS", space.name(), part, hash, unasked, attempts == 1 ? READS_AT_ONCE : 1);
+        }
+        return reply instanceof Reply.Failure ? calls.send("KEYS", space.name(), part, hash, unasked, 1) : reply;
+    }
+
+    private boolean asksMoreThanMajority() {
+        return space.groups().isEmpty() && layout.replicas() - unasked > Quorums.majorityOf(layout.replicas());
+    }
+}

@@ -1,0 +1,57 @@
+package io.murmur.backup.export;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.load.KeyNames;
+import io.murmur.machine.Key;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Writes all keys of a cluster as an RDB file. `murmur export` calls this class.
+///
+/// @param streamFormat `old` or `new`; null if the user has not chosen an encoding for streams
+public record RdbExport(@Nullable String streamFormat) {
+
+    /// The oldest Redis that opens each version of the file.
+    private static final Map<Integer, String> REDIS_BY_VERSION = Map.of(9, "5.0", 10, "7.0", 11, "7.2", 12, "7.4");
+
+    /// Writes the file, and returns a summary for the user that follows the name of the file.
+    public String write(ClusterReader cluster, FileChannel channel)
+            throws IOException, CommandFailed, InterruptedException {
+        RdbFileSink sink = new RdbFileSink(channel, "new".equals(streamFormat));
+        cluster.read(sink);
+        RdbFileSink.Counts counts = sink.finish();
+        List<String> lines = new ArrayList<>();
+        lines.add(" has " + KeyNames.count(counts.keys()) + ". It needs " + serversFor(sink) + ".");
+        if (counts.conflicts() > 0) {
+            lines.add(KeyNames.count(counts.conflicts())
+                    + " had concurrent values. The file has the one that GET returns.");
+        }
+        lines.addAll(cluster.warnings());
+        return String.join("\n", lines) + "\n";
+    }
+
+    /// The servers that can read the file.
+    ///
+    /// @throws CommandFailed if some would crash, and the user has not chosen
+    private String serversFor(RdbFileSink sink) throws CommandFailed {
+        String usual = "Redis " + REDIS_BY_VERSION.get(sink.version()) + " or later";
+        Key stream = sink.versionedStream();
+        if (stream == null) {
+            return usual;
+        } else if (streamFormat == null) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "nothing was exported, because old and new servers encode an entry of the stream "
+                            + KeyNames.printable(stream.toString()) + " differently, and crash on the other form. Add"
+                            + " --stream-format new for Redis 8.8, Valkey 9.1 and later, or --stream-format old");
+        }
+        return streamFormat.equals("new")
+                ? "Redis 8.8, Valkey 9.1 or later, and can crash older servers"
+                : usual + ", and can crash Redis 8.8, Valkey 9.1 and later";
+    }
+}

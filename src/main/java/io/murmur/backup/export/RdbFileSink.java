@@ -1,0 +1,113 @@
+package io.murmur.backup.export;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.encoding.rdb.BackLengths;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.RdbFileWriter;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Writes keys to an RDB file. Not thread-safe.
+final class RdbFileSink implements KeySink {
+
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    /// What was written.
+    ///
+    /// @param conflicts the keys that had several concurrent values
+    record Counts(long keys, long conflicts) {}
+
+    private record Mark(
+            long position,
+            RdbFileWriter.Mark writer,
+            Counts counts,
+            @Nullable Key versionedStream) {}
+
+    private final FileChannel file;
+    private final boolean hasNewStreams;
+    private final BytesWriter buffer = new BytesWriter(BUFFER_BYTES);
+    private final RdbFileWriter writer = new RdbFileWriter(buffer::raw);
+    private Counts counts = new Counts(0, 0);
+    private @Nullable Key versionedStream;
+    private @Nullable Mark mark;
+
+    /// @param hasNewStreams whether streams get the [form][BackLengths] of Redis 8.8 and Valkey 9.1
+    RdbFileSink(FileChannel file, boolean hasNewStreams) {
+        this.hasNewStreams = hasNewStreams;
+        this.file = file;
+    }
+
+    @Override
+    public void mark() throws IOException {
+        flush();
+        mark = new Mark(file.position(), writer.mark(), counts, versionedStream);
+    }
+
+    @Override
+    public void rewind() throws IOException {
+        Mark last = Objects.requireNonNull(mark);
+        buffer.reset();
+        file.truncate(last.position());
+        writer.rewind(last.writer());
+        counts = last.counts();
+        versionedStream = last.versionedStream();
+    }
+
+    @Override
+    public void beginPart(String namespace, int part) {}
+
+    @Override
+    public void add(DumpedKey key) throws IOException {
+        byte[] payload = key.payload().bytes();
+        boolean hasPadding = BackLengths.hasPadding(payload);
+        versionedStream = hasPadding ? key.key() : versionedStream;
+        writer.add(
+                hasPadding && hasNewStreams
+                        ? new DumpedKey(key.key(), key.expiresAt(), Value.ofOwned(BackLengths.withoutPadding(payload)))
+                        : key);
+        counts = new Counts(
+                counts.keys() + 1, counts.conflicts() + (key.siblings().isEmpty() ? 0 : 1));
+        if (buffer.size() >= BUFFER_BYTES) {
+            flush();
+        }
+    }
+
+    @Override
+    public void endPart() {}
+
+    private void flush() throws IOException {
+        write(ByteBuffer.wrap(buffer.buffer(), 0, buffer.size()));
+        buffer.reset();
+    }
+
+    private void write(ByteBuffer bytes) throws IOException {
+        while (bytes.hasRemaining()) {
+            file.write(bytes);
+        }
+    }
+
+    /// Ends the file, and syncs it.
+    Counts finish() throws IOException {
+        byte[] header = writer.finish();
+        flush();
+        file.position(0);
+        write(ByteBuffer.wrap(header));
+        file.force(true);
+        return counts;
+    }
+
+    /// One of the streams that old and new servers encode differently; null if the file suits both.
+    @Nullable
+    Key versionedStream() {
+        return versionedStream;
+    }
+
+    int version() {
+        return writer.version();
+    }
+}

@@ -1,0 +1,76 @@
+package io.murmur.backup.export;
+
+import io.murmur.storage.DurableFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/// The temporary file of an export. It is deleted when the process ends, also by a signal. After `kill -9` or a power
+/// failure, the next export into the directory deletes it. A lock tells it from the file of a running export.
+public final class UnfinishedFile implements AutoCloseable {
+
+    private static final String PREFIX = "murmur-export-";
+    private static final String SUFFIX = ".tmp";
+
+    private final Path directory;
+    private final Path path;
+    private final FileChannel channel;
+
+    private UnfinishedFile(Path directory) throws IOException {
+        this.directory = directory;
+        this.path = Files.createTempFile(directory, PREFIX, SUFFIX);
+        path.toFile().deleteOnExit();
+        this.channel = FileChannel.open(path, StandardOpenOption.WRITE);
+        try {
+            channel.lock();
+        } catch (IOException _) {
+            // The file system has no locks. Then no other export can lock and delete this file either.
+        }
+        channel.write(ByteBuffer.allocate(1), 0);
+    }
+
+    public static UnfinishedFile createIn(Path directory) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, PREFIX + "[0-9]*" + SUFFIX)) {
+            files.forEach(UnfinishedFile::deleteIfAbandoned);
+        }
+        return new UnfinishedFile(directory);
+    }
+
+    private static void deleteIfAbandoned(Path file) {
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        try (FileChannel other = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            // An export writes only after it has the lock, so an empty file may have been created just now.
+            if (other.size() > 0 && other.tryLock() != null) {
+                Files.delete(file);
+            }
+        } catch (IOException | OverlappingFileLockException _) {
+            // The file belongs to another user, or is in use.
+        }
+    }
+
+    public FileChannel channel() {
+        return channel;
+    }
+
+    /// Gives the complete file its name in the same directory.
+    public void moveTo(Path target) throws IOException {
+        Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.syncFolder(directory);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (channel) {
+            Files.deleteIfExists(path);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.murmur.backup.fit;
+
+import io.murmur.backup.load.KeyNames;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Counts keys by a reason, and keeps a few names for each reason. Not thread-safe.
+public final class Findings {
+
+    public static final int EXAMPLES_MAX = 20;
+
+    /// The keys that have one reason in common.
+    ///
+    /// @param examples the first few names
+    public record Finding(String reason, long count, List<String> examples) {
+        public Finding {
+            examples = List.copyOf(examples);
+        }
+
+        public boolean isShortened() {
+            return examples.size() == EXAMPLES_MAX && count > EXAMPLES_MAX;
+        }
+    }
+
+    private final Map<String, Finding> byReason = new LinkedHashMap<>();
+
+    public void add(String reason, String name) {
+        Finding before = byReason.getOrDefault(reason, new Finding(reason, 0, List.of()));
+        List<String> examples = before.examples();
+        if (examples.size() < EXAMPLES_MAX && !name.isEmpty() && !examples.contains(name)) {
+            examples = new ArrayList<>(examples);
+            examples.add(name);
+        }
+        byReason.put(reason, new Finding(reason, before.count() + 1, examples));
+    }
+
+    public List<Finding> all() {
+        return List.copyOf(byReason.values());
+    }
+
+    public boolean isEmpty() {
+        return byReason.isEmpty();
+    }
+
+    /// The number of keys, for all reasons together.
+    public long count() {
+        return byReason.values().stream().mapToLong(Finding::count).sum();
+    }
+
+    /// Prints findings under a heading, or nothing if there are none.
+    public static void print(String heading, List<Finding> findings, Consumer<String> out) {
+        if (!findings.isEmpty()) {
+            out.accept(heading);
+        }
+        for (Finding finding : findings) {
+            out.accept(String.format(Locale.ROOT, "  %,d x %s", finding.count(), finding.reason()));
+            finding.examples().forEach(name -> out.accept("      " + KeyNames.printable(name)));
+            if (finding.isShortened()) {
+                out.accept(String.format(Locale.ROOT, "      and %,d more", finding.count() - EXAMPLES_MAX));
+            }
+        }
+    }
+}

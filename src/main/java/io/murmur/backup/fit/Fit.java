@@ -1,0 +1,159 @@
+package io.murmur.backup.fit;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.tool.CommandFailed;
+import io.murmur.backup.load.Payloads;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetCommand;
+import io.murmur.backup.load.TargetNamespace;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether the target cluster can hold a key, and what will be different there. Reasons are the same text for
+/// all keys with the same cause. Limits that a node does not report count with their defaults. Not thread-safe.
+public final class Fit {
+
+    /// The source of imported keys. The source of a restored key is the protocol of its old namespace.
+    public static final String REDIS = "redis";
+
+    private static final int LEADERLESS_ELEMENTS_MAX = 10_000;
+
+    private final PaxosSize paxosSize = new PaxosSize();
+    private final TargetCluster cluster;
+    private final TargetSession session;
+    private final boolean usesNamespaces;
+    private int longestAccepted = -1;
+    private int shortestRefused = Integer.MAX_VALUE;
+
+    /// @param usesNamespaces whether keys may go to other namespaces than the default one
+    public Fit(TargetCluster cluster, TargetSession session, boolean usesNamespaces) {
+        this.cluster = cluster;
+        this.session = session;
+        this.usesNamespaces = usesNamespaces;
+    }
+
+    /// Why no value can be stored under this key; null if one can.
+    public @Nullable String againstName(Key key) throws CommandFailed, InterruptedException {
+        TargetNamespace namespace = cluster.namespaceOf(key);
+        if (key.database() >= cluster.databases()) {
+            return "a database that is switched off; run murmur databases --on";
+        } else if (!usesNamespaces && !namespace.equals(cluster.namespaces().getFirst())) {
+            return "a prefix that selects " + described(namespace) + "; if that is intended, add --use-namespaces";
+        }
+        return isShortEnough(key) ? null : "a key that is longer than murmur.redis.key-bytes-max";
+    }
+
+    /// No command tells the limit, so each new length is tried once.
+    private boolean isShortEnough(Key key) throws CommandFailed, InterruptedException {
+        int length = key.length() - key.nameAt();
+        if (length > longestAccepted && length < shortestRefused) {
+            if (session.send(TargetCommand.on(key, "EXISTS")) instanceof Reply.Failure) {
+                shortestRefused = length;
+            } else {
+                longestAccepted = length;
+            }
+        }
+        return length <= longestAccepted;
+    }
+
+    /// Why the key does not fit; null if it does.
+    public @Nullable String against(DumpedKey key, String source) throws CommandFailed, InterruptedException {
+        String reason = againstName(key.key());
+        TargetNamespace namespace = cluster.namespaceOf(key.key());
+        if (reason != null) {
+            return reason;
+        } else if (namespace.isLeaderless()
+                && key.siblings().stream().anyMatch(sibling -> sibling.length() > cluster.valueBytesMax())) {
+            return "a sibling that is larger than murmur.redis.value-bytes-max";
+        } else if (namespace.isRaft() && source.equals("raft") && key.payload().length() <= cluster.valueBytesMax()) {
+            // Murmur does not compress payloads, so the most common restore needs no decoding.
+            return null;
+        }
+        try {
+            return againstValue(key, Payloads.content(key.payload().bytes()), namespace);
+        } catch (MalformedBytes unusable) {
+            return unusable.getMessage();
+        }
+    }
+
+    /// The ways in which a key that fits will not work as it did in the source.
+    List<String> differences(DumpedKey key, String source) {
+        TargetNamespace namespace = cluster.namespaceOf(key.key());
+        boolean hadAllCommands = source.equals(REDIS) || source.equals("raft");
+        List<String> found = new ArrayList<>();
+        if (namespace.isLeaderless() && (hadAllCommands || source.equals("paxos"))) {
+            found.add("a key for " + described(namespace) + ", which has no locks, transactions, scripts, conditional"
+                    + " writes, or commands such as APPEND and SETBIT");
+        } else if (!namespace.isRaft() && hadAllCommands) {
+            found.add("a key for " + described(namespace) + ", which has no transactions, and no atomic commands on"
+                    + " several keys");
+        }
+        if (!namespace.isLeaderless() && !key.siblings().isEmpty()) {
+            found.add("a key with siblings, which keeps only the value that GET returned");
+        }
+        if (source.equals(REDIS)) {
+            found.addAll(Payloads.losses(key.payload().bytes()));
+        }
+        return found;
+    }
+
+    private @Nullable String againstValue(DumpedKey key, Content content, TargetNamespace namespace) {
+        if (namespace.isLeaderless()) {
+            String lacking = lackingWithoutLeader(content);
+            if (lacking != null) {
+                return lacking + ", which " + described(namespace) + " cannot hold";
+            }
+        }
+        if (content instanceof Content.Text && namespace.isRaft()) {
+            return null;
+        }
+        IntSummaryStatistics sizes = stringsOf(content).mapToInt(Value::length).summaryStatistics();
+        if (sizes.getMax() > cluster.valueBytesMax()) {
+            return "a string or element that is larger than murmur.redis.value-bytes-max";
+        }
+        return namespace.isLeaderless() || namespace.isRaft() || paxosSize.fits(key, sizes)
+                ? null
+                : "a value above 2 MiB with its overhead, which " + described(namespace) + " cannot hold";
+    }
+
+    private static @Nullable String lackingWithoutLeader(Content content) {
+        return switch (content) {
+            case Content.Items _ -> "a list";
+            case StreamContent _ -> "a stream";
+            case Content.ExpiringHash _ -> "a hash whose fields expire";
+            case Content.Elements(_, var held) ->
+                held.size() > LEADERLESS_ELEMENTS_MAX ? "a collection of more than 10,000 elements" : null;
+            case Content.Text _, Content.Unserved _ -> null;
+        };
+    }
+
+    private static Stream<Value> stringsOf(Content content) {
+        return switch (content) {
+            case Content.Text(var value) -> Stream.of(value);
+            case Content.Items(var items) -> items.stream();
+            case Content.Elements(_, var held) -> stringsOf(held);
+            case Content.ExpiringHash(var held, _) -> stringsOf(held);
+            case StreamContent stream -> stream.entries().stream().flatMap(entry -> entry.words().stream());
+            case Content.Unserved _ -> Stream.empty();
+        };
+    }
+
+    private static Stream<Value> stringsOf(Map<Value, Value> held) {
+        return Stream.concat(held.keySet().stream(), held.values().stream());
+    }
+
+    private static String described(TargetNamespace namespace) {
+        return "the " + namespace.protocol() + " namespace \"" + namespace.name() + "\"";
+    }
+}

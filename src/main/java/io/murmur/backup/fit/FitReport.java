@@ -1,0 +1,94 @@
+package io.murmur.backup.fit;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.backup.load.KeyNames;
+import io.murmur.backup.load.Payloads;
+import io.murmur.encoding.rdb.DumpedKey;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Counts and names the keys that will not work as they did in the source. Each key counts once: as expired, as unfit,
+/// or as one that is loaded. Not thread-safe.
+public final class FitReport {
+
+    private final Fit fit;
+    private final FitSettings settings;
+    private final Consumer<String> out;
+    private final Findings unfit = new Findings();
+    private final Findings different = new Findings();
+    private long expired;
+
+    /// @param out prints a line
+    public FitReport(Fit fit, FitSettings settings, Consumer<String> out) {
+        this.fit = fit;
+        this.settings = settings;
+        this.out = out;
+    }
+
+    /// Checks a key, and returns whether it would be loaded.
+    ///
+    /// @param source the protocol of the namespace that the key had, or [Fit#REDIS]
+    public boolean add(DumpedKey key, String source) throws CommandFailed, InterruptedException {
+        if (Payloads.hasExpired(key)) {
+            expired++;
+            return false;
+        }
+        String reason = fit.against(key, source);
+        if (reason != null) {
+            addUnfit(reason, key.key().toString());
+            return false;
+        }
+        fit.differences(key, source).forEach(one -> addDifferent(one, key.key().toString()));
+        return true;
+    }
+
+    /// Notes something that cannot be loaded.
+    public void addUnfit(String reason, String name) {
+        unfit.add(reason, name);
+        printName("Does not fit: ", reason, name);
+    }
+
+    /// Notes something that will work differently, but does not stop the command.
+    public void addDifferent(String reason, String name) {
+        different.add(reason, name);
+        printName("Works differently: ", reason, name);
+    }
+
+    /// The full list is printed during the check, because it may not fit into memory.
+    private void printName(String label, String reason, String name) {
+        if (settings.namesAll() && !name.isEmpty()) {
+            out.accept(label + KeyNames.masked(name) + ": " + reason);
+        }
+    }
+
+    /// Whether a key that was [added][#add] fits. It decodes the key again only if some key did not fit. An
+    /// expired key passes, so that the loader skips and counts it.
+    public boolean fits(DumpedKey key, String source) throws CommandFailed, InterruptedException {
+        return unfit.isEmpty() || Payloads.hasExpired(key) || fit.against(key, source) == null;
+    }
+
+    public long expired() {
+        return expired;
+    }
+
+    public Findings unfit() {
+        return unfit;
+    }
+
+    public Findings different() {
+        return different;
+    }
+
+    public void print() {
+        if (expired > 0) {
+            out.accept("Left out as expired: " + KeyNames.count(expired) + ".");
+        }
+        Findings.print("This does not fit:", unfit.all(), out);
+        Findings.print("This will work differently:", different.all(), out);
+        if (!settings.namesAll()
+                && Stream.concat(unfit.all().stream(), different.all().stream())
+                        .anyMatch(Findings.Finding::isShortened)) {
+            out.accept("Add --all-names to list every key.");
+        }
+    }
+}

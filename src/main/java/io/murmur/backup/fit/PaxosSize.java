@@ -1,0 +1,49 @@
+package io.murmur.backup.fit;
+
+import io.murmur.tool.redis.Words;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import java.util.IntSummaryStatistics;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Tells whether a key is within the limit of a `paxos` namespace. That limit counts the stored rows, which can be much
+/// larger than the payload. A sorted set, for example, stores each member twice.
+final class PaxosSize {
+
+    private static final int BYTES_MAX = 2 << 20;
+    /// No type stores a string more often, or with more overhead.
+    private static final int COPIES_MAX = 8;
+
+    private static final int STRING_OVERHEAD_MAX = 128;
+
+    private final Engine engine = new Engine(Integer.MAX_VALUE);
+
+    /// @param strings the lengths of all strings in the value
+    boolean fits(DumpedKey key, IntSummaryStatistics strings) {
+        long most = COPIES_MAX
+                        * (strings.getSum() + key.payload().length() + key.key().length())
+                + STRING_OVERHEAD_MAX * strings.getCount();
+        return most <= BYTES_MAX
+                || (strings.getSum() <= (long) COPIES_MAX * BYTES_MAX && storedBytes(key) <= BYTES_MAX);
+    }
+
+    /// Restores the key in memory, with the code that a node would use.
+    private long storedBytes(DumpedKey key) {
+        Workspace rows = new Workspace(_ -> null, System.currentTimeMillis());
+        engine.run(
+                Words.request("RESTORE", key.key().name(), 0, key.payload()),
+                rows,
+                Client.in(key.key().database()));
+        long bytes = 0;
+        for (Map.Entry<Key, @Nullable Item> row : rows.changes().entrySet()) {
+            Item item = row.getValue();
+            bytes += item == null ? 0 : row.getKey().length() + item.weight();
+        }
+        return bytes;
+    }
+}

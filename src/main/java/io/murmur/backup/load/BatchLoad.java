@@ -1,0 +1,295 @@
+package io.murmur.backup.load;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.data.ContextToken;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Loads one batch of keys over one session. Most keys take one `RESTORE` or `SET`, or are part of a [StringGroup].
+/// A key with siblings, or one that is too large for a command, is created by a `RESTORE` of its first part, and
+/// completed by further commands. It has a [LoadingMark] until then.
+final class BatchLoad {
+
+    private static final Reply BUSY = new Reply.Failure("BUSYKEY", "");
+    private static final String UNFINISHED_AND_CHANGED =
+            "an interrupted run has loaded a part of the key, and it also has other data; use --replace to overwrite"
+                    + " it";
+
+    private final TargetCluster cluster;
+    private final TargetSession session;
+    private final boolean replaces;
+    private final Tally tally;
+
+    /// The keys that were not written because they exist.
+    private final List<DumpedKey> existing = new ArrayList<>();
+
+    BatchLoad(TargetCluster cluster, TargetSession session, boolean replaces, Tally tally) {
+        this.cluster = cluster;
+        this.session = session;
+        this.replaces = replaces;
+        this.tally = tally;
+    }
+
+    void load(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
+        Map<StringGroup.Scope, StringGroup> groups = new LinkedHashMap<>();
+        Map<TargetNamespace, List<DumpedKey>> transactions = new LinkedHashMap<>();
+        List<DumpedKey> single = new ArrayList<>();
+        List<DumpedKey> expired = new ArrayList<>();
+        for (DumpedKey key : keys) {
+            TargetNamespace namespace = cluster.namespaceOf(key.key());
+            Value text = namespace.together() && key.expiresAt() == DumpedKey.NEVER ? textForSet(key) : null;
+            if (Payloads.hasExpired(key)) {
+                expired.add(key);
+            } else if (key.payload().length() > cluster.valueBytesMax()) {
+                count(key, loadInPieces(key), false);
+            } else if (!key.siblings().isEmpty() && namespace.isLeaderless()) {
+                count(key, loadWithSiblings(key), true);
+            } else if (text != null) {
+                var scope = new StringGroup.Scope(key.key().database(), namespace);
+                groups.computeIfAbsent(scope, _ -> new StringGroup(replaces)).add(key, text);
+            } else if (namespace.together()) {
+                transactions.computeIfAbsent(namespace, _ -> new ArrayList<>()).add(key);
+            } else {
+                single.add(key);
+            }
+        }
+        loadGroups(List.copyOf(groups.values()));
+        for (List<DumpedKey> together : transactions.values()) {
+            loadInTransaction(together);
+        }
+        loadEach(single, false);
+        compareExisting();
+        removeUnfinished(expired);
+    }
+
+    private void compareExisting() throws CommandFailed, InterruptedException {
+        List<ExistingKeys.State> states = new ExistingKeys(cluster, session).compare(existing);
+        for (int i = 0; i < existing.size(); i++) {
+            DumpedKey key = existing.get(i);
+            switch (states.get(i)) {
+                case UNFINISHED -> new BatchLoad(cluster, session, true, tally).load(List.of(key));
+                case UNFINISHED_AND_CHANGED -> tally.refused(key, UNFINISHED_AND_CHANGED);
+                case ABSENT, EQUAL, OTHER_VALUE, OTHER_EXPIRY -> tally.existed(key, states.get(i));
+            }
+        }
+    }
+
+    /// A key can expire between an interrupted run and this one. Its first part would then stay forever.
+    private void removeUnfinished(List<DumpedKey> expired) throws CommandFailed, InterruptedException {
+        ExistingKeys found = new ExistingKeys(cluster, session);
+        List<DumpedKey> marked = found.marked(expired);
+        for (DumpedKey key : expired) {
+            if (!marked.contains(key)) {
+                tally.expired();
+            } else if (replaces || found.compare(List.of(key)).contains(ExistingKeys.State.UNFINISHED)) {
+                session.require(key.key().database(), "DEL", key.key().name());
+                tally.expired();
+            } else {
+                tally.refused(key, UNFINISHED_AND_CHANGED);
+            }
+        }
+    }
+
+    /// A transaction is one entry of the Raft log, which costs the cluster less than an entry for each key.
+    private void loadInTransaction(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
+        if (session.transaction(keys.stream().map(this::restoreOf).toList()) instanceof Reply.Listing(var replies)) {
+            for (int i = 0; i < keys.size(); i++) {
+                complete(keys.get(i), replies.get(i), false);
+            }
+        } else {
+            loadEach(keys, false);
+        }
+    }
+
+    /// If a group is not written, a command for each of its keys finds out which of them is the reason.
+    private void loadGroups(List<StringGroup> groups) throws CommandFailed, InterruptedException {
+        List<TargetSession.Answer> answers =
+                session.sendAll(groups.stream().map(StringGroup::command).toList());
+        for (int i = 0; i < groups.size(); i++) {
+            Reply reply = answers.get(i).reply();
+            if (reply instanceof Reply.Failure || Words.number(reply, 1) == 0) {
+                loadEach(groups.get(i).keys(), answers.get(i).isRepeated());
+            } else {
+                groups.get(i).keys().forEach(key -> tally.loaded(key, false));
+            }
+        }
+    }
+
+    /// @param isRepeated whether an earlier command may have written these keys
+    private void loadEach(List<DumpedKey> keys, boolean isRepeated) throws CommandFailed, InterruptedException {
+        List<TargetSession.Answer> answers =
+                session.sendAll(keys.stream().map(this::restoreOf).toList());
+        for (int i = 0; i < keys.size(); i++) {
+            complete(
+                    keys.get(i),
+                    answers.get(i).reply(),
+                    isRepeated || answers.get(i).isRepeated());
+        }
+    }
+
+    private void complete(DumpedKey key, Reply received, boolean isRepeated)
+            throws CommandFailed, InterruptedException {
+        Reply reply = settled(key, received, isRepeated);
+        count(key, mayFitInPieces(key, reply) ? loadInPieces(key) : reply, false);
+    }
+
+    private boolean isLeaderless(DumpedKey key) {
+        return cluster.namespaceOf(key.key()).isLeaderless();
+    }
+
+    /// The value of a string in a `raft` namespace, if it fits into one argument; otherwise null.
+    private @Nullable Value textForSet(DumpedKey key) {
+        return cluster.namespaceOf(key.key()).isRaft()
+                        && key.payload().length() <= cluster.valueBytesMax()
+                        && DumpWriter.isText(key.payload().bytes())
+                        && Payloads.contentOrNull(key.payload().bytes()) instanceof Content.Text(var text)
+                        && text.length() <= cluster.valueBytesMax()
+                ? text
+                : null;
+    }
+
+    private TargetCommand restoreOf(DumpedKey key) {
+        Value text = textForSet(key);
+        if (text != null) {
+            return setOf(key, text);
+        }
+        long end = key.expiresAt() == DumpedKey.NEVER ? 0 : key.expiresAt();
+        return replaces
+                ? TargetCommand.on(key.key(), "RESTORE", end, key.payload(), "ABSTTL", "REPLACE")
+                : TargetCommand.on(key.key(), "RESTORE", end, key.payload(), "ABSTTL");
+    }
+
+    /// A `SET` costs the leader less than a `RESTORE`. It returns nil where that returns `BUSYKEY`.
+    private TargetCommand setOf(DumpedKey key, Value text) {
+        List<Object> arguments = new ArrayList<>(List.of(text));
+        if (!replaces) {
+            arguments.add("NX");
+        }
+        if (key.expiresAt() != DumpedKey.NEVER) {
+            arguments.addAll(List.of("PXAT", key.expiresAt()));
+        }
+        return TargetCommand.on(key.key(), "SET", arguments.toArray());
+    }
+
+    private Reply restore(DumpedKey key) throws CommandFailed, InterruptedException {
+        TargetSession.Answer answer = session.sendAll(List.of(restoreOf(key))).getFirst();
+        return settled(key, answer.reply(), answer.isRepeated());
+    }
+
+    /// After a lost reply, `BUSYKEY` can be about the key that the first attempt has written. Its value tells.
+    private Reply settled(DumpedKey key, Reply received, boolean isRepeated)
+            throws CommandFailed, InterruptedException {
+        Reply reply = received instanceof Reply.Null ? BUSY : received;
+        boolean isOwn = isRepeated
+                && hasCode(reply, "BUSYKEY")
+                && session.send(TargetCommand.on(key.key(), "DUMP")) instanceof Reply.Bulk found
+                && Payloads.haveSameContent(found.bytes(), key.payload().bytes());
+        if (!isOwn) {
+            return reply;
+        }
+        // In earlier releases, a leaderless collection gets its expiry time in a second step, which may be missing.
+        return isLeaderless(key) && key.expiresAt() != DumpedKey.NEVER ? setExpiry(key) : Replies.OK;
+    }
+
+    private Reply setExpiry(DumpedKey key) throws CommandFailed, InterruptedException {
+        return session.send(
+                key.expiresAt() == DumpedKey.NEVER
+                        ? TargetCommand.on(key.key(), "PERSIST")
+                        : TargetCommand.on(key.key(), "PEXPIREAT", key.expiresAt()));
+    }
+
+    private long markOf(DumpedKey key) {
+        return LoadingMark.of(key, cluster.namespaceOf(key.key()));
+    }
+
+    private static boolean hasCode(Reply reply, String code) {
+        return reply instanceof Reply.Failure failure && failure.code().equals(code);
+    }
+
+    /// A node reports some limits of one command as a plain `ERR`. Any other error comes again with the first piece.
+    private boolean mayFitInPieces(DumpedKey key, Reply reply) {
+        return (hasCode(reply, "TOOLARGE") || hasCode(reply, "ERR"))
+                && (cluster.namespaceOf(key.key()).isRaft()
+                        || Payloads.isLargerThan(key.payload().bytes(), cluster.valueBytesMax()));
+    }
+
+    /// A write whose context is empty replaces no value. `GET` shows the newest one, so the payload comes last.
+    private Reply loadWithSiblings(DumpedKey key) throws CommandFailed, InterruptedException {
+        if (!(Payloads.contentOrNull(key.payload().bytes()) instanceof Content.Text(var shown))) {
+            return restore(key);
+        }
+        List<Value> values = new ArrayList<>(key.siblings());
+        values.add(shown);
+        Reply reply = restore(new DumpedKey(key.key(), markOf(key), payloadOf(new Content.Text(values.getFirst()))));
+        byte[] context = ContextToken.empty(key.key());
+        for (int i = 1; i < values.size() && !(reply instanceof Reply.Failure); i++) {
+            long millisLeft = Math.max(1, markOf(key) - System.currentTimeMillis());
+            reply = session.send(
+                    TargetCommand.on(key.key(), "KV.SET", values.get(i), "CONTEXT", context, "PX", millisLeft));
+        }
+        return reply instanceof Reply.Failure ? reply : setExpiry(key);
+    }
+
+    private static Value payloadOf(Content content) {
+        return Value.ofOwned(DumpWriter.writeExactly(content));
+    }
+
+    private Reply loadInPieces(DumpedKey key) throws CommandFailed, InterruptedException {
+        Content content;
+        try {
+            content = Payloads.content(key.payload().bytes());
+        } catch (MalformedBytes malformed) {
+            return Reply.error(String.valueOf(malformed.getMessage()));
+        }
+        Pieces pieces = new Pieces(key.key(), content, cluster.valueBytesMax());
+        Reply reply = restore(new DumpedKey(key.key(), markOf(key), payloadOf(pieces.first())));
+        if (reply instanceof Reply.Failure) {
+            return reply;
+        }
+        boolean isRaft = cluster.namespaceOf(key.key()).isRaft();
+        for (List<TargetCommand> piece = pieces.next(); !piece.isEmpty(); piece = pieces.next()) {
+            reply = isRaft ? session.transaction(piece) : sendEach(piece, isLeaderless(key));
+            reply = Words.elements(reply).stream()
+                    .filter(Reply.Failure.class::isInstance)
+                    .findFirst()
+                    .orElse(reply);
+            if (reply instanceof Reply.Failure) {
+                // A part of a value must not pass for the whole.
+                session.send(TargetCommand.on(key.key(), "DEL"));
+                return reply;
+            }
+        }
+        return setExpiry(key);
+    }
+
+    /// The commands for the pieces of leaderless types are safe to execute twice.
+    private Reply sendEach(List<TargetCommand> commands, boolean isLeaderless)
+            throws CommandFailed, InterruptedException {
+        List<Reply> replies = new ArrayList<>();
+        for (TargetCommand command : commands) {
+            replies.add(isLeaderless ? session.send(command) : session.once(command));
+        }
+        return new Reply.Listing(replies);
+    }
+
+    private void count(DumpedKey key, Reply reply, boolean keepsSiblings) {
+        if (hasCode(reply, "BUSYKEY")) {
+            existing.add(key);
+        } else if (reply instanceof Reply.Failure failure) {
+            tally.refused(key, failure.text());
+        } else {
+            tally.loaded(key, keepsSiblings);
+        }
+    }
+}

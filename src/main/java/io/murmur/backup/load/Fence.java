@@ -1,0 +1,48 @@
+package io.murmur.backup.load;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import java.util.List;
+
+/// The highest fencing token that a key has seen. The key need not exist.
+///
+/// Archives and the [KeyLoader] handle a fence as a [DumpedKey] whose payload is the token.
+public record Fence(Key key, long token) {
+
+    /// The reverse of [#asEntry].
+    public static Fence of(DumpedKey entry) {
+        return new Fence(entry.key(), new BytesReader(entry.payload().bytes()).varint());
+    }
+
+    public DumpedKey asEntry() {
+        return new DumpedKey(
+                key,
+                DumpedKey.NEVER,
+                Value.ofOwned(new BytesWriter(Long.BYTES).varint(token).toByteArray()));
+    }
+
+    /// Raises fences with fenced reads, which never lower one.
+    static void raise(List<DumpedKey> entries, TargetSession session, Tally tally)
+            throws CommandFailed, InterruptedException {
+        List<TargetSession.Answer> answers = session.sendAll(entries.stream()
+                .map(Fence::of)
+                .map(fence -> new TargetCommand(
+                        fence.key.database(), Words.request("KV.FENCE", fence.token, "TYPE", fence.key.name())))
+                .toList());
+        for (int i = 0; i < entries.size(); i++) {
+            if (!(answers.get(i).reply() instanceof Reply.Failure failure)) {
+                tally.loaded(entries.get(i), true);
+            } else if (failure.code().equals("FENCED")) {
+                tally.existed(entries.get(i), ExistingKeys.State.OTHER_VALUE);
+            } else {
+                tally.refused(entries.get(i), failure.text());
+            }
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.murmur.backup.load;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Compares values with those in the cluster without fetching them at once.
+public record LargeValues(TargetSession session) {
+
+    private static final int PAGE_BYTES = 1 << 20;
+    private static final int PAGE_ELEMENTS = 500;
+
+    /// The command that returns the number of elements or bytes of a value, and its reply if the value is complete.
+    record Length(TargetCommand query, int expected) {}
+
+    static Length lengthOf(Key key, Content content) {
+        return switch (Payloads.withoutExpired(content)) {
+            case Content.Text(var text) -> new Length(TargetCommand.on(key, "STRLEN"), text.length());
+            case Content.Items(var items) -> new Length(TargetCommand.on(key, "LLEN"), items.size());
+            case Content.ExpiringHash(var held, _) -> new Length(TargetCommand.on(key, "HLEN"), held.size());
+            case StreamContent stream ->
+                new Length(TargetCommand.on(key, "XLEN"), stream.entries().size());
+            case Content.Elements(var type, var held) -> {
+                String command = switch (type) {
+                    case HASH, STRING -> "HLEN";
+                    case SET -> "SCARD";
+                    case SORTED_SET -> "ZCARD";
+                };
+                yield new Length(TargetCommand.on(key, command), held.size());
+            }
+            case Content.Unserved(var what) -> throw new IllegalArgumentException(what + " has no length");
+        };
+    }
+
+    /// By how many elements or bytes the value in the cluster is shorter; empty if it has another type.
+    public OptionalLong missingLength(Key key, Content content) throws CommandFailed, InterruptedException {
+        Length length = lengthOf(key, content);
+        return session.send(length.query()) instanceof Reply.Whole(var found)
+                ? OptionalLong.of(length.expected() - found)
+                : OptionalLong.empty();
+    }
+
+    /// Whether each element or byte in the cluster is also in this value, and at the same place.
+    boolean holdsOnlyPartsOf(Key key, Content content) throws CommandFailed, InterruptedException {
+        long shared = switch (content) {
+            case Content.Text(var text) -> sharedBytes(key, text.bytes());
+            case Content.Items(var items) ->
+                shared(
+                        items,
+                        Value::length,
+                        (at, page) -> TargetCommand.on(key, "LRANGE", at, at + page.size() - 1),
+                        LargeValues::isValue);
+            case Content.ExpiringHash(var held, _) -> sharedElements(key, KeyType.HASH, held);
+            case Content.Elements(var type, var held) -> sharedElements(key, type, held);
+            case StreamContent stream ->
+                shared(
+                        stream.entries(),
+                        entry -> entry.words().stream().mapToInt(Value::length).sum(),
+                        (_, page) -> TargetCommand.on(
+                                key, "XRANGE", Pieces.textOf(page.getFirst().id()), "+", "COUNT", page.size()),
+                        LargeValues::isEntry);
+            case Content.Unserved _ -> 0;
+        };
+        // The length is read last, because fields can expire meanwhile.
+        return session.send(lengthOf(key, content).query()) instanceof Reply.Whole(var length) && length <= shared;
+    }
+
+    /// Whether a value of the same length is equal. Of a stream's consumer groups, it compares only the number.
+    boolean isEqual(Key key, Content content) throws CommandFailed, InterruptedException {
+        if (!holdsOnlyPartsOf(key, content)) {
+            return false;
+        } else if (content instanceof StreamContent stream) {
+            Reply found = session.send(key.database(), "XINFO", "STREAM", key.name());
+            return Words.number(Words.field(found, "entries-added"), -1) == stream.entriesAdded()
+                    && Words.number(Words.field(found, "groups"), -1)
+                            == stream.groups().size();
+        }
+        return !(Payloads.withoutExpired(content) instanceof Content.ExpiringHash(var held, var times))
+                || held.size()
+                        == shared(
+                                List.copyOf(held.keySet()),
+                                Value::length,
+                                (_, page) -> TargetCommand.on(
+                                        key,
+                                        "HPEXPIRETIME",
+                                        Stream.concat(Stream.of("FIELDS", page.size()), page.stream())
+                                                .toArray()),
+                                (field, found) -> Words.number(found, 0) == times.getOrDefault(field, -1L));
+    }
+
+    private long sharedBytes(Key key, byte[] text) throws CommandFailed, InterruptedException {
+        int at = 0;
+        while (at < text.length
+                && session.send(TargetCommand.on(key, "GETRANGE", at, at + PAGE_BYTES - 1))
+                        instanceof Reply.Bulk page) {
+            int length = page.bytes().length;
+            if (length == 0 || !Arrays.equals(page.bytes(), 0, length, text, at, Math.min(text.length, at + length))) {
+                break;
+            }
+            at += length;
+        }
+        return at;
+    }
+
+    private long sharedElements(Key key, KeyType type, Map<Value, Value> held)
+            throws CommandFailed, InterruptedException {
+        String command = switch (type) {
+            case HASH, STRING -> "HMGET";
+            case SET -> "SMISMEMBER";
+            case SORTED_SET -> "ZMSCORE";
+        };
+        return shared(
+                List.copyOf(held.entrySet()),
+                element -> element.getKey().length() + element.getValue().length(),
+                (_, page) -> TargetCommand.on(
+                        key, command, page.stream().map(Map.Entry::getKey).toArray()),
+                (element, found) -> switch (type) {
+                    case HASH, STRING -> isValue(element.getValue(), found);
+                    case SET -> Words.number(found, 0) == 1;
+                    case SORTED_SET -> isValue(Pieces.scoreOf(element.getValue()), found);
+                });
+    }
+
+    /// Counts the elements that the cluster has.
+    ///
+    /// @param query the command that returns a reply for each element of a page, from its position and its elements
+    private <T> long shared(
+            List<T> elements,
+            ToIntFunction<T> bytesOf,
+            BiFunction<Integer, List<T>, TargetCommand> query,
+            BiPredicate<T, Reply> matches)
+            throws CommandFailed, InterruptedException {
+        long shared = 0;
+        int end = 0;
+        while (end < elements.size()) {
+            int at = end;
+            for (long bytes = 0; end < elements.size() && end - at < PAGE_ELEMENTS && bytes < PAGE_BYTES; end++) {
+                bytes += bytesOf.applyAsInt(elements.get(end));
+            }
+            List<T> page = elements.subList(at, end);
+            List<Reply> found = Words.elements(session.send(query.apply(at, page)));
+            shared += IntStream.range(0, found.size())
+                    .filter(i -> matches.test(page.get(i), found.get(i)))
+                    .count();
+        }
+        return shared;
+    }
+
+    private static boolean isValue(Value value, Reply found) {
+        return found.equals(Reply.bulk(value.bytes()));
+    }
+
+    private static boolean isEntry(StreamContent.Entry entry, Reply found) {
+        List<Reply> words = entry.words().stream()
+                .<Reply>map(word -> Reply.bulk(word.bytes()))
+                .toList();
+        return found.equals(Reply.listing(Reply.bulk(Pieces.textOf(entry.id())), new Reply.Listing(words)));
+    }
+}

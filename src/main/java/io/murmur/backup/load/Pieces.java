@@ -1,0 +1,159 @@
+package io.murmur.backup.load;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.encoding.rdb.StreamContent.StreamId;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/// Splits a value that is too large for one command: into a first part for `RESTORE`, and commands that add the rest.
+final class Pieces {
+
+    private static final int PIECE_BYTES = 1 << 20;
+    private static final int PIECE_COMMANDS = 2_000;
+    private static final int COMMAND_ELEMENTS = 500;
+
+    private final Key key;
+    private final Content first;
+    private final Iterator<TargetCommand> rest;
+
+    /// @param valueBytesMax the size of the largest argument
+    Pieces(Key key, Content content, int valueBytesMax) {
+        this.key = key;
+        this.first = firstOf(content);
+        this.rest = switch (content) {
+            case Content.Text(var value) -> restOf(value, valueBytesMax).iterator();
+            case Content.Items(var items) -> chunks("RPUSH", items.iterator(), List::of);
+            case Content.Elements elements -> restOf(elements);
+            case Content.ExpiringHash hash -> restOf(hash).iterator();
+            case StreamContent stream -> restOf(stream).iterator();
+            case Content.Unserved(var what) -> throw new IllegalArgumentException(what + " has no pieces");
+        };
+    }
+
+    /// The value that creates the key: an empty string, or the first element of a collection.
+    Content first() {
+        return first;
+    }
+
+    /// The next commands, which fit into one transaction; none at the end.
+    List<TargetCommand> next() {
+        List<TargetCommand> piece = new ArrayList<>();
+        for (long bytes = 0; rest.hasNext() && bytes < PIECE_BYTES && piece.size() < PIECE_COMMANDS; ) {
+            piece.add(rest.next());
+            bytes += piece.getLast().request().weight();
+        }
+        return piece;
+    }
+
+    private static Content firstOf(Content content) {
+        return switch (content) {
+            case Content.Text _, Content.Unserved _ -> new Content.Text(Value.EMPTY);
+            case Content.Items(var items) -> new Content.Items(items.subList(0, 1));
+            case Content.Elements elements -> {
+                Map.Entry<Value, Value> element = elements.held().firstEntry();
+                SequencedMap<Value, Value> held = new LinkedHashMap<>();
+                held.put(element.getKey(), element.getValue());
+                yield new Content.Elements(elements.type(), held);
+            }
+            case Content.ExpiringHash hash -> firstOf(new Content.Elements(KeyType.HASH, hash.held()));
+            // No command can create a pending entry that was deleted, or set the times of a consumer.
+            case StreamContent stream -> {
+                StreamId zero = new StreamId(0, 0);
+                yield new StreamContent(List.of(), zero, zero, 0, stream.groups());
+            }
+        };
+    }
+
+    private Stream<TargetCommand> restOf(Value text, int valueBytesMax) {
+        if (text.length() <= valueBytesMax) {
+            return Stream.of(TargetCommand.on(key, "SET", text, "KEEPTTL"));
+        }
+        int size = Math.min(PIECE_BYTES, valueBytesMax);
+        return IntStream.range(0, Math.ceilDiv(text.length(), size))
+                .map(piece -> piece * size)
+                .mapToObj(at -> TargetCommand.on(
+                        key, "SETRANGE", at, Arrays.copyOfRange(text.bytes(), at, Math.min(text.length(), at + size))));
+    }
+
+    private Iterator<TargetCommand> restOf(Content.Elements elements) {
+        Iterator<Map.Entry<Value, Value>> held = elements.held().entrySet().iterator();
+        if (elements.type() == KeyType.SET) {
+            return chunks("SADD", held, member -> List.of(member.getKey()));
+        }
+        return elements.type() == KeyType.HASH
+                ? chunks("HSET", held, field -> List.of(field.getKey(), field.getValue()))
+                : chunks("ZADD", held, member -> List.of(scoreOf(member.getValue()), member.getKey()));
+    }
+
+    private Stream<TargetCommand> restOf(Content.ExpiringHash hash) {
+        Iterable<TargetCommand> fields = () -> restOf(new Content.Elements(KeyType.HASH, hash.held()));
+        return Stream.concat(
+                StreamSupport.stream(fields.spliterator(), false),
+                hash.expiresAt().entrySet().stream()
+                        .map(end -> TargetCommand.on(key, "HPEXPIREAT", end.getValue(), "FIELDS", 1, end.getKey())));
+    }
+
+    static Value scoreOf(Value bits) {
+        return Value.of(new Reply.Real(Double.longBitsToDouble(new BytesReader(bits.bytes()).i64())).text());
+    }
+
+    /// Commands that add all elements but the first.
+    private <T> Iterator<TargetCommand> chunks(String command, Iterator<T> elements, Function<T, List<Value>> words) {
+        elements.next();
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return elements.hasNext();
+            }
+
+            @Override
+            public TargetCommand next() {
+                List<Value> arguments = new ArrayList<>();
+                long bytes = 0;
+                for (int i = 0; i < COMMAND_ELEMENTS && bytes < PIECE_BYTES && elements.hasNext(); i++) {
+                    List<Value> element = words.apply(elements.next());
+                    arguments.addAll(element);
+                    bytes += element.getFirst().length() + element.getLast().length();
+                }
+                return TargetCommand.on(key, command, arguments.toArray());
+            }
+        };
+    }
+
+    private Stream<TargetCommand> restOf(StreamContent stream) {
+        return Stream.concat(
+                stream.entries().stream()
+                        .map(entry -> TargetCommand.on(
+                                key,
+                                "XADD",
+                                Stream.concat(Stream.of(textOf(entry.id())), entry.words().stream())
+                                        .toArray())),
+                Stream.of(TargetCommand.on(
+                        key,
+                        "XSETID",
+                        textOf(stream.lastId()),
+                        "ENTRIESADDED",
+                        stream.entriesAdded(),
+                        "MAXDELETEDID",
+                        textOf(stream.deletedIdMax()))));
+    }
+
+    static String textOf(StreamId id) {
+        return Long.toUnsignedString(id.millis()) + "-" + Long.toUnsignedString(id.sequence());
+    }
+}

@@ -1,0 +1,170 @@
+package io.murmur.backup.load;
+
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeClient;
+import io.murmur.tool.redis.RedisConnection;
+import io.murmur.tool.redis.RedisLogin;
+import io.murmur.tool.redis.Words;
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import io.murmur.server.http.status.NodeStatus;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// The cluster that keys are loaded into: its plain ports, namespaces and limits. Immutable.
+public final class TargetCluster {
+
+    /// The smallest default of `murmur.redis.value-bytes-max`, for a user who may not ask for the setting.
+    private static final int VALUE_BYTES_ASSUMED = 4 << 20;
+
+    private final List<Address> ports;
+    private final RedisLogin login;
+    private final Duration patience;
+    private final List<TargetNamespace> namespaces;
+    private final List<byte[]> prefixes;
+    private final int databases;
+    private final int valueBytesMax;
+
+    private TargetCluster(
+            Address first, RedisLogin login, Duration patience, int databases, Reply topology, Reply limit) {
+        this.login = login;
+        this.patience = patience;
+        this.databases = databases;
+        this.ports = portsOf(first, topology);
+        this.namespaces = Words.elements(Words.field(topology, "namespaces")).stream()
+                .map(TargetCluster::namespaceIn)
+                .toList();
+        this.prefixes = namespaces.stream()
+                .map(namespace -> (namespace.name() + ":").getBytes(StandardCharsets.UTF_8))
+                .toList();
+        this.valueBytesMax = (int) Words.number(Words.field(limit, "proto-max-bulk-len"), VALUE_BYTES_ASSUMED);
+    }
+
+    /// The cluster of a node, with the login and the timeout of that client.
+    ///
+    /// @param warnings gets a sentence if commands may have to wait
+    /// @throws CommandFailed if the node has no plain port, or that port cannot be used
+    public static TargetCluster of(NodeClient node, Consumer<String> warnings)
+            throws CommandFailed, InterruptedException {
+        NodeStatus status = node.status();
+        Integer port = status.node().singlePort();
+        String name = status.node().name();
+        if (port == null) {
+            String reason = status.node().isReady()
+                    ? " has no plain Redis port, which this command needs; set murmur.ports.single"
+                    : " is " + status.node().state() + "; retry when bin/murmur status shows it as ready";
+            throw new CommandFailed(ExitCode.FAILURE, name + reason);
+        } else if (!status.disk().hasRoom()) {
+            warnings.accept("Warning: the disk of " + name
+                    + " is full. If most disks are, this command may wait, and fail after --timeout.");
+        }
+        int databases = status.databases() != null && status.databases().on() ? Key.DATABASES : 1;
+        return at(new Address(node.address().host(), port), node.redisLogin(), node.timeout(), databases);
+    }
+
+    /// The cluster behind a plain port.
+    ///
+    /// @param patience how long a command is retried while no other succeeds
+    /// @param databases how many databases clients can select
+    public static TargetCluster at(Address plainPort, RedisLogin login, Duration patience, int databases)
+            throws CommandFailed, InterruptedException {
+        try (TargetSession session = new TargetSession(List.of(plainPort), login, patience)) {
+            Reply topology = session.require(0, "KV.TOPOLOGY");
+            Reply limit = session.attempt(List.of(new TargetCommand(0, Words.request("CONFIG", "GET", "proto-*"))))
+                    .getFirst();
+            return new TargetCluster(plainPort, login, patience, databases, topology, limit);
+        }
+    }
+
+    private static List<Address> portsOf(Address first, Reply topology) {
+        List<Address> ports = new ArrayList<>(List.of(first));
+        List<Reply> nodes = Words.elements(Words.field(topology, "nodes"));
+        long self = Words.number(Words.field(topology, "self"), -1);
+        for (int i = 0; i < nodes.size(); i++) {
+            int port = (int) Words.number(Words.field(nodes.get(i), "port"), 0);
+            if (i != self && port > 0) {
+                ports.add(new Address(Words.text(Words.field(nodes.get(i), "host")), port));
+            }
+        }
+        return List.copyOf(ports);
+    }
+
+    private static TargetNamespace namespaceIn(Reply fields) {
+        return new TargetNamespace(
+                Words.text(Words.field(fields, "name")),
+                Words.text(Words.field(fields, "protocol")),
+                Words.number(Words.field(fields, "together"), 0) == 1);
+    }
+
+    /// A new session, which connects when it is first used.
+    public TargetSession session() {
+        return new TargetSession(ports, login, patience);
+    }
+
+    /// The time of the node whose clock is furthest behind, among those that answer, in microseconds since 1970.
+    public long earliestClockMicros() throws CommandFailed, InterruptedException {
+        long earliest;
+        try (TargetSession any = session()) {
+            earliest = microsIn(any.require(0, "TIME"));
+        }
+        for (TargetSession one : sessionPerNode()) {
+            try (one) {
+                Reply time = one.attempt(List.of(new TargetCommand(0, Words.request("TIME"))))
+                        .getFirst();
+                earliest = time instanceof Reply.Failure ? earliest : Math.min(earliest, microsIn(time));
+            }
+        }
+        return earliest;
+    }
+
+    private static long microsIn(Reply time) {
+        List<Reply> parts = Words.elements(time);
+        return Words.number(parts.getFirst(), 0) * 1_000_000 + Words.number(parts.getLast(), 0);
+    }
+
+    /// A session for each node, which stays at that node.
+    public List<TargetSession> sessionPerNode() {
+        return ports.stream()
+                .map(port -> new TargetSession(List.of(port), login, patience))
+                .toList();
+    }
+
+    /// A connection to the first node, without retries and without a timeout, for a subscription.
+    public RedisConnection connect() throws IOException {
+        return new RedisConnection(ports.getFirst().host(), ports.getFirst().port(), login, Duration.ZERO);
+    }
+
+    /// All namespaces, the default one first.
+    public List<TargetNamespace> namespaces() {
+        return namespaces;
+    }
+
+    /// The namespace that the prefix of a key selects.
+    public TargetNamespace namespaceOf(Key key) {
+        for (int i = 1; i < prefixes.size(); i++) {
+            byte[] prefix = prefixes.get(i);
+            int to = key.nameAt() + prefix.length;
+            if (key.length() >= to && Arrays.equals(key.bytes(), key.nameAt(), to, prefix, 0, prefix.length)) {
+                return namespaces.get(i);
+            }
+        }
+        return namespaces.getFirst();
+    }
+
+    /// How many databases clients can select: 1 or 16.
+    public int databases() {
+        return databases;
+    }
+
+    /// The size of the largest argument of a command.
+    public int valueBytesMax() {
+        return valueBytesMax;
+    }
+}

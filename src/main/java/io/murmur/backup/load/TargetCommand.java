@@ -1,0 +1,21 @@
+package io.murmur.backup.load;
+
+import io.murmur.tool.redis.Words;
+import io.murmur.machine.Key;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/// A command, and the database in which it runs.
+public record TargetCommand(int database, Request request) {
+
+    /// The command `name key arguments...` in the database of the key.
+    public static TargetCommand on(Key key, String name, Object... arguments) {
+        List<Object> words = new ArrayList<>(arguments.length + 2);
+        words.add(name);
+        words.add(key.name());
+        words.addAll(Arrays.asList(arguments));
+        return new TargetCommand(key.database(), Words.requestOf(words));
+    }
+}

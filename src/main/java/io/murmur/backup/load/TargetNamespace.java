@@ -1,0 +1,16 @@
+package io.murmur.backup.load;
+
+/// A namespace of the cluster that keys are loaded into.
+///
+/// @param protocol active, passive, raft or paxos
+/// @param together whether one Raft group has all its keys
+public record TargetNamespace(String name, String protocol, boolean together) {
+
+    public boolean isRaft() {
+        return protocol.equals("raft");
+    }
+
+    public boolean isLeaderless() {
+        return !isRaft() && !protocol.equals("paxos");
+    }
+}

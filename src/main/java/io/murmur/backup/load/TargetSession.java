@@ -1,0 +1,315 @@
+package io.murmur.backup.load;
+
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.Pause;
+import io.murmur.tool.redis.LoginRefused;
+import io.murmur.tool.redis.RedisConnection;
+import io.murmur.tool.redis.RedisLogin;
+import io.murmur.tool.redis.Words;
+import io.murmur.machine.Key;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// A connection to the cluster that retries commands after temporary errors, and moves to another node when its node
+/// fails. Not thread-safe.
+///
+/// All methods throw [CommandFailed] if the disk is full, the user lacks a permission, or nothing has succeeded for
+/// the whole timeout. Other errors are returned as replies.
+public final class TargetSession implements AutoCloseable {
+
+    private static final String UNKNOWN = "UNKNOWN";
+    private static final Set<String> TEMPORARY =
+            Set.of(UNKNOWN, "OVERLOADED", "TRYAGAIN", "CLUSTERDOWN", "CLOCKAHEAD", "LOADING");
+    /// These can be the trouble of one node only.
+    private static final Set<String> OF_ONE_NODE = Set.of("CLUSTERDOWN", "CLOCKAHEAD", "LOADING");
+
+    private static final Set<String> FORBIDDEN = Set.of("NOAUTH", "NOPERM");
+    /// Longer than a node takes to answer `UNKNOWN` after a long command.
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(40);
+
+    private static final long PAUSE_MILLIS_FIRST = 20;
+    private static final long PAUSE_MILLIS_MAX = 1_000;
+    private static final int COMMANDS_AT_ONCE = 1_000;
+
+    /// The final reply to a command.
+    ///
+    /// @param isRepeated whether an earlier attempt may have been executed too
+    public record Answer(Reply reply, boolean isRepeated) {}
+
+    private final List<Address> ports;
+    private final RedisLogin login;
+    private final Duration patience;
+    private final String operationId = UUID.randomUUID().toString();
+    private final BitSet selectable = new BitSet();
+    private @Nullable RedisConnection connection;
+    private int node;
+    private int database;
+    private long sequence;
+    private long pauseMillis;
+    private long failingSinceNanos;
+
+    TargetSession(List<Address> ports, RedisLogin login, Duration patience) {
+        this.ports = ports;
+        this.login = login;
+        this.patience = patience;
+    }
+
+    /// Tries each node once, and returns the index of the one that has accepted the connection, or -1.
+    int connect(int firstNode) {
+        node = firstNode;
+        for (int tried = 0; tried < ports.size(); tried++) {
+            try {
+                if (!isConnectionLimit(opened().ask("PING"))) {
+                    return node;
+                }
+            } catch (IOException _) {
+                // The node is down, or has refused the login.
+            }
+            moveOn();
+        }
+        return -1;
+    }
+
+    /// Sends a command that is safe to execute twice. The words are those of [Words#request].
+    public Reply send(int inDatabase, Object... words) throws CommandFailed, InterruptedException {
+        return send(new TargetCommand(inDatabase, Words.request(words)));
+    }
+
+    /// Sends a command that is safe to execute twice.
+    public Reply send(TargetCommand command) throws CommandFailed, InterruptedException {
+        return sendAll(List.of(command)).getFirst().reply();
+    }
+
+    /// Like [#send], but any error is a failure.
+    public Reply require(int inDatabase, Object... words) throws CommandFailed, InterruptedException {
+        return required(words[0].toString(), send(inDatabase, words));
+    }
+
+    private static Reply required(String command, Reply reply) throws CommandFailed {
+        if (reply instanceof Reply.Failure failure) {
+            throw new CommandFailed(ExitCode.FAILURE, "the cluster has refused " + command + ": " + failure.text());
+        }
+        return reply;
+    }
+
+    /// Those of the keys that exist. Their databases must be selectable.
+    public List<Key> existing(List<Key> keys) throws CommandFailed, InterruptedException {
+        List<Key> found = new ArrayList<>();
+        for (int from = 0; from < keys.size(); from += COMMANDS_AT_ONCE) {
+            List<Key> part = keys.subList(from, Math.min(keys.size(), from + COMMANDS_AT_ONCE));
+            List<Answer> answers = sendAll(
+                    part.stream().map(key -> TargetCommand.on(key, "EXISTS")).toList());
+            IntStream.range(0, part.size())
+                    .filter(i -> Words.number(answers.get(i).reply(), 0) > 0)
+                    .forEach(i -> found.add(part.get(i)));
+        }
+        return found;
+    }
+
+    /// Sends commands as a pipeline. A retry can change their order, and can execute a command twice.
+    public List<Answer> sendAll(List<TargetCommand> commands) throws CommandFailed, InterruptedException {
+        List<Answer> answers = new ArrayList<>(Collections.nCopies(commands.size(), new Answer(Replies.NULL, false)));
+        List<Integer> open = IntStream.range(0, commands.size()).boxed().toList();
+        pauseMillis = 0;
+        while (!open.isEmpty()) {
+            List<Reply> replies = attempt(open.stream().map(commands::get).toList());
+            List<Integer> again = new ArrayList<>();
+            for (int i = 0; i < open.size(); i++) {
+                Reply reply = checked(replies.get(i));
+                int index = open.get(i);
+                answers.set(index, new Answer(reply, answers.get(index).isRepeated() || isUnknown(reply)));
+                if (isTemporary(reply)) {
+                    again.add(index);
+                }
+            }
+            if (!again.isEmpty()) {
+                pauseAfter(answers.get(again.getFirst()).reply(), again.size() < open.size());
+            }
+            open = again;
+        }
+        return answers;
+    }
+
+    /// Executes a command on `raft` or `paxos` keys exactly once.
+    public Reply once(TargetCommand command) throws CommandFailed, InterruptedException {
+        List<Object> words = new ArrayList<>(List.of("KV.ONCE", operationId, "SEQ", ++sequence));
+        IntStream.range(0, command.request().size())
+                .forEach(i -> words.add(command.request().at(i)));
+        return send(new TargetCommand(command.database(), Words.requestOf(words)));
+    }
+
+    /// Executes commands on `raft` keys as one transaction, exactly once.
+    ///
+    /// @return an array of their replies, or the error for which none of them was executed
+    public Reply transaction(List<TargetCommand> commands) throws CommandFailed, InterruptedException {
+        List<TargetCommand> all = new ArrayList<>(commands.size() + 2);
+        all.add(new TargetCommand(commands.getFirst().database(), Words.request("MULTI")));
+        all.addAll(commands);
+        all.add(new TargetCommand(
+                commands.getLast().database(), Words.request("KV.ONCE", operationId, "SEQ", ++sequence, "EXEC")));
+        pauseMillis = 0;
+        while (true) {
+            List<Reply> replies = attempt(all);
+            Reply last = replies.getLast();
+            // The error of a queued command says more than EXECABORT.
+            Reply reply = checked(replies.stream()
+                    .filter(one -> last instanceof Reply.Failure && one instanceof Reply.Failure)
+                    .findFirst()
+                    .orElse(last));
+            if (!isTemporary(reply) && !isTemporary(last)) {
+                return withoutSelects(commands, reply);
+            }
+            pauseAfter(isTemporary(last) ? last : reply, false);
+        }
+    }
+
+    private static Reply withoutSelects(List<TargetCommand> commands, Reply reply) {
+        if (!(reply instanceof Reply.Listing(var elements)) || elements.size() == commands.size()) {
+            return reply;
+        }
+        List<Reply> own = new ArrayList<>();
+        int at = 0;
+        for (int i = 0; i < commands.size(); i++) {
+            at += i > 0 && commands.get(i).database() != commands.get(i - 1).database() ? 1 : 0;
+            own.add(elements.get(at++));
+        }
+        return new Reply.Listing(own);
+    }
+
+    /// Sends commands once. Those whose reply is lost with the connection get `UNKNOWN`.
+    public List<Reply> attempt(List<TargetCommand> commands) throws CommandFailed {
+        List<Reply> replies = new ArrayList<>(commands.size());
+        String code = "CLUSTERDOWN";
+        try {
+            RedisConnection open = connectionFor(commands);
+            code = UNKNOWN;
+            exchange(open, commands, replies);
+        } catch (LoginRefused refused) {
+            throw forbidden(String.valueOf(refused.getMessage()));
+        } catch (IOException lost) {
+            Reply failure = new Reply.Failure(code, "the plain port " + ports.get(node) + ": " + lost.getMessage());
+            replies.addAll(Collections.nCopies(commands.size() - replies.size(), failure));
+            moveOn();
+        }
+        return replies;
+    }
+
+    private RedisConnection opened() throws IOException {
+        RedisConnection open = connection;
+        if (open == null) {
+            open = new RedisConnection(ports.get(node).host(), ports.get(node).port(), login, READ_TIMEOUT);
+            connection = open;
+            database = 0;
+            selectable.clear();
+            selectable.set(0);
+        }
+        return open;
+    }
+
+    private RedisConnection connectionFor(List<TargetCommand> commands) throws IOException, CommandFailed {
+        RedisConnection open = opened();
+        // If a SELECT failed inside a pipeline, the commands behind it would run in the wrong database.
+        for (TargetCommand command : commands) {
+            if (!selectable.get(command.database())) {
+                required("SELECT", open.ask("SELECT", Integer.toString(command.database())));
+                database = command.database();
+                selectable.set(database);
+            }
+        }
+        return open;
+    }
+
+    private void exchange(RedisConnection open, List<TargetCommand> commands, List<Reply> replies) throws IOException {
+        List<Request> requests = new ArrayList<>(commands.size());
+        BitSet selects = new BitSet();
+        for (TargetCommand command : commands) {
+            // A transaction that fails does not execute its SELECT, so the database is named again after it.
+            if (command.database() != database) {
+                database = command.database();
+                selects.set(requests.size());
+                requests.add(Words.request("SELECT", database));
+            }
+            requests.add(command.request());
+        }
+        if (!selects.isEmpty() && commands.getFirst().request().is(0, "MULTI")) {
+            database = -1;
+        }
+        int[] received = {0};
+        open.exchange(requests, reply -> {
+            if (!selects.get(received[0]++)) {
+                replies.add(isConnectionLimit(reply) ? new Reply.Failure("CLUSTERDOWN", Words.text(reply)) : reply);
+            }
+        });
+    }
+
+    private static Reply checked(Reply reply) throws CommandFailed {
+        if (reply instanceof Reply.Failure failure && failure.code().equals("DISKFULL")) {
+            throw new CommandFailed(ExitCode.FAILURE, "the cluster has no room for more keys: " + failure.text());
+        } else if (reply instanceof Reply.Failure failure && FORBIDDEN.contains(failure.code())) {
+            throw forbidden(failure.text());
+        }
+        return reply;
+    }
+
+    private static CommandFailed forbidden(String error) {
+        return new CommandFailed(
+                ExitCode.FAILURE,
+                "the Redis port of the cluster refuses this user; check --user and its rules: "
+                        + KeyNames.masked(error));
+    }
+
+    private static boolean isTemporary(Reply reply) {
+        return reply instanceof Reply.Failure failure && TEMPORARY.contains(failure.code());
+    }
+
+    /// A node with too many connections sends this in place of the first reply, and executes nothing.
+    private static boolean isConnectionLimit(Reply reply) {
+        return reply instanceof Reply.Failure failure && failure.text().startsWith("ERR max number of clients");
+    }
+
+    private static boolean isUnknown(Reply reply) {
+        return reply instanceof Reply.Failure failure && failure.code().equals(UNKNOWN);
+    }
+
+    private void pauseAfter(Reply error, boolean hasProgressed) throws CommandFailed, InterruptedException {
+        if (hasProgressed || pauseMillis == 0) {
+            failingSinceNanos = System.nanoTime();
+            pauseMillis = PAUSE_MILLIS_FIRST;
+        } else if (System.nanoTime() - failingSinceNanos > patience.toNanos()) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the cluster has executed no command within --timeout; the last error was " + Words.text(error));
+        }
+        if (connection != null && error instanceof Reply.Failure failure && OF_ONE_NODE.contains(failure.code())) {
+            moveOn();
+        }
+        Pause.millis(pauseMillis);
+        pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
+    }
+
+    private void moveOn() {
+        close();
+        node = (node + 1) % ports.size();
+    }
+
+    @Override
+    public void close() {
+        if (connection != null) {
+            connection.close();
+            connection = null;
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.murmur.backup.migrate;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.migrate.source.Snapshot;
+import io.murmur.backup.migrate.source.SourceServers;
+import io.murmur.backup.migrate.source.SourceUrl;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+
+/// Imports the keys of an RDB file or of a running Redis into a cluster. `murmur import` calls this class.
+public record Import(TargetCluster cluster, ImportSettings settings, ImportOutput output) {
+
+    /// Imports the RDB file at `path`.
+    public void fromFile(String path) throws CommandFailed, InterruptedException, IOException {
+        try (TargetSession session = cluster.session()) {
+            loadFile(path, new KeyImport(cluster, session, settings, output));
+        }
+    }
+
+    /// Imports from a running server, and follows its changes until the cut-over.
+    ///
+    /// @param input standard input, where the user presses Enter to start the cut-over
+    public void fromServer(SourceUrl url, InputStream input) throws CommandFailed, InterruptedException, IOException {
+        try (TargetSession session = cluster.session()) {
+            KeyImport keys = new KeyImport(cluster, session, settings, output);
+            try (SourceServers redis = SourceServers.find(url, output::say);
+                    ServerImport running = new ServerImport(redis, keys, settings, output)) {
+                running.run(new CutOverSignal(settings.cutOver(), input));
+            }
+        }
+    }
+
+    private void loadFile(String path, KeyImport keys) throws CommandFailed, InterruptedException, IOException {
+        try (FileChannel file = FileChannel.open(Path.of(path))) {
+            Snapshot snapshot = new Snapshot(path, file);
+            keys.survey(path, snapshot);
+            if (!snapshot.hasChecksum()) {
+                output.say("The file has no checksum, so damage within its values cannot be detected.");
+            }
+            if (keys.mayLoad()) {
+                keys.load(snapshot, (_, _) -> {});
+            }
+        }
+    }
+}

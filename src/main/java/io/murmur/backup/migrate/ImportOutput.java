@@ -1,0 +1,110 @@
+package io.murmur.backup.migrate;
+
+import io.murmur.backup.fit.Findings;
+import io.murmur.backup.fit.FitReport;
+import io.murmur.backup.load.LoadResult;
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.backup.migrate.follow.Comparison;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Prints the result of each step of an import, and keeps it for `--json`.
+public final class ImportOutput {
+
+    /// What `--json` prints. A step that was not reached is left out.
+    ///
+    /// @param error why the import has failed
+    record Document(
+            Survey.@Nullable Report report,
+            @Nullable LoadResult load,
+            @Nullable Followed cutOver,
+            Comparison.@Nullable Result comparison,
+            @Nullable String error) {}
+
+    /// @param millis from the start of the cut-over until the cluster had every write
+    /// @param skipped changes that did not fit
+    record Followed(long changes, long millis, List<Findings.Finding> skipped) {}
+
+    private final ProgressLine progress;
+    private Survey.@Nullable Report report;
+    private @Nullable LoadResult load;
+    private @Nullable Followed followed;
+    private Comparison.@Nullable Result comparison;
+
+    public ImportOutput(PrintWriter out, boolean isTerminal) {
+        this.progress = new ProgressLine(out, isTerminal);
+    }
+
+    public ProgressLine progress() {
+        return progress;
+    }
+
+    public Document document(@Nullable String error) {
+        return new Document(report, load, followed, comparison, error);
+    }
+
+    public void say(String line) {
+        progress.say(line);
+    }
+
+    private static String keys(long count) {
+        return String.format(Locale.ROOT, count == 1 ? "%,d key" : "%,d keys", count);
+    }
+
+    private void sayIfAny(long count, String text) {
+        if (count > 0) {
+            say("  " + keys(count) + " " + text);
+        }
+    }
+
+    private void list(String heading, List<Findings.Finding> findings) {
+        Findings.print(heading, findings, this::say);
+    }
+
+    void surveyed(String source, Survey.Report found, FitReport fit) {
+        report = found;
+        say(source + " has " + keys(found.fittingKeys()) + " to import.");
+        found.fitting().forEach((namespace, count) -> sayIfAny(count, "for the namespace " + namespace));
+        fit.print();
+        list("This exists:", found.existing());
+    }
+
+    void loaded(LoadResult result, long sinceNanos) {
+        load = result;
+        say(String.format(Locale.ROOT, "Loaded %s in %.1f s.", keys(result.loaded()), millisSince(sinceNanos) / 1e3));
+        sayIfAny(result.existed(), "left unchanged in the cluster");
+        sayIfAny(result.expired() - (report == null ? 0 : report.expired()), "expired since the check");
+        sayIfAny(result.refused(), "refused:");
+        result.refusals().forEach(one -> say("      " + one.printable()));
+    }
+
+    private static long millisSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
+    }
+
+    void cutOver(long changes, long sinceNanos, List<Findings.Finding> skipped) {
+        followed = new Followed(changes, millisSince(sinceNanos), skipped);
+        say(String.format(
+                Locale.ROOT,
+                "Cut over in %,d ms, after %,d %s. Point the clients at Murmur now.",
+                followed.millis(),
+                changes,
+                changes == 1 ? "change" : "changes"));
+        list("These changes did not fit, and were left out:", skipped);
+    }
+
+    void compared(Comparison.Result result) {
+        comparison = result;
+        say("Compared with Redis: " + keys(result.equal()) + " with equal values and expiry times.");
+        sayIfAny(result.equalInLength(), "too large to compare, with equal lengths and expiry times");
+        sayIfAny(result.changedSince(), "expired, or written in the cluster since the import");
+        sayIfAny(result.onlyInCluster(), "only in the cluster, which was not empty before the import");
+        list("These keys differ:", result.differences());
+        if (!result.isCertain() && !result.differences().isEmpty()) {
+            say("Not all writes to the cluster could be tracked, so these may be writes of its clients.");
+        }
+    }
+}

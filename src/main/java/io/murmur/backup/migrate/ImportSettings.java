@@ -1,0 +1,45 @@
+package io.murmur.backup.migrate;
+
+import io.murmur.backup.fit.FitSettings;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// The user's choices for an [Import].
+///
+/// @param isDryRun whether to report what would be imported without writing
+/// @param replaces whether to overwrite keys that the cluster already has
+/// @param keepsExisting whether to skip keys that the cluster already has
+/// @param usesNamespaces whether to accept keys whose prefix selects a namespace other than the default one
+/// @param scans whether to copy from a server with `SCAN` and `DUMP` instead of replicating from it
+/// @param spool the directory that buffers the server's snapshot and changes; null for the temporary directory
+/// @param sourceAuthorities the CA certificates for a `rediss://` server; null for those of the JVM
+public record ImportSettings(
+        boolean isDryRun,
+        boolean replaces,
+        boolean keepsExisting,
+        FitSettings fit,
+        boolean usesNamespaces,
+        CutOverSettings cutOver,
+        boolean scans,
+        @Nullable Path spool,
+        @Nullable Path sourceAuthorities) {
+
+    /// When and how an import stops following a server.
+    ///
+    /// @param isImmediate whether to cut over as soon as the cluster has caught up
+    /// @param file the file whose creation starts the cut-over; null for a default name
+    /// @param stopsWrites whether the import makes the server reject writes at the cut-over
+    public record CutOverSettings(
+            boolean isImmediate, @Nullable Path file, boolean stopsWrites) {
+
+        /// Returns whether the user has changed any of these settings from its default.
+        public boolean isGiven() {
+            return isImmediate || file != null || stopsWrites;
+        }
+    }
+
+    /// Returns whether the user has chosen a setting that applies only to an import from a server.
+    public boolean needsServer() {
+        return cutOver.isGiven() || scans || spool != null || sourceAuthorities != null;
+    }
+}

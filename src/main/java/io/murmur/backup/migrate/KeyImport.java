@@ -1,0 +1,127 @@
+package io.murmur.backup.migrate;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.fit.Fit;
+import io.murmur.backup.fit.FitReport;
+import io.murmur.backup.load.KeyLoader;
+import io.murmur.backup.load.LoadResult;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.migrate.follow.Destination;
+import io.murmur.backup.migrate.source.KeySource;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.RdbEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The steps that every import has: [#survey], [#mayLoad] and [#load].
+final class KeyImport {
+
+    private final TargetCluster cluster;
+    private final TargetSession session;
+    private final ImportSettings settings;
+    private final ImportOutput output;
+    private final Fit fit;
+    private final FitReport fitReport;
+    private final Survey survey;
+    private Survey.@Nullable Report report;
+
+    KeyImport(TargetCluster cluster, TargetSession session, ImportSettings settings, ImportOutput output)
+            throws CommandFailed, InterruptedException {
+        this.cluster = cluster;
+        this.session = session;
+        this.settings = settings;
+        this.output = output;
+        this.fit = new Fit(cluster, session, settings.usesNamespaces());
+        this.fitReport = new FitReport(fit, settings.fit(), output::say);
+        this.survey = new Survey(cluster, session, fitReport);
+    }
+
+    TargetCluster cluster() {
+        return cluster;
+    }
+
+    boolean isTargetEmpty() {
+        return survey.isTargetEmpty();
+    }
+
+    /// The same cluster for following and comparing.
+    Destination destination() {
+        return new Destination(cluster, session, fit, settings.fit().skipsUnfit());
+    }
+
+    /// Reads all keys, and prints the report.
+    void survey(String name, KeySource source) throws CommandFailed, InterruptedException {
+        source.forEach(entry -> {
+            survey.add(entry);
+            output.progress().show(() -> String.format(Locale.ROOT, "Checking: %,d keys", survey.entries()));
+        });
+        report = survey.report();
+        output.surveyed(name, report, fitReport);
+    }
+
+    /// Whether to go on after the survey.
+    ///
+    /// @throws CommandFailed if the user has to decide something first
+    boolean mayLoad() throws CommandFailed {
+        Survey.Report found = Objects.requireNonNull(report);
+        List<String> advice = new ArrayList<>();
+        if (!found.unfit().isEmpty() && !settings.fit().skipsUnfit()) {
+            advice.add("some data does not fit: remove the causes, or add --skip-unfit to leave it out");
+        }
+        if (!found.existing().isEmpty() && !settings.replaces() && !settings.keepsExisting()) {
+            advice.add("some keys exist already: add --replace or, for a file, --keep-existing");
+        }
+        if (!advice.isEmpty()) {
+            throw new CommandFailed(ExitCode.FAILURE, "nothing was imported, because " + String.join("; and ", advice));
+        } else if (settings.isDryRun()) {
+            output.say("This was a dry run. Nothing was written.");
+        }
+        return !settings.isDryRun();
+    }
+
+    /// Loads the keys that fit.
+    ///
+    /// @param observer gets each key, and whether it is loaded
+    void load(KeySource source, BiConsumer<DumpedKey, Boolean> observer) throws CommandFailed, InterruptedException {
+        Survey.Report found = Objects.requireNonNull(report);
+        long sinceNanos = System.nanoTime();
+        LoadResult result;
+        try (KeyLoader loader = new KeyLoader(cluster, settings.replaces())) {
+            try {
+                source.forEach(entry -> add(entry, loader, found, observer));
+                result = loader.finish();
+            } catch (CommandFailed failed) {
+                output.loaded(loader.progress(), sinceNanos);
+                throw failed;
+            }
+        }
+        output.loaded(result, sinceNanos);
+        if (result.refused() > 0) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE, "the import is incomplete, because the cluster has refused the keys above");
+        }
+    }
+
+    private void add(RdbEntry entry, KeyLoader loader, Survey.Report found, BiConsumer<DumpedKey, Boolean> observer)
+            throws CommandFailed, InterruptedException {
+        if (entry instanceof RdbEntry.Stored(var key)) {
+            boolean fits = fitReport.fits(key, Fit.REDIS);
+            observer.accept(key, fits);
+            if (fits) {
+                loader.add(key);
+            }
+        }
+        output.progress()
+                .show(() -> String.format(
+                        Locale.ROOT,
+                        "Loading: %,d of %,d keys",
+                        loader.progress().loaded(),
+                        found.fittingKeys()));
+    }
+}

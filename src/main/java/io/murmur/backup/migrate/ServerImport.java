@@ -1,0 +1,201 @@
+package io.murmur.backup.migrate;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.migrate.follow.ClientWrites;
+import io.murmur.backup.migrate.follow.Comparison;
+import io.murmur.backup.migrate.follow.CutOver;
+import io.murmur.backup.migrate.follow.Destination;
+import io.murmur.backup.migrate.follow.Follower;
+import io.murmur.backup.migrate.follow.WriteStop;
+import io.murmur.backup.migrate.source.FailoverCheck;
+import io.murmur.backup.migrate.source.KeySource;
+import io.murmur.backup.migrate.source.ReplicationLink;
+import io.murmur.backup.migrate.source.Snapshot;
+import io.murmur.backup.migrate.source.SourceKeys;
+import io.murmur.backup.migrate.source.SourceServer;
+import io.murmur.backup.migrate.source.SourceServers;
+import io.murmur.tool.Pause;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// An import from a running Redis: as its replica if it allows that, and otherwise by a scan.
+final class ServerImport implements AutoCloseable {
+
+    private static final long POLL_MILLIS = 20;
+
+    private final SourceServers redis;
+    private final KeyImport keys;
+    private final ImportSettings settings;
+    private final ImportOutput output;
+    private final Destination destination;
+    private final ClientWrites clientWrites = new ClientWrites();
+    private final List<ReplicationLink> links = new ArrayList<>();
+
+    ServerImport(SourceServers redis, KeyImport keys, ImportSettings settings, ImportOutput output) {
+        this.redis = redis;
+        this.keys = keys;
+        this.settings = settings;
+        this.output = output;
+        this.destination = keys.destination();
+    }
+
+    void run(CutOverSignal signal) throws CommandFailed, InterruptedException, IOException {
+        if (settings.cutOver().stopsWrites() || !keys.isTargetEmpty()) {
+            WriteStop.refuseEarlierStop(redis.all());
+        }
+        if (!keys.isTargetEmpty() && !settings.replaces()) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the cluster has keys, which changes in Redis could overwrite; empty it, or add --replace");
+        }
+        WriteStop stop = settings.cutOver().stopsWrites() ? new WriteStop(redis.all()) : null;
+        if (!keys.isTargetEmpty() && !settings.isDryRun()) {
+            destination.noteEarlierKeys();
+        }
+        long sinceNanos = System.nanoTime();
+        String refusal = settings.scans() ? null : startLinks();
+        if (refusal != null) {
+            closeLinks();
+            output.say(refusal);
+            if (settings.cutOver().isGiven()) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "there is no cut-over without PSYNC; allow it, or stop the clients that write and use --scan");
+            }
+        }
+        if (links.isEmpty()) {
+            scan();
+        } else {
+            replicate(signal, stop, sinceNanos);
+        }
+    }
+
+    /// Returns null, or a sentence about the server that has refused.
+    private @Nullable String startLinks() throws IOException, CommandFailed, InterruptedException {
+        Path spool = Objects.requireNonNullElse(settings.spool(), Path.of(System.getProperty("java.io.tmpdir")));
+        for (SourceServer server : redis.all()) {
+            output.say("Asking " + server + " for a snapshot.");
+            links.add(new ReplicationLink(server, spool));
+            String refusal = links.getLast().start();
+            if (refusal != null) {
+                return server + " refuses PSYNC: " + refusal;
+            }
+            // Following needs it, and the user should learn that before the keys are loaded.
+            server.offset();
+        }
+        return null;
+    }
+
+    private static KeySource joined(List<? extends KeySource> sources) {
+        return sink -> {
+            for (KeySource source : sources) {
+                source.forEach(sink);
+            }
+        };
+    }
+
+    private void scan() throws CommandFailed, InterruptedException {
+        output.say("Copying with SCAN and DUMP. Changes are not followed, so no client should write to Redis.");
+        List<SourceKeys> sources = new ArrayList<>();
+        for (SourceServer server : redis.all()) {
+            sources.add(new SourceKeys(server));
+        }
+        keys.survey(redis.toString(), joined(sources));
+        if (keys.mayLoad()) {
+            keys.load(joined(sources), (_, _) -> {});
+            clientWrites.listen(keys.cluster());
+            clientWrites.record();
+            requireEqual(compare());
+            redis.requireSameSlots();
+            redis.requireUpToDate();
+        }
+    }
+
+    private void replicate(CutOverSignal signal, @Nullable WriteStop stop, long sinceNanos)
+            throws CommandFailed, InterruptedException, IOException {
+        FailoverCheck failovers = new FailoverCheck(redis);
+        List<Snapshot> snapshots = awaitSnapshots();
+        keys.survey(redis.toString(), joined(snapshots));
+        if (!keys.mayLoad()) {
+            return;
+        }
+        keys.load(joined(snapshots), destination::note);
+        List<Follower> followers = new ArrayList<>();
+        for (int i = 0; i < links.size(); i++) {
+            links.get(i).dropSnapshot();
+            followers.add(
+                    new Follower(links.get(i), snapshots.get(i).streamDatabase(), destination, links.size() == 1));
+        }
+        CutOver cutOver = new CutOver(followers, sinceNanos, output.progress(), output::say);
+        cutOver.followUntil(() -> true);
+        output.say("The cluster has caught up with Redis, and follows its changes." + signal.prompt());
+        cutOver.followUntil(signal::isGiven);
+        failovers.requireNone();
+        clientWrites.listen(keys.cluster());
+        cutOver.followUntil(() -> true);
+        long pauseNanos = System.nanoTime();
+        cutOver.finish(stop, failovers);
+        clientWrites.record();
+        output.cutOver(cutOver.changes(), pauseNanos, destination.skipped());
+        Comparison.Result result = compare();
+        failovers.requireNone();
+        long late = cutOver.lateWrites();
+        if (late > 0) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "Redis has accepted " + late + (late == 1 ? " write" : " writes")
+                            + " after the cut-over, which the cluster does not have");
+        }
+        requireEqual(result);
+        if (stop == null) {
+            output.say(
+                    "Redis still accepts writes, and the cluster does not get them. Check that no client uses Redis.");
+        } else {
+            stop.requireInForce();
+        }
+    }
+
+    private List<Snapshot> awaitSnapshots() throws CommandFailed, InterruptedException {
+        while (!links.stream().allMatch(ReplicationLink::hasSnapshot)) {
+            for (ReplicationLink link : links) {
+                link.requireAlive();
+            }
+            long bytes =
+                    links.stream().mapToLong(ReplicationLink::snapshotBytes).sum();
+            output.progress().show(() -> String.format(Locale.ROOT, "Receiving the snapshot: %,d bytes", bytes));
+            Pause.millis(POLL_MILLIS);
+        }
+        return links.stream().map(ReplicationLink::snapshot).toList();
+    }
+
+    private Comparison.Result compare() throws CommandFailed, InterruptedException {
+        Comparison.Result result = new Comparison(destination, clientWrites, output.progress()).run(redis);
+        output.compared(result);
+        return result;
+    }
+
+    private static void requireEqual(Comparison.Result result) throws CommandFailed {
+        if (!result.differences().isEmpty()) {
+            throw new CommandFailed(ExitCode.FAILURE, "the keys above differ between Redis and the cluster");
+        }
+    }
+
+    private void closeLinks() throws IOException {
+        while (!links.isEmpty()) {
+            links.removeLast().close();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        clientWrites.close();
+        destination.close();
+        closeLinks();
+    }
+}

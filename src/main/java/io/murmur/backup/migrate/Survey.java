@@ -1,0 +1,108 @@
+package io.murmur.backup.migrate;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.backup.fit.Findings;
+import io.murmur.backup.fit.Fit;
+import io.murmur.backup.fit.FitReport;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.RdbEntry;
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Counts what an import would do. Not thread-safe.
+final class Survey {
+
+    private static final int KEYS_AT_ONCE = 1_000;
+
+    /// What an import would do.
+    ///
+    /// @param fitting the number of keys that fit, by namespace
+    /// @param expired keys whose expiry time has passed
+    /// @param different what does not stop the import, but will not work as it did in Redis
+    /// @param existing those of the fitting keys that the cluster has already; one finding at most
+    record Report(
+            SortedMap<String, Long> fitting,
+            long expired,
+            List<Findings.Finding> unfit,
+            List<Findings.Finding> different,
+            List<Findings.Finding> existing) {
+
+        long fittingKeys() {
+            return fitting.values().stream().mapToLong(Long::longValue).sum();
+        }
+    }
+
+    private final TargetCluster cluster;
+    private final TargetSession session;
+    private final FitReport fit;
+    private final BitSet usedDatabases = new BitSet();
+    private final Map<String, Long> fitting = new TreeMap<>();
+    private final Findings existing = new Findings();
+    private final List<Key> unasked = new ArrayList<>();
+    private long entries;
+
+    Survey(TargetCluster cluster, TargetSession session, FitReport fit) throws CommandFailed, InterruptedException {
+        this.cluster = cluster;
+        this.session = session;
+        this.fit = fit;
+        for (int database = 0; database < cluster.databases(); database++) {
+            usedDatabases.set(database, !(session.send(database, "RANDOMKEY") instanceof Reply.Null));
+        }
+    }
+
+    /// Whether the cluster had no key when this survey was created.
+    boolean isTargetEmpty() {
+        return usedDatabases.isEmpty();
+    }
+
+    void add(RdbEntry entry) throws CommandFailed, InterruptedException {
+        entries++;
+        switch (entry) {
+            case RdbEntry.Foreign(var name, var reason) -> fit.addUnfit(reason, name);
+            case RdbEntry.ModuleRecord(var module) ->
+                fit.addDifferent("a module whose settings and search indexes, if it has any, are left out", module);
+            case RdbEntry.Stored(var key) -> add(key);
+        }
+    }
+
+    private void add(DumpedKey key) throws CommandFailed, InterruptedException {
+        if (!fit.add(key, Fit.REDIS)) {
+            return;
+        }
+        fitting.merge(cluster.namespaceOf(key.key()).name(), 1L, Long::sum);
+        if (usedDatabases.get(key.key().database())) {
+            unasked.add(key.key());
+        }
+        if (unasked.size() >= KEYS_AT_ONCE) {
+            askForExisting();
+        }
+    }
+
+    private void askForExisting() throws CommandFailed, InterruptedException {
+        session.existing(unasked).forEach(key -> existing.add("a key that the cluster has already", key.toString()));
+        unasked.clear();
+    }
+
+    /// How many entries were added.
+    long entries() {
+        return entries;
+    }
+
+    Report report() throws CommandFailed, InterruptedException {
+        askForExisting();
+        return new Report(
+                new TreeMap<>(fitting),
+                fit.expired(),
+                fit.unfit().all(),
+                fit.different().all(),
+                existing.all());
+    }
+}

@@ -1,0 +1,115 @@
+package io.murmur.backup.migrate.follow;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.migrate.source.ReplicationLink;
+import io.murmur.backup.migrate.source.SourceKeys;
+import io.murmur.tool.redis.Words;
+import io.murmur.encoding.rdb.RdbEntry;
+import io.murmur.machine.Key;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandState;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Turns the commands of a replication stream into changes with their keys.
+///
+/// `MULTI` and `EXEC` are dropped: no client uses the cluster before the cut-over, and the cut-over is at an offset
+/// that Redis has reported, which is never inside a transaction.
+final class ChangeStream {
+
+    private final ReplicationLink link;
+    private final CommandTable table;
+    private final Destination destination;
+    private int database;
+
+    ChangeStream(ReplicationLink link, int database, CommandTable table, Destination destination) {
+        this.link = link;
+        this.database = database;
+        this.table = table;
+        this.destination = destination;
+    }
+
+    /// Reads a command; null if it changes nothing that is imported. `FLUSHDB` and `FLUSHALL` have no keys.
+    @Nullable
+    Change next() throws CommandFailed, InterruptedException {
+        Request request = link.next();
+        String name = request.text(0).toUpperCase(Locale.ROOT);
+        switch (name) {
+            case "PING", "REPLCONF", "MULTI", "EXEC", "PUBLISH", "SPUBLISH", "SCRIPT" -> {}
+            // A read, which Redis replicates when it refreshes the count that it caches in the value.
+            case "PFCOUNT" -> {}
+            case "SELECT" -> database = (int) request.number(1);
+            case "FLUSHDB", "FLUSHALL" -> {
+                return new Change(name, database, request, List.of(), true);
+            }
+            case "RESTORE-ASKING", "TRIMSLOTS" -> throw link.server().slotsMoved();
+            // Redis 6 sends scripts in place of their effects after lua-replicate-commands no.
+            case "SWAPDB", "EVAL", "EVALSHA", "SFLUSH" -> throw cannotFollow(name);
+            default -> {
+                return changeOf(name, request);
+            }
+        }
+        return null;
+    }
+
+    CommandFailed cannotFollow(String name) {
+        return new CommandFailed(
+                ExitCode.FAILURE,
+                link.server() + " has executed " + name + ", which this import cannot follow; start it again");
+    }
+
+    private @Nullable Change changeOf(String name, Request request) throws CommandFailed, InterruptedException {
+        CommandFacts facts = table.find(name);
+        if (facts != null && table.isContainer(facts)) {
+            facts = table.findSubcommand(request);
+        }
+        boolean isServed = facts != null
+                && (facts.state() == CommandState.SERVED || facts.state() == CommandState.RAFT)
+                && facts.accepts(request.size());
+        List<byte[]> names = facts != null && isServed
+                ? facts.keys().in(request).stream().map(request::at).toList()
+                : askForKeys(request);
+        if (names.isEmpty()) {
+            destination.leaveOut(name, "a command without keys that Murmur does not have");
+        }
+        List<Key> keys = new ArrayList<>(names.size());
+        for (byte[] key : names) {
+            addKey(database, key, keys);
+        }
+        if (name.equals("MOVE")) {
+            addKey((int) request.number(2), request.at(1), keys);
+        }
+        for (int i = 3; name.equals("COPY") && i + 1 < request.size(); i++) {
+            if (request.is(i, "DB")) {
+                addKey((int) request.number(i + 1), request.at(2), keys);
+            }
+        }
+        return keys.isEmpty()
+                ? null
+                : new Change(name, database, request, keys, isServed && keys.size() == names.size());
+    }
+
+    private void addKey(int in, byte[] name, List<Key> keys) throws CommandFailed {
+        RdbEntry.Foreign foreign = SourceKeys.foreignName(in, name);
+        if (foreign == null) {
+            keys.add(Key.in(in, name));
+        } else {
+            destination.leaveOut(foreign.name(), foreign.reason());
+        }
+    }
+
+    private List<byte[]> askForKeys(Request request) throws CommandFailed, InterruptedException {
+        List<Object> words = new ArrayList<>(List.of("COMMAND", "GETKEYS"));
+        IntStream.range(0, request.size()).forEach(i -> words.add(request.at(i)));
+        return Words.elements(link.server().ask(words.toArray())).stream()
+                .map(key -> ((Reply.Bulk) key).bytes())
+                .toList();
+    }
+}

@@ -1,0 +1,207 @@
+package io.murmur.backup.migrate.follow;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.backup.fit.Findings;
+import io.murmur.backup.fit.Fit;
+import io.murmur.backup.load.LargeValues;
+import io.murmur.backup.load.Payloads;
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.backup.load.TargetCommand;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.migrate.source.SourceKeys;
+import io.murmur.backup.migrate.source.SourceServer;
+import io.murmur.backup.migrate.source.SourceServers;
+import io.murmur.tool.Pause;
+import io.murmur.tool.redis.Words;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.RdbEntry;
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Compares the values and expiry times of all keys in Redis with those in the cluster. It changes nothing.
+public final class Comparison {
+
+    private static final int BATCH_KEYS = 500;
+    private static final int BATCH_BYTES = 4 << 20;
+    private static final int SUSPECTS_MAX = 100_000;
+    /// For clocks that differ, and for Redis 6, which tells only the remaining time.
+    private static final long EXPIRY_TOLERANCE_MILLIS = 2_000;
+    /// The notice of a client's write can arrive after its effect was seen.
+    private static final long NOTICE_MILLIS = 1_000;
+
+    /// The result of a comparison.
+    ///
+    /// @param equal keys with the same value and expiry time
+    /// @param equalInLength keys that are too large for `DUMP`, and have the same length and expiry time
+    /// @param changedSince keys that differ because they have expired, or clients have written them in the cluster
+    /// @param onlyInCluster keys that Redis lacks, if the cluster had keys before; otherwise these are differences
+    /// @param isCertain false if some of the differences may be writes of clients too
+    public record Result(
+            long equal,
+            long equalInLength,
+            long changedSince,
+            long onlyInCluster,
+            List<Findings.Finding> differences,
+            boolean isCertain) {}
+
+    private final Destination destination;
+    private final ClientWrites clientWrites;
+    private final ProgressLine progress;
+    private final List<DumpedKey> batch = new ArrayList<>();
+    private final Map<Key, String> suspects = new LinkedHashMap<>();
+    private final Findings differences = new Findings();
+    private final KeyFilter seen = new KeyFilter();
+    private long batchBytes;
+    private long expiryToleranceMillis;
+    private long equal;
+    private long equalInLength;
+    private long changedSince;
+    private long onlyInCluster;
+
+    public Comparison(Destination destination, ClientWrites clientWrites, ProgressLine progress) {
+        this.destination = destination;
+        this.clientWrites = clientWrites;
+        this.progress = progress;
+    }
+
+    public Result run(SourceServers servers) throws CommandFailed, InterruptedException {
+        for (SourceServer server : servers.all()) {
+            SourceKeys source = new SourceKeys(server);
+            expiryToleranceMillis = source.hasExactExpiry() ? 0 : EXPIRY_TOLERANCE_MILLIS;
+            source.forEach(this::add);
+            compareBatch();
+        }
+        destination.scan(this::findSurplus);
+        judgeSuspects();
+        return new Result(
+                equal, equalInLength, changedSince, onlyInCluster, differences.all(), clientWrites.isComplete());
+    }
+
+    private void add(RdbEntry entry) throws CommandFailed, InterruptedException {
+        if (entry instanceof RdbEntry.Stored(var key) && destination.fit().againstName(key.key()) == null) {
+            seen.add(key.key());
+            batch.add(key);
+            batchBytes += Payloads.unpackedBytes(key.payload().bytes());
+        } else if (entry instanceof RdbEntry.Stored(var key) && !isExpiring(key)) {
+            noteUnfit(key.key().toString());
+        } else if (entry instanceof RdbEntry.Foreign(var name, _)) {
+            noteUnfit(name);
+        }
+        if (batch.size() >= BATCH_KEYS || batchBytes >= BATCH_BYTES) {
+            compareBatch();
+        }
+    }
+
+    private void compareBatch() throws CommandFailed, InterruptedException {
+        List<TargetCommand> commands = new ArrayList<>();
+        for (DumpedKey key : batch) {
+            commands.add(TargetCommand.on(key.key(), "DUMP"));
+            commands.add(TargetCommand.on(key.key(), "PEXPIRETIME"));
+        }
+        List<TargetSession.Answer> answers = destination.session().sendAll(commands);
+        for (int i = 0; i < batch.size(); i++) {
+            compare(
+                    batch.get(i),
+                    answers.get(2 * i).reply(),
+                    Words.number(answers.get(2 * i + 1).reply(), -1));
+        }
+        batch.clear();
+        batchBytes = 0;
+        progress.show(() -> String.format(Locale.ROOT, "Comparing: %,d keys", equal + changedSince));
+    }
+
+    private void compare(DumpedKey key, Reply dump, long expiry) throws CommandFailed, InterruptedException {
+        String difference = differenceOf(key, dump);
+        long expiresAt = expiry == -1 ? DumpedKey.NEVER : expiry;
+        if (difference == null && (expiry < -1 || Math.abs(expiresAt - key.expiresAt()) > expiryToleranceMillis)) {
+            difference = "another expiry time";
+        }
+        if (difference == null) {
+            equal += dump instanceof Reply.Bulk ? 1 : 0;
+            equalInLength += dump instanceof Reply.Bulk ? 0 : 1;
+        } else if (isExpiring(key)) {
+            changedSince++;
+        } else if (!destination.skipsUnfit() || destination.fit().against(key, Fit.REDIS) == null) {
+            suspect(key.key(), difference);
+        }
+    }
+
+    /// Such a key was written after the check.
+    private void noteUnfit(String name) {
+        if (!destination.skipsUnfit()) {
+            differences.add("missing in the cluster", name);
+        }
+    }
+
+    private static boolean isExpiring(DumpedKey key) {
+        long soon = System.currentTimeMillis() + EXPIRY_TOLERANCE_MILLIS;
+        return key.expiresAt() <= soon
+                || (Payloads.contentOrNull(key.payload().bytes()) instanceof Content.ExpiringHash(_, var ends)
+                        && ends.values().stream().anyMatch(end -> end <= soon));
+    }
+
+    private @Nullable String differenceOf(DumpedKey key, Reply dump) throws CommandFailed, InterruptedException {
+        if (dump instanceof Reply.Bulk found) {
+            return Payloads.haveSameContent(found.bytes(), key.payload().bytes()) ? null : "another value";
+        } else if (!(dump instanceof Reply.Failure)) {
+            return "missing in the cluster";
+        }
+        Content content = Payloads.contentOrNull(key.payload().bytes());
+        boolean hasSameLength = content != null
+                && new LargeValues(destination.session())
+                                .missingLength(key.key(), content)
+                                .orElse(-1)
+                        == 0;
+        return hasSameLength ? null : "another length";
+    }
+
+    /// A key that the scan of Redis did not return must be about to expire, unless the cluster had keys before.
+    private void findSurplus(List<Key> keys) throws CommandFailed, InterruptedException {
+        List<Key> unseen = keys.stream().filter(key -> !seen.mayContain(key)).toList();
+        if (!destination.wasEmpty()) {
+            onlyInCluster += unseen.size();
+            return;
+        }
+        List<TargetSession.Answer> answers = destination
+                .session()
+                .sendAll(unseen.stream()
+                        .map(key -> TargetCommand.on(key, "PTTL"))
+                        .toList());
+        for (int i = 0; i < unseen.size(); i++) {
+            long millisLeft = Words.number(answers.get(i).reply(), -1);
+            if (millisLeft == -1 || millisLeft > EXPIRY_TOLERANCE_MILLIS) {
+                suspect(unseen.get(i), "missing in Redis");
+            }
+        }
+    }
+
+    private void suspect(Key key, String difference) throws InterruptedException {
+        if (clientWrites.mayHaveChanged(key)) {
+            changedSince++;
+        } else {
+            suspects.put(key, difference);
+        }
+        if (suspects.size() >= SUSPECTS_MAX) {
+            judgeSuspects();
+        }
+    }
+
+    private void judgeSuspects() throws InterruptedException {
+        Pause.millis(suspects.isEmpty() ? 0 : NOTICE_MILLIS);
+        suspects.forEach((key, difference) -> {
+            if (clientWrites.mayHaveChanged(key)) {
+                changedSince++;
+            } else {
+                differences.add(difference, key.toString());
+            }
+        });
+        suspects.clear();
+    }
+}

@@ -1,0 +1,147 @@
+package io.murmur.backup.migrate.follow;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.backup.migrate.source.FailoverCheck;
+import io.murmur.tool.Pause;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the followers of all servers until the cluster has every write of Redis. Its methods are called in the order
+/// in which they stand here.
+public final class CutOver {
+
+    /// With less lag and fewer stale keys, the rest is applied within a fraction of a second.
+    private static final long CLOSE_MILLIS = 200;
+
+    private static final int CLOSE_STALE_KEYS = 1_000;
+    private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long TREND_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long IDLE_MILLIS = 2;
+
+    private final List<Follower> followers;
+    private final ProgressLine progress;
+    private final Consumer<String> say;
+    private final Lag lag;
+    private long lagMillis;
+    private long trendNanos = System.nanoTime();
+    private long trendBytes;
+
+    /// @param sinceNanos when the snapshots were asked for
+    /// @param say prints a line
+    public CutOver(List<Follower> followers, long sinceNanos, ProgressLine progress, Consumer<String> say) {
+        this.followers = List.copyOf(followers);
+        this.progress = progress;
+        this.say = say;
+        this.lag = new Lag(sinceNanos, sum(Follower::received));
+        this.trendBytes = bytesBehind();
+    }
+
+    private long sum(ToLongFunction<Follower> figure) {
+        return followers.stream().mapToLong(figure).sum();
+    }
+
+    private long bytesBehind() {
+        return sum(Follower::received) - sum(Follower::position);
+    }
+
+    /// Follows until the cluster is close behind Redis at a moment when `isWanted`.
+    public void followUntil(BooleanSupplier isWanted) throws CommandFailed, InterruptedException {
+        do {
+            step();
+        } while (lagMillis > CLOSE_MILLIS || sum(Follower::staleKeys) > CLOSE_STALE_KEYS || !isWanted.getAsBoolean());
+    }
+
+    private void step() throws CommandFailed, InterruptedException {
+        boolean hasWorked = false;
+        for (Follower follower : followers) {
+            hasWorked |= follower.step();
+        }
+        long now = System.nanoTime();
+        lagMillis = lag.millis(now, sum(Follower::received), sum(Follower::position));
+        progress.show(() -> String.format(
+                Locale.ROOT,
+                "Following: %,d changes applied, lag %,d ms (%,d bytes, %,d keys to copy)",
+                changes(),
+                lagMillis,
+                bytesBehind(),
+                sum(Follower::staleKeys)));
+        if (now - trendNanos > TREND_NANOS) {
+            if (lagMillis > TimeUnit.NANOSECONDS.toMillis(TREND_NANOS) / 2 && bytesBehind() > trendBytes) {
+                say.accept(
+                        "Redis writes faster than the cluster follows. The import cannot catch up unless that ends.");
+            }
+            trendNanos = now;
+            trendBytes = bytesBehind();
+        }
+        if (!hasWorked) {
+            Pause.millis(IDLE_MILLIS);
+        }
+    }
+
+    /// Applies the last writes.
+    ///
+    /// @param stop null to wait until the clients have stopped writing by themselves
+    public void finish(@Nullable WriteStop stop, FailoverCheck failovers) throws CommandFailed, InterruptedException {
+        if (stop == null) {
+            awaitQuiet();
+            failovers.requireNone();
+            return;
+        }
+        try {
+            stop.begin();
+            drain();
+            failovers.requireNone();
+            stop.requireInForce();
+        } catch (CommandFailed failed) {
+            String state = stop.undo() ? "accepts writes again" : "may refuse writes until " + stop.undoCommand();
+            throw new CommandFailed(
+                    ExitCode.FAILURE, "the cut-over has failed, and Redis " + state + ": " + failed.getMessage());
+        }
+        say.accept("Redis refuses writes now. To undo that, send each primary " + stop.undoCommand());
+    }
+
+    private void awaitQuiet() throws CommandFailed, InterruptedException {
+        say.accept("Waiting until no client writes to Redis.");
+        long writes;
+        do {
+            writes = sum(Follower::writes);
+            long since = System.nanoTime();
+            while (writes == sum(Follower::writes) && System.nanoTime() - since < QUIET_NANOS) {
+                step();
+            }
+            if (writes == sum(Follower::writes)) {
+                drain();
+            }
+        } while (writes != sum(Follower::writes));
+    }
+
+    private void drain() throws CommandFailed, InterruptedException {
+        for (Follower follower : followers) {
+            long offset = follower.currentOffset();
+            while (follower.position() < offset || follower.staleKeys() > 0) {
+                step();
+            }
+        }
+    }
+
+    /// How many changes were applied.
+    public long changes() {
+        return sum(Follower::changes);
+    }
+
+    /// How many writes Redis has accepted since [#finish]. Deletes are not counted, since expiry looks the same.
+    public long lateWrites() throws CommandFailed, InterruptedException {
+        long late = 0;
+        for (Follower follower : followers) {
+            late += follower.countLateWrites();
+        }
+        return late;
+    }
+}

@@ -1,0 +1,100 @@
+package io.murmur.backup.migrate.follow;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.migrate.source.SourceServer;
+import io.murmur.tool.redis.Words;
+import io.murmur.resp.Reply;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Makes Redis refuse writes, by asking for more replicas than it can have. Unlike `CLIENT PAUSE`, this neither ends by
+/// itself nor executes waiting writes later, and it works in Redis Cluster. Reads go on.
+public final class WriteStop {
+
+    private static final String SETTING = "min-replicas-to-write";
+    private static final int UNREACHABLE = 1_000_000;
+
+    private final Map<SourceServer, String> before = new LinkedHashMap<>();
+
+    /// Checks that it will work, and changes nothing.
+    public WriteStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
+        for (SourceServer server : servers) {
+            if (!SourceServer.isPrimary(server.require("ROLE"))) {
+                throw impossible(server + " is a replica; name its primary");
+            } else if (server.ask("CONFIG", "GET", SETTING) instanceof Reply.Failure refusal) {
+                throw impossible(server + " refuses CONFIG; allow it (+config), or stop the clients yourself: "
+                        + refusal.text());
+            } else if (setting(server, "min-replicas-max-lag").equals("0")) {
+                throw impossible("min-replicas-max-lag of " + server + " is 0");
+            }
+            String value = setting(server, SETTING);
+            server.require("CONFIG", "SET", SETTING, value);
+            before.put(server, value);
+        }
+    }
+
+    private static CommandFailed impossible(String reason) {
+        return new CommandFailed(ExitCode.USAGE, "--stop-writes cannot work, because " + reason);
+    }
+
+    /// Fails if an earlier import has stopped the writes of a server. The cluster can have newer data by now.
+    public static void refuseEarlierStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
+        for (SourceServer server : servers) {
+            if (isStopped(server)) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "an earlier import has stopped the writes of " + server
+                                + ". Another one would overwrite what clients have written to Murmur since. If you"
+                                + " want that, first send each primary CONFIG SET "
+                                + SETTING + " 0");
+            }
+        }
+    }
+
+    private static String setting(SourceServer server, String name) throws CommandFailed, InterruptedException {
+        return Words.text(Words.field(server.require("CONFIG", "GET", name), name));
+    }
+
+    void begin() throws CommandFailed, InterruptedException {
+        for (SourceServer server : before.keySet()) {
+            server.require("CONFIG", "SET", SETTING, UNREACHABLE);
+        }
+    }
+
+    /// Checks that the servers still refuse writes. A replica ignores the setting, and a restart forgets it.
+    public void requireInForce() throws CommandFailed, InterruptedException {
+        for (SourceServer server : before.keySet()) {
+            if (!SourceServer.isPrimary(server.require("ROLE")) || !isStopped(server)) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        server
+                                + " no longer stops the writes of clients, because its role or its settings have"
+                                + " changed");
+            }
+        }
+    }
+
+    private static boolean isStopped(SourceServer server) throws CommandFailed, InterruptedException {
+        return Words.number(Words.field(server.ask("CONFIG", "GET", SETTING), SETTING), 0) == UNREACHABLE;
+    }
+
+    /// Lets the servers accept writes again, and returns whether all do.
+    boolean undo() throws InterruptedException {
+        boolean isUndone = true;
+        for (Map.Entry<SourceServer, String> server : before.entrySet()) {
+            try {
+                server.getKey().require("CONFIG", "SET", SETTING, server.getValue());
+            } catch (CommandFailed _) {
+                isUndone = false;
+            }
+        }
+        return isUndone;
+    }
+
+    /// The command with which the user can let Redis accept writes again.
+    String undoCommand() {
+        return "CONFIG SET " + SETTING + " " + before.values().iterator().next();
+    }
+}

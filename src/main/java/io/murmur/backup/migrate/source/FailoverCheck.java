@@ -1,0 +1,88 @@
+package io.murmur.backup.migrate.source;
+
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.redis.Words;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Notices that another server has taken over from a source. The new primary accepts writes that the import can neither
+/// stop nor wait for.
+public final class FailoverCheck {
+
+    private static final int REPLICAS_AT = 2;
+
+    private final SourceServers servers;
+    /// The servers that were primaries at the start, with their replicas.
+    private final Map<SourceServer, List<Address>> primaries = new LinkedHashMap<>();
+
+    /// Notes the present roles.
+    public FailoverCheck(SourceServers servers) throws CommandFailed, InterruptedException {
+        this.servers = servers;
+        for (SourceServer server : servers.all()) {
+            Reply role = server.require("ROLE");
+            if (SourceServer.isPrimary(role)) {
+                primaries.put(server, replicasIn(role));
+            }
+        }
+    }
+
+    /// Leaves out replicas without a port, such as the importer.
+    private static List<Address> replicasIn(Reply role) {
+        return Words.elements(Words.elements(role).get(REPLICAS_AT)).stream()
+                .map(Words::elements)
+                .filter(replica -> Words.number(replica.get(1), 0) > 0)
+                .map(replica -> new Address(Words.text(replica.getFirst()), (int) Words.number(replica.get(1), 0)))
+                .toList();
+    }
+
+    /// Checks that all writes of clients still pass through the sources.
+    public void requireNone() throws CommandFailed, InterruptedException {
+        for (Map.Entry<SourceServer, List<Address>> primary : primaries.entrySet()) {
+            SourceServer server = primary.getKey();
+            Reply role = server.require("ROLE");
+            if (!SourceServer.isPrimary(role)) {
+                throw failedOver(server + " has become a replica");
+            }
+            // A primary learns only later that its replica was promoted.
+            List<Address> watched = new ArrayList<>(replicasIn(role));
+            for (Address replica : primary.getValue()) {
+                // An unreachable replica is dropped, because its timeout must not recur while writes are stopped.
+                if (!watched.contains(replica) && checkDisconnected(replica, server)) {
+                    watched.add(replica);
+                }
+            }
+            primary.setValue(watched);
+        }
+        servers.requireSameSlots();
+        servers.requireUpToDate();
+    }
+
+    /// Checks a replica that its primary no longer lists, and returns whether it is reachable.
+    ///
+    /// @throws CommandFailed if the replica has been promoted
+    private static boolean checkDisconnected(Address address, SourceServer primary)
+            throws CommandFailed, InterruptedException {
+        String history = primary.replicationField("master_replid");
+        String formerHistory;
+        try (SourceServer replica = primary.at(address)) {
+            formerHistory = replica.replicationField("master_replid2");
+        } catch (CommandFailed _) {
+            return false;
+        }
+        if (!history.isEmpty() && formerHistory.equals(history)) {
+            throw failedOver("its replica at " + address + " has become a primary");
+        }
+        return true;
+    }
+
+    private static CommandFailed failedOver(String evidence) {
+        return new CommandFailed(
+                ExitCode.FAILURE,
+                "Redis has failed over, so the cluster may lack writes that the new primary accepts: " + evidence);
+    }
+}

@@ -1,0 +1,346 @@
+package io.murmur.backup.migrate.source;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.Pause;
+import io.murmur.tool.redis.RedisConnection;
+import io.murmur.tool.redis.RespReader;
+import io.murmur.tool.redis.Words;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Acts as a replica of one Redis server (`PSYNC`). A thread of its own writes the snapshot and then the stream of
+/// changes to disk as fast as they arrive, so that the server never has to buffer them. After a lost connection it
+/// continues at the same byte.
+///
+/// It announces no port, so Sentinel cannot promote it. It acknowledges offset 0, so `WAIT` does not count it and
+/// `FAILOVER` does not choose it. A server that shuts down would wait for its acknowledgement, so it disconnects then.
+public final class ReplicationLink implements AutoCloseable {
+
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int MARK_BYTES = 40;
+    private static final long ACKNOWLEDGE_MILLIS = 500;
+    private static final int ATTEMPTS = 60;
+    private static final long PAUSE_MILLIS = 500;
+
+    private final SourceServer server;
+    private final Path directory;
+    private final FileChannel file;
+    private final Spool spool;
+    private final RespReader changes;
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private String replicationId = "?";
+    private long firstOffset;
+    private volatile @Nullable RedisConnection connection;
+    private volatile @Nullable String failure;
+    private volatile long snapshotBytes;
+    private volatile boolean hasSnapshot;
+    private volatile boolean isStreaming;
+    private volatile boolean isServerStopping;
+    private volatile boolean isClosed;
+
+    /// @param directory for the files
+    public ReplicationLink(SourceServer server, Path directory) throws IOException {
+        this.server = server;
+        this.directory = directory;
+        this.file = Spool.temporaryFile(directory);
+        this.spool = new Spool(directory);
+        this.changes = new RespReader(spool);
+    }
+
+    /// Asks for a snapshot, and begins to receive it.
+    ///
+    /// @return null, or the error with which the server has refused
+    public @Nullable String start() throws InterruptedException {
+        try {
+            String answer = synchronize(-1);
+            String[] words = answer.split(" ", -1);
+            if (words.length != 3 || !words[0].equals("+FULLRESYNC")) {
+                return answer.substring(1);
+            }
+            replicationId = words[1];
+            firstOffset = Long.parseLong(words[2]);
+        } catch (IOException closed) {
+            // Some proxies end the connection at a command that they do not know.
+            return String.valueOf(closed.getMessage());
+        }
+        Thread.ofPlatform().name("murmur-import-link").daemon(true).start(this::run);
+        return null;
+    }
+
+    private String synchronize(long offset) throws IOException, InterruptedException {
+        String answer = sendPsync(offset);
+        for (int attempt = 1; !isClosed && server.waitsAfter(answer.substring(1), attempt); attempt++) {
+            disconnect();
+            answer = sendPsync(offset);
+        }
+        return answer;
+    }
+
+    private String sendPsync(long offset) throws IOException {
+        RedisConnection open = server.connect();
+        connection = open;
+        open.ask("REPLCONF", "capa", "eof", "capa", "psync2");
+        // Valkey 9 sends its new types only to replicas that state its version.
+        open.ask("REPLCONF", "version", "9.0.0");
+        open.send(List.of("PSYNC", replicationId, Long.toString(offset)));
+        return nextLine(open.input());
+    }
+
+    /// The server sends empty lines while it prepares a snapshot.
+    private static String nextLine(RespReader in) throws IOException {
+        String line = in.line();
+        while (line.isEmpty()) {
+            line = in.line();
+        }
+        return line;
+    }
+
+    private void run() {
+        try {
+            receiveSnapshot(input());
+            isStreaming = true;
+            hasSnapshot = true;
+            Thread.startVirtualThread(this::acknowledge);
+            Thread.startVirtualThread(this::watchForShutdown);
+            while (!isClosed) {
+                receiveChanges();
+                while (isServerStopping && !isClosed) {
+                    Pause.millis(PAUSE_MILLIS);
+                }
+                reconnect();
+            }
+        } catch (UncheckedIOException full) {
+            fail("its data cannot be written to " + directory + " (--spool): " + full.getCause());
+        } catch (IOException | InterruptedException | NumberFormatException lost) {
+            fail(lost.getMessage() + (hasSnapshot ? "" : "; see the log of Redis"));
+        }
+    }
+
+    private void fail(String reason) {
+        failure = reason;
+        spool.fail(new IOException(reason));
+        disconnect();
+    }
+
+    private RespReader input() throws IOException {
+        RedisConnection open = connection;
+        if (open == null) {
+            throw new IOException("the connection is closed");
+        }
+        return open.input();
+    }
+
+    /// A snapshot follows its length, or ends with a random mark if the server sends it while it is being made.
+    private void receiveSnapshot(RespReader in) throws IOException {
+        String header = nextLine(in);
+        if (!header.startsWith("$")) {
+            throw new IOException("it has sent no snapshot but " + header);
+        } else if (!header.startsWith("$EOF:")) {
+            for (long length = Long.parseLong(header.substring(1)); snapshotBytes < length; ) {
+                store(in.read(buffer, 0, (int) Math.min(BUFFER_BYTES, length - snapshotBytes)));
+            }
+            return;
+        }
+        byte[] mark = header.substring("$EOF:".length()).getBytes(StandardCharsets.US_ASCII);
+        // The last bytes are held back until they prove not to be the mark. Changes come only after an acknowledgement.
+        for (int held = 0; !Arrays.equals(buffer, 0, held, mark, 0, mark.length); ) {
+            int filled = held + in.read(buffer, held, BUFFER_BYTES - held);
+            held = Math.min(filled, MARK_BYTES);
+            store(filled - held);
+            System.arraycopy(buffer, filled - held, buffer, 0, held);
+        }
+    }
+
+    private void store(int count) {
+        try {
+            for (ByteBuffer bytes = ByteBuffer.wrap(buffer, 0, count); bytes.hasRemaining(); ) {
+                file.write(bytes);
+            }
+            snapshotBytes = file.position();
+        } catch (IOException full) {
+            throw new UncheckedIOException(full);
+        }
+    }
+
+    /// Returns when the connection is lost.
+    private void receiveChanges() {
+        try {
+            for (RespReader in = input(); !isClosed; ) {
+                append(in.read(buffer, 0, BUFFER_BYTES));
+            }
+        } catch (IOException _) {
+            disconnect();
+        }
+    }
+
+    private void append(int count) {
+        try {
+            spool.append(buffer, 0, count);
+        } catch (IOException full) {
+            throw new UncheckedIOException(full);
+        }
+    }
+
+    private void reconnect() throws IOException, InterruptedException {
+        for (int attempt = 1; !isClosed; attempt++) {
+            String answer;
+            try {
+                answer = synchronize(received() + 1);
+            } catch (IOException unreachable) {
+                answer = "-" + unreachable.getMessage();
+            }
+            if (answer.startsWith("+CONTINUE")) {
+                replicationId = answer.contains(" ") ? answer.split(" ", -1)[1] : replicationId;
+                isStreaming = true;
+                return;
+            } else if (answer.startsWith("+")) {
+                throw new IOException("the connection was lost, and the changes since then are gone; Redis has"
+                        + " restarted, or repl-backlog-size is too small");
+            } else if (attempt == ATTEMPTS) {
+                throw new IOException("the connection was lost: " + answer.substring(1));
+            }
+            disconnect();
+            Pause.millis(PAUSE_MILLIS);
+        }
+    }
+
+    private void acknowledge() {
+        try {
+            while (!isClosed && failure == null) {
+                sendAcknowledgement();
+                Pause.millis(ACKNOWLEDGE_MILLIS);
+            }
+        } catch (InterruptedException _) {
+            // The server will drop the connection, and the receiving thread notices that.
+        }
+    }
+
+    private void watchForShutdown() {
+        try (ShutdownProbe probe = new ShutdownProbe(server)) {
+            while (!isClosed && failure == null) {
+                isServerStopping = probe.isShuttingDown();
+                RedisConnection open = connection;
+                if (isServerStopping && open != null) {
+                    open.close();
+                }
+                Pause.millis(PAUSE_MILLIS);
+            }
+        } catch (InterruptedException _) {
+            isServerStopping = false;
+        }
+    }
+
+    private void sendAcknowledgement() {
+        RedisConnection open = connection;
+        try {
+            if (open != null && isStreaming) {
+                open.send(List.of("REPLCONF", "ACK", "0"));
+            }
+        } catch (IOException _) {
+            // The receiving thread notices it too, and reconnects.
+        }
+    }
+
+    private void disconnect() {
+        RedisConnection open = connection;
+        isStreaming = false;
+        connection = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    /// Checks that the link has not failed for good.
+    public void requireAlive() throws CommandFailed {
+        String reason = failure;
+        if (reason != null) {
+            throw broken(reason);
+        }
+    }
+
+    /// The offset behind the last change that the server has made.
+    public long currentOffset() throws CommandFailed, InterruptedException {
+        long received = received();
+        long offset = server.offset();
+        requireContinuous(offset, received);
+        return offset;
+    }
+
+    /// Checks an offset that the server has reported. Its other connections can notice a restart before this one.
+    ///
+    /// @param received the result of [#received] before the server was asked
+    public void requireContinuous(long offset, long received) throws CommandFailed {
+        if (offset < received) {
+            throw broken("Redis has restarted, and has lost changes");
+        }
+    }
+
+    private CommandFailed broken(String reason) {
+        return new CommandFailed(ExitCode.FAILURE, "the replication from " + server + " has failed: " + reason);
+    }
+
+    public SourceServer server() {
+        return server;
+    }
+
+    /// How much of the snapshot has arrived.
+    public long snapshotBytes() {
+        return snapshotBytes;
+    }
+
+    public boolean hasSnapshot() {
+        return hasSnapshot;
+    }
+
+    /// The snapshot, once it [has arrived][#hasSnapshot].
+    public Snapshot snapshot() {
+        return new Snapshot("the snapshot of " + server, file);
+    }
+
+    /// Frees the disk space of the snapshot.
+    public void dropSnapshot() throws IOException {
+        file.close();
+    }
+
+    /// The replication offset up to which changes have arrived.
+    public long received() {
+        return firstOffset + spool.written();
+    }
+
+    /// The replication offset behind the last result of [#next].
+    public long position() {
+        return firstOffset + changes.position();
+    }
+
+    /// The next command of the stream. It waits until all of the command has arrived.
+    public Request next() throws CommandFailed {
+        try {
+            List<Reply> words = Words.elements(changes.reply());
+            if (words.isEmpty() || !words.stream().allMatch(Reply.Bulk.class::isInstance)) {
+                throw broken("it has sent something that is not a command");
+            }
+            return Request.ofBytes(
+                    words.stream().map(word -> ((Reply.Bulk) word).bytes()).toArray(byte[][]::new));
+        } catch (IOException lost) {
+            throw broken(String.valueOf(lost.getMessage()));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        isClosed = true;
+        disconnect();
+        spool.close();
+        file.close();
+    }
+}

@@ -1,0 +1,37 @@
+package io.murmur.backup.migrate.source;
+
+import io.murmur.tool.redis.RedisConnection;
+import io.murmur.tool.redis.Words;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/// Asks a server whether it is shutting down, over a connection of its own. Not thread-safe.
+final class ShutdownProbe implements AutoCloseable {
+
+    private final SourceServer server;
+    private @Nullable RedisConnection connection;
+
+    ShutdownProbe(SourceServer server) {
+        this.server = server;
+    }
+
+    /// Whether the server is waiting for its replicas before it exits; false if it does not answer.
+    boolean isShuttingDown() {
+        try {
+            RedisConnection open = connection == null ? server.connect() : connection;
+            connection = open;
+            return Words.text(open.ask("INFO", "server")).contains("shutdown_in_milliseconds:");
+        } catch (IOException _) {
+            close();
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        if (connection != null) {
+            connection.close();
+            connection = null;
+        }
+    }
+}

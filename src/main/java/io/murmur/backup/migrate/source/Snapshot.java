@@ -1,0 +1,69 @@
+package io.murmur.backup.migrate.source;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.load.Payloads;
+import io.murmur.encoding.rdb.RdbEntry;
+import io.murmur.encoding.rdb.RdbFileReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.Objects;
+
+/// The keys of an open RDB file.
+public final class Snapshot implements KeySource {
+
+    private final String name;
+    private final FileChannel file;
+    private long position;
+    private int streamDatabase;
+    private boolean hasChecksum;
+
+    /// @param name for error messages
+    public Snapshot(String name, FileChannel file) {
+        this.name = name;
+        this.file = file;
+    }
+
+    @Override
+    public void forEach(Sink sink) throws CommandFailed, InterruptedException {
+        position = 0;
+        try {
+            RdbFileReader reader = new RdbFileReader(this::read, Payloads.bytesMax());
+            for (RdbEntry entry = reader.next(); entry != null; entry = reader.next()) {
+                sink.accept(entry);
+            }
+            if ("1".equals(reader.property("aof-base"))) {
+                sink.accept(new RdbEntry.Foreign(
+                        "", "the later changes of this append-only file; make a complete file with redis-cli --rdb"));
+            }
+            String database = Objects.requireNonNullElse(reader.property("repl-stream-db"), "");
+            streamDatabase = database.matches("[0-9]{1,9}") ? Integer.parseInt(database) : 0;
+            hasChecksum = reader.hasChecksum();
+        } catch (MalformedBytes | UncheckedIOException unusable) {
+            throw new CommandFailed(ExitCode.FAILURE, name + " cannot be imported: " + unusable.getMessage());
+        }
+    }
+
+    private int read(byte[] buffer) {
+        try {
+            int count = file.read(ByteBuffer.wrap(buffer), position);
+            position += Math.max(0, count);
+            return count;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable.getMessage(), unreadable);
+        }
+    }
+
+    /// The database in which the changes after this snapshot begin. It is known after [#forEach].
+    public int streamDatabase() {
+        return streamDatabase;
+    }
+
+    /// Whether [#forEach] could verify a checksum.
+    public boolean hasChecksum() {
+        return hasChecksum;
+    }
+}

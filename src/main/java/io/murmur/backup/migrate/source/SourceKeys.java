@@ -1,0 +1,190 @@
+package io.murmur.backup.migrate.source;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.RdbEntry;
+import io.murmur.encoding.rdb.RdbEntry.Foreign;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the current keys of one server with `SCAN` and `DUMP`. A scan can return a key twice.
+public final class SourceKeys implements KeySource {
+
+    private static final int SCAN_COUNT = 250;
+    private static final int BATCH_BYTES = 4 << 20;
+    private static final int BATCH_KEYS_FIRST = 16;
+    private static final int BATCH_KEYS_MAX = 1_000;
+
+    /// The replication offsets around the reading of a key. The copy includes all changes up to `before`, and none
+    /// beyond `after`.
+    public record Offsets(long before, long after) {}
+
+    /// A key as it was read.
+    ///
+    /// @param value null if the key did not exist
+    /// @param offsets zeros if they were not asked for
+    public record Copy(Key key, @Nullable DumpedKey value, Offsets offsets) {}
+
+    /// Takes copies in batches, none of which is empty.
+    @FunctionalInterface
+    public interface Batches {
+        void accept(List<Copy> copies) throws CommandFailed, InterruptedException;
+    }
+
+    private final SourceServer server;
+    private final boolean hasExactExpiry;
+    private int batchKeys = BATCH_KEYS_FIRST;
+
+    public SourceKeys(SourceServer server) throws CommandFailed, InterruptedException {
+        this.server = server;
+        this.hasExactExpiry = !(server.ask("PEXPIRETIME", "murmur") instanceof Reply.Failure refusal
+                && refusal.code().equals("ERR"));
+    }
+
+    /// Whether expiry times are exact. Redis 6 tells only the remaining time.
+    public boolean hasExactExpiry() {
+        return hasExactExpiry;
+    }
+
+    @Override
+    public void forEach(Sink sink) throws CommandFailed, InterruptedException {
+        for (Reply library : Words.elements(server.ask("FUNCTION", "LIST"))) {
+            sink.accept(Foreign.library(Words.text(Words.field(library, "library_name"))));
+        }
+        for (int database : Databases.of(server)) {
+            String cursor = "0";
+            do {
+                List<Reply> replies = server.exchange(
+                        List.of(Words.request("SELECT", database), Words.request("SCAN", cursor, "COUNT", SCAN_COUNT)));
+                server.required("SELECT", replies.getFirst());
+                List<Reply> page = Words.elements(server.required("SCAN", replies.getLast()));
+                cursor = Words.text(page.getFirst());
+                pass(database, Words.elements(page.getLast()), sink);
+            } while (!cursor.equals("0"));
+        }
+    }
+
+    private void pass(int database, List<Reply> names, Sink sink) throws CommandFailed, InterruptedException {
+        List<Key> keys = new ArrayList<>();
+        for (Reply reply : names) {
+            byte[] name = ((Reply.Bulk) reply).bytes();
+            Foreign foreign = foreignName(database, name);
+            if (foreign == null) {
+                keys.add(Key.in(database, name));
+            } else {
+                sink.accept(foreign);
+            }
+        }
+        read(keys, false, copies -> {
+            for (Copy copy : copies) {
+                if (copy.value() != null) {
+                    sink.accept(new RdbEntry.Stored(copy.value()));
+                }
+            }
+        });
+    }
+
+    /// Why no key of Murmur can have this name; null if one can.
+    public static @Nullable Foreign foreignName(int database, byte[] name) {
+        if (database < Key.DATABASES && (database > 0 || !Key.isReserved(name))) {
+            return null;
+        }
+        String text = new String(name, StandardCharsets.UTF_8);
+        return database == 0
+                ? new Foreign(text, "a key that begins with bytes that Murmur reserves")
+                : new Foreign(text + " (database " + database + ")", "a database above 15");
+    }
+
+    /// Reads keys in batches of a few megabytes, or of one larger value.
+    ///
+    /// `MEMORY USAGE` sizes the batches, so that Redis need not buffer more either. It is only an estimate, and
+    /// can be refused. If a batch proves too large, its rest is dropped and read again in smaller batches.
+    public void read(List<Key> keys, boolean withOffsets, Batches batches) throws CommandFailed, InterruptedException {
+        List<Long> sizes = ask(keys, key -> List.of(Words.request("MEMORY", "USAGE", key.name()))).stream()
+                .map(replies -> Words.number(replies.getFirst(), 0))
+                .toList();
+        for (int from = 0; from < keys.size(); ) {
+            int count = 0;
+            for (long bytes = 0; bytes < BATCH_BYTES && count < batchKeys && from + count < keys.size(); count++) {
+                bytes += sizes.get(from + count);
+            }
+            List<Copy> copies = readFirst(keys.subList(from, from + count), withOffsets);
+            batchKeys = copies.size() < count ? copies.size() : Math.min(BATCH_KEYS_MAX, 2 * batchKeys);
+            from += copies.size();
+            batches.accept(copies);
+        }
+    }
+
+    /// Reads at least the first key. It uses no transaction, because Redis refuses those above `maxmemory`.
+    private List<Copy> readFirst(List<Key> keys, boolean withOffsets) throws CommandFailed, InterruptedException {
+        List<Copy> copies = new ArrayList<>();
+        for (List<Reply> replies : ask(keys, key -> commandsFor(key, withOffsets))) {
+            Key key = keys.get(copies.size());
+            int at = withOffsets ? 1 : 0;
+            Offsets offsets = withOffsets
+                    ? new Offsets(offsetIn(replies.getFirst()), offsetIn(replies.getLast()))
+                    : new Offsets(0, 0);
+            copies.add(new Copy(key, valueOf(key, replies.get(at), replies.get(at + 1)), offsets));
+        }
+        return copies;
+    }
+
+    private List<Request> commandsFor(Key key, boolean withOffsets) {
+        Request dump = Words.request("DUMP", key.name());
+        Request expiry = Words.request(expiryCommand(), key.name());
+        return withOffsets ? List.of(Request.of("ROLE"), dump, expiry, Request.of("ROLE")) : List.of(dump, expiry);
+    }
+
+    private String expiryCommand() {
+        return hasExactExpiry ? "PEXPIRETIME" : "PTTL";
+    }
+
+    private long offsetIn(Reply role) throws CommandFailed {
+        return SourceServer.offsetIn(server.required("ROLE", role));
+    }
+
+    /// Sends commands for each key in one pipeline. Returns the replies by key, for as many keys as fit into a batch.
+    private List<List<Reply>> ask(List<Key> keys, Function<Key, List<Request>> commands)
+            throws CommandFailed, InterruptedException {
+        List<Request> requests = new ArrayList<>();
+        List<Integer> ends = new ArrayList<>();
+        int database = -1;
+        for (Key key : keys) {
+            if (key.database() != database) {
+                database = key.database();
+                requests.add(Words.request("SELECT", database));
+            }
+            requests.addAll(commands.apply(key));
+            ends.add(requests.size());
+        }
+        List<Reply> replies = server.exchange(requests, 2L * BATCH_BYTES);
+        List<List<Reply>> byKey = new ArrayList<>();
+        int from = 0;
+        for (int i = 0; i < keys.size() && ends.get(i) <= replies.size(); i++) {
+            if (requests.get(from).is(0, "SELECT")) {
+                server.required("SELECT", replies.get(from++));
+            }
+            byKey.add(replies.subList(from, ends.get(i)));
+            from = ends.get(i);
+        }
+        return byKey;
+    }
+
+    private @Nullable DumpedKey valueOf(Key key, Reply dump, Reply time) throws CommandFailed {
+        server.required("DUMP", dump);
+        long expiry = Words.number(server.required(expiryCommand(), time), -1);
+        if (!(dump instanceof Reply.Bulk payload) || expiry < -1) {
+            return null;
+        }
+        long expiresAt = expiry < 0 ? DumpedKey.NEVER : hasExactExpiry ? expiry : System.currentTimeMillis() + expiry;
+        return new DumpedKey(key, expiresAt, Value.ofOwned(payload.bytes()));
+    }
+}

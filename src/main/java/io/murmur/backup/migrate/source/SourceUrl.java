@@ -1,0 +1,81 @@
+package io.murmur.backup.migrate.source;
+
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.redis.RedisLogin;
+import io.murmur.tls.Certificates;
+import io.murmur.tls.TlsFiles;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/// Where a Redis server is, and how to log in: `redis://[[user]:password@]host[:port]`, or `rediss://` for TLS.
+public record SourceUrl(Address address, RedisLogin login) {
+
+    /// The variable of the environment that can hold the password.
+    public static final String PASSWORD_VARIABLE = "MURMUR_SOURCE_PASSWORD";
+
+    private static final Pattern URL = Pattern.compile(
+            "(?:redis|valkey)(?<tls>s)?://"
+                + "(?:(?<user>[^:@]*)(?::(?<password>.*))?@)?(?<host>[\\w.-]+|\\[[0-9a-fA-F:.]+])(?::(?<port>\\d{1,5}))?(?:/0?)?");
+    private static final int USUAL_PORT = 6379;
+    private static final int PORT_MAX = 65_535;
+
+    /// Whether the text is meant as a URL rather than a file.
+    public static boolean isUrl(String text) {
+        return text.matches("(?s)[a-zA-Z+-]+://.*");
+    }
+
+    /// Parses a URL. Errors do not quote it, because it can have a password.
+    ///
+    /// @param password is used if the URL has none
+    /// @param authorities signed the certificate of the server; null for those that Java trusts
+    public static SourceUrl parse(String text, @Nullable String password, @Nullable Path authorities)
+            throws CommandFailed {
+        Matcher url = URL.matcher(text);
+        int port = url.matches() ? (url.group("port") == null ? USUAL_PORT : Integer.parseInt(url.group("port"))) : 0;
+        if (port < 1 || port > PORT_MAX) {
+            throw unusable("it must be redis://[[USER]:PASSWORD@]HOST[:PORT] or rediss://..., with no database but /0,"
+                    + " because all databases are imported");
+        }
+        String user = url.group("user") == null || url.group("user").isEmpty() ? null : decoded(url.group("user"));
+        String secret = url.group("password") == null ? password : decoded(url.group("password"));
+        if (user != null && secret == null) {
+            throw unusable(
+                    "it names a user but no password; write USER:PASSWORD@, :PASSWORD@, or set " + PASSWORD_VARIABLE);
+        } else if (url.group("tls") == null && authorities != null) {
+            throw unusable("--source-authorities needs rediss://");
+        }
+        SSLContext tls = url.group("tls") == null ? null : contextOf(authorities);
+        return new SourceUrl(new Address(url.group("host"), port), new RedisLogin(tls, user, secret));
+    }
+
+    private static String decoded(String text) throws CommandFailed {
+        try {
+            return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException _) {
+            throw unusable("write a % in the user or the password as %25");
+        }
+    }
+
+    private static SSLContext contextOf(@Nullable Path authorities) throws CommandFailed {
+        try {
+            return authorities == null
+                    ? SSLContext.getDefault()
+                    : Certificates.read(new TlsFiles(null, null, authorities)).context();
+        } catch (IOException | NoSuchAlgorithmException failed) {
+            throw unusable(String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private static CommandFailed unusable(String reason) {
+        return new CommandFailed(ExitCode.USAGE, "the URL of Redis cannot be used: " + reason);
+    }
+}

@@ -1,0 +1,102 @@
+package io.murmur.backup.migrate.source;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/// A queue of bytes on disk, from one writing thread to one reading thread. It frees the space of what was read.
+final class Spool extends InputStream {
+
+    private static final int SEGMENT_BYTES = 64 << 20;
+
+    private final Path directory;
+    private final Deque<FileChannel> segments = new ArrayDeque<>();
+    private long written;
+    private long consumed;
+    private @Nullable IOException failure;
+
+    Spool(Path directory) {
+        this.directory = directory;
+    }
+
+    /// A file that only this user can read, and that disappears with the process.
+    static FileChannel temporaryFile(Path directory) throws IOException {
+        return FileChannel.open(
+                Files.createTempFile(directory, "murmur-import", ""),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+    }
+
+    synchronized void append(byte[] bytes, int offset, int length) throws IOException {
+        for (int done = 0; done < length && failure == null; ) {
+            int at = (int) (written % SEGMENT_BYTES);
+            if (at == 0) {
+                segments.add(temporaryFile(directory));
+            }
+            int room = Math.min(length - done, SEGMENT_BYTES - at);
+            int count = segments.getLast().write(ByteBuffer.wrap(bytes, offset + done, room), at);
+            done += count;
+            written += count;
+        }
+        notifyAll();
+    }
+
+    /// How many bytes were appended in all.
+    synchronized long written() {
+        return written;
+    }
+
+    /// No more bytes will come. The reader gets `cause` in place of waiting.
+    synchronized void fail(IOException cause) {
+        failure = cause;
+        notifyAll();
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    }
+
+    /// Waits for at least one byte.
+    @Override
+    public synchronized int read(byte[] into, int offset, int length) throws IOException {
+        while (consumed == written) {
+            if (failure != null) {
+                throw failure;
+            }
+            try {
+                wait();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the import was interrupted");
+            }
+        }
+        int at = (int) (consumed % SEGMENT_BYTES);
+        int most = (int) Math.min(Math.min(length, SEGMENT_BYTES - at), written - consumed);
+        int count = segments.getFirst().read(ByteBuffer.wrap(into, offset, most), at);
+        consumed += count;
+        if (at + count == SEGMENT_BYTES) {
+            segments.removeFirst().close();
+        }
+        return count;
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        fail(new IOException("the import has ended"));
+        consumed = written;
+        while (!segments.isEmpty()) {
+            segments.removeFirst().close();
+        }
+    }
+}

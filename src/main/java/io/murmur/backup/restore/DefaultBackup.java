@@ -1,0 +1,50 @@
+package io.murmur.backup.restore;
+
+import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.DamagedFile;
+import io.murmur.backup.archive.Manifest;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.load.KeyNames;
+import java.io.IOException;
+
+/// Chooses the backup if the user has named none.
+public final class DefaultBackup {
+
+    private DefaultBackup() {}
+
+    /// Returns the newest backup.
+    ///
+    /// @param clusterId of the cluster that is restored into
+    /// @throws CommandFailed if the user may well mean an older one
+    public static Manifest of(Archive archive, String clusterId) throws IOException, CommandFailed {
+        Manifest newest = archive.find(null);
+        if (newest.keys() > 0 && newest.clusterId().equals(clusterId)) {
+            return newest;
+        }
+        for (String name : archive.names().reversed()) {
+            try {
+                refuseIfBetter(archive.manifest(name), newest);
+            } catch (DamagedFile _) {
+                // This backup is no alternative.
+            }
+        }
+        return newest;
+    }
+
+    private static void refuseIfBetter(Manifest older, Manifest newest) throws CommandFailed {
+        if (older.keys() > 0 && (newest.keys() == 0 || !older.clusterId().equals(newest.clusterId()))) {
+            String reason =
+                    newest.keys() == 0 ? "the newest backup is empty" : "the target has backups of several clusters";
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    reason + "; nothing was restored. Choose one from bin/murmur backup --list, such as:"
+                            + choice(newest) + choice(older));
+        }
+    }
+
+    private static String choice(Manifest backup) {
+        return "\n  --backup " + backup.name() + "  (cluster " + backup.clusterId() + ", "
+                + KeyNames.count(backup.keys()) + ")";
+    }
+}

@@ -1,0 +1,49 @@
+package io.murmur.backup.restore;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.backup.load.ExistingKeys;
+import io.murmur.encoding.rdb.DumpedKey;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Compares the keys that a restore would load with those in the cluster, in batches. Not thread-safe.
+final class DryRun {
+
+    private static final int BATCH_KEYS = 500;
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private final ExistingKeys cluster;
+    private final SkippedKeys skipped;
+    private final List<DumpedKey> batch = new ArrayList<>();
+    private long bytes;
+
+    DryRun(ExistingKeys cluster, SkippedKeys skipped) {
+        this.cluster = cluster;
+        this.skipped = skipped;
+    }
+
+    void add(DumpedKey key) throws CommandFailed, InterruptedException {
+        batch.add(key);
+        bytes += key.payload().length();
+        if (batch.size() == BATCH_KEYS || bytes >= BATCH_BYTES) {
+            compare();
+        }
+    }
+
+    private void compare() throws CommandFailed, InterruptedException {
+        List<ExistingKeys.State> states = cluster.compare(batch);
+        for (int i = 0; i < batch.size(); i++) {
+            if (states.get(i) != ExistingKeys.State.ABSENT) {
+                skipped.add(batch.get(i).key(), states.get(i));
+            }
+        }
+        batch.clear();
+        bytes = 0;
+    }
+
+    /// Compares the remaining keys, and prints the result.
+    void finish() throws CommandFailed, InterruptedException {
+        compare();
+        skipped.print();
+    }
+}

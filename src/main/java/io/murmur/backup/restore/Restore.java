@@ -1,0 +1,206 @@
+package io.murmur.backup.restore;
+
+import io.murmur.backup.archive.ClusterState;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.fit.Fit;
+import io.murmur.backup.fit.FitReport;
+import io.murmur.backup.load.ExistingKeys;
+import io.murmur.backup.load.KeyLoader;
+import io.murmur.backup.load.KeyNames;
+import io.murmur.backup.load.LoadResult;
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetNamespace;
+import io.murmur.backup.load.TargetSession;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The steps of one restore: all checks first, then tokens, fences, scripts, keys and users.
+///
+/// Tokens precede fences, which could otherwise refuse the new holder of a lock.
+/// Fences precede keys, so that no key is unprotected.
+/// Users come last, because they can change the password that the other steps need.
+public record Restore(
+        SelectedKeys keys, TargetCluster cluster, RestoreSettings settings, PrintWriter out, ProgressLine progress) {
+
+    private static final int REFUSALS_SHOWN = 10;
+
+    /// @param isSameCluster whether the backup is of this cluster
+    public void run(boolean isSameCluster) throws IOException, CommandFailed, InterruptedException {
+        Selection selection = keys.selection();
+        ClusterState state = keys.backup().state();
+        try (TargetSession session = cluster.session()) {
+            if (selection.isFull()) {
+                // The manifest tells this at once.
+                refuseMissing(keys.namespaces().stream()
+                        .filter(namespace ->
+                                keys.backup().parts().stream().anyMatch(part -> part.isOf(namespace.name())))
+                        .toList());
+            }
+            Survey survey = survey(session);
+            List<ClusterState.Namespace> sources =
+                    keys.namespaces().stream().filter(survey::hasKeysOf).toList();
+            refuseMissing(sources);
+            if (selection.hasWholeNamespaces() && !settings.allowsDefault()) {
+                MissingNamespaces.mention(keys.namespaces(), selection, cluster, out);
+            }
+            List<String> scripts = scriptsThatFit(selection.isFull() ? state.scripts() : List.of(), survey);
+            UserRestore users = planUsers(session, isSameCluster);
+            boolean needsTokens = selection.isFull()
+                    || sources.stream()
+                            .anyMatch(source -> List.of("raft", "paxos").contains(source.protocol()));
+            TokenRestore tokens = needsTokens && !settings.allowsLowerTokens()
+                    ? TokenRestore.prepare(state, isSameCluster, cluster, session, out)
+                    : TokenRestore.NONE;
+            if (settings.isDryRun()) {
+                out.println("This was a dry run; nothing was written.");
+            } else {
+                tokens.apply(isSameCluster, cluster, session, out);
+                write(session, scripts, survey, users);
+            }
+        }
+    }
+
+    /// Null if users are not restored. In the cluster of the backup, a user may have been deleted or changed because
+    /// its password has leaked.
+    private @Nullable UserRestore planUsers(TargetSession session, boolean isSameCluster)
+            throws CommandFailed, InterruptedException {
+        if (!keys.selection().isFull() || settings.skipsUsers()) {
+            return null;
+        }
+        UserRestore users = new UserRestore(keys.backup().state().users(), session, settings.replaces());
+        if (isSameCluster && !settings.wantsUsers()) {
+            users.printSkipped(out);
+            return null;
+        }
+        users.printPlan(out);
+        return users;
+    }
+
+    private void refuseMissing(List<ClusterState.Namespace> sources) throws CommandFailed {
+        if (!settings.allowsDefault()) {
+            MissingNamespaces.refuse(sources, keys.selection(), cluster);
+        }
+    }
+
+    /// Reads all selected keys, and prints what would become of them. A dry run also compares those that exist.
+    private Survey survey(TargetSession session) throws IOException, CommandFailed, InterruptedException {
+        Survey survey = new Survey(cluster, new FitReport(new Fit(cluster, session, true), settings.fit(), progress::say));
+        DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(settings, progress::say));
+        try {
+            keys.forEach((source, key) -> {
+                if (survey.add(source, key) && settings.isDryRun()) {
+                    dryRun.add(key);
+                }
+                progress.show(() -> "Checked " + survey.keys() + " keys");
+            });
+            keys.forEachFence(survey::addFence);
+        } finally {
+            progress.clear();
+        }
+        boolean hasOnlyFences = keys.selection().kind() == Selection.Kind.NAMESPACE && survey.fences() > 0;
+        if (survey.keys() == 0 && !keys.selection().isFull() && !hasOnlyFences) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the backup has no key that matches. Names and prefixes are literal, without wildcards. An older"
+                            + " backup may have the key (--backup)");
+        }
+        survey.print(out);
+        if (settings.isDryRun()) {
+            dryRun.finish();
+        }
+        return survey;
+    }
+
+    /// Also refuses the restore if scripts or keys do not fit, unless the user accepts that.
+    private List<String> scriptsThatFit(List<String> scripts, Survey survey) throws CommandFailed {
+        boolean fit = scripts.isEmpty() || !cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless);
+        if (!fit) {
+            out.println("Does not fit: " + KeyNames.count(scripts.size(), "script")
+                    + "; scripts need a raft or paxos namespace.");
+        }
+        if ((!fit || survey.misfits() > 0) && !settings.fit().skipsUnfit()) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "a part of the backup does not fit into this cluster; nothing was restored. Add --skip-unfit"
+                            + " to restore the rest");
+        }
+        return fit ? scripts : List.of();
+    }
+
+    private void write(TargetSession session, List<String> scripts, Survey survey, @Nullable UserRestore users)
+            throws IOException, CommandFailed, InterruptedException {
+        LoadResult fences = loadFences(survey);
+        for (String script : scripts) {
+            session.require(0, "SCRIPT", "LOAD", script.getBytes(StandardCharsets.ISO_8859_1));
+        }
+        if (!scripts.isEmpty()) {
+            out.println("Restored " + KeyNames.count(scripts.size(), "script") + ".");
+        }
+        out.flush();
+        LoadResult result = load(survey);
+        if (users != null) {
+            users.apply(out);
+        }
+        failIfRefused(result, "keys");
+        failIfRefused(fences, "fences");
+    }
+
+    private void failIfRefused(LoadResult result, String what) throws CommandFailed {
+        if (result.refused() > 0) {
+            result.refusals().stream()
+                    .limit(REFUSALS_SHOWN)
+                    .forEach(refusal -> out.println("Refused: " + refusal.printable()));
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the restore is incomplete: the cluster has refused " + result.refused() + " " + what);
+        }
+    }
+
+    private LoadResult loadFences(Survey survey) throws IOException, CommandFailed, InterruptedException {
+        try (KeyLoader loader = KeyLoader.ofFences(cluster)) {
+            keys.forEachFence((_, fence) -> {
+                if (survey.keepsFence(fence)) {
+                    loader.add(fence);
+                }
+                progress.show(() -> "Loaded " + loader.progress().keys() + " of " + survey.fences() + " fences");
+            });
+            LoadResult result = loader.finish();
+            if (result.keys() > 0) {
+                progress.say("Restored " + KeyNames.count(result.loaded(), "fence")
+                        + (result.existed() == 0 ? "." : "; " + result.existed() + " more are higher in the cluster."));
+            }
+            return result;
+        } finally {
+            progress.clear();
+        }
+    }
+
+    private LoadResult load(Survey survey) throws IOException, CommandFailed, InterruptedException {
+        long expected = survey.keys() - survey.misfits();
+        SkippedKeys skipped = new SkippedKeys(settings, progress::say);
+        try (KeyLoader loader = new KeyLoader(cluster, settings.replaces(), skipped::add)) {
+            try {
+                keys.forEach((source, key) -> {
+                    if (survey.fits(source, key)) {
+                        loader.add(key);
+                    }
+                    progress.show(() -> "Loaded " + loader.progress().keys() + " of " + expected + " keys");
+                });
+                return loader.finish();
+            } finally {
+                // After a failure too, so that the user knows that the cluster has changed.
+                progress.say("Restored " + KeyNames.count(loader.progress().loaded()) + ".");
+                long expired = loader.progress().expired() - survey.expired();
+                if (expired > 0) {
+                    progress.say(KeyNames.count(expired) + " expired since the check.");
+                }
+                skipped.print();
+            }
+        }
+    }
+}

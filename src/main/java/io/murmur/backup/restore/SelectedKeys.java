@@ -1,0 +1,61 @@
+package io.murmur.backup.restore;
+
+import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.ClusterState;
+import io.murmur.backup.archive.KeyReader;
+import io.murmur.backup.archive.Manifest;
+import io.murmur.tool.CommandFailed;
+import io.murmur.backup.load.Fence;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.machine.Key;
+import java.io.IOException;
+import java.util.List;
+
+/// The keys of a backup that are to be restored.
+public record SelectedKeys(Archive archive, Manifest backup, Selection selection) {
+
+    /// Takes a key under its new name, with the namespace that it had.
+    interface Visitor {
+        void visit(ClusterState.Namespace source, DumpedKey key) throws CommandFailed, InterruptedException;
+    }
+
+    /// The namespaces of the backup that can have selected keys.
+    List<ClusterState.Namespace> namespaces() {
+        return backup.state().namespaces().stream()
+                .filter(namespace -> selection.namespaces().contains(namespace.name()))
+                .toList();
+    }
+
+    /// Reads the keys from the archive.
+    void forEach(Visitor visitor) throws IOException, CommandFailed, InterruptedException {
+        for (ClusterState.Namespace namespace : namespaces()) {
+            visit(namespace, archive.read(backup, namespace.name()), visitor);
+        }
+    }
+
+    /// Reads the fences of the selected names, as [Fence#asEntry].
+    void forEachFence(Visitor visitor) throws IOException, CommandFailed, InterruptedException {
+        for (ClusterState.Namespace namespace : namespaces()) {
+            KeyReader fences = archive.read(backup, Manifest.fencesOf(namespace.name()));
+            for (DumpedKey stored = fences.next(); stored != null; stored = fences.next()) {
+                Key key = HiddenKeys.isHidden(stored.key()) ? HiddenKeys.fencedBy(stored.key()) : stored.key();
+                DumpedKey fence =
+                        selection.apply(new Fence(key, Fence.of(stored).token()).asEntry());
+                if (fence != null) {
+                    visitor.visit(namespace, fence);
+                }
+            }
+        }
+    }
+
+    private void visit(ClusterState.Namespace namespace, KeyReader keys, Visitor visitor)
+            throws IOException, CommandFailed, InterruptedException {
+        for (DumpedKey stored = keys.next(); stored != null; stored = keys.next()) {
+            DumpedKey key = selection.apply(stored);
+            if (key != null) {
+                visitor.visit(namespace, key);
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.murmur.backup.restore;
+
+import io.murmur.backup.fit.Findings;
+import io.murmur.backup.load.ExistingKeys;
+import io.murmur.backup.load.KeyNames;
+import io.murmur.machine.Key;
+import java.util.function.Consumer;
+
+/// Counts the keys that exist in the cluster, and names those that differ from the backup. Thread-safe.
+final class SkippedKeys {
+
+    private final RestoreSettings settings;
+    private final Consumer<String> out;
+    private final Findings differing = new Findings();
+    private long existing;
+    private long unfinished;
+
+    /// @param out prints a line
+    SkippedKeys(RestoreSettings settings, Consumer<String> out) {
+        this.settings = settings;
+        this.out = out;
+    }
+
+    synchronized void add(Key key, ExistingKeys.State state) {
+        switch (state) {
+            case EQUAL -> existing++;
+            case UNFINISHED -> unfinished++;
+            case ABSENT -> addDiffering(key, "deleted or expired during the restore");
+            case OTHER_VALUE -> addDiffering(key, "another value");
+            case OTHER_EXPIRY -> addDiffering(key, "another expiry time");
+            case UNFINISHED_AND_CHANGED -> addDiffering(key, "a part from an interrupted run, and other data");
+        }
+    }
+
+    private void addDiffering(Key key, String reason) {
+        existing++;
+        differing.add(reason, key.toString());
+        if (settings.fit().namesAll()) {
+            out.accept("Differs: " + KeyNames.masked(key.toString()) + ": " + reason);
+        }
+    }
+
+    synchronized void print() {
+        if (unfinished > 0) {
+            out.accept("Left unfinished by an interrupted run, and would be completed: " + KeyNames.count(unfinished)
+                    + ".");
+        }
+        String exist = existing == 1 ? "1 key exists" : existing + " keys exist";
+        if (settings.isDryRun()) {
+            out.accept(exist + ", and would be " + (settings.replaces() ? "overwritten." : "left unchanged."));
+        } else if (existing > 0) {
+            out.accept(exist + " and stayed unchanged; --replace overwrites existing keys.");
+        }
+        if (existing > 0 && differing.isEmpty()) {
+            out.accept("None of them differs from the backup.");
+        }
+        Findings.print("These differ from the backup:", differing.all(), out);
+        if (!settings.fit().namesAll() && differing.all().stream().anyMatch(Findings.Finding::isShortened)) {
+            out.accept("Add --all-names to list every key.");
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.murmur.backup.restore;
+
+import io.murmur.backup.archive.ClusterState;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.TextTable;
+import io.murmur.backup.fit.FitReport;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetNamespace;
+import io.murmur.encoding.rdb.DumpedKey;
+import java.io.PrintWriter;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// What a restore would do with the selected keys.
+final class Survey {
+
+    private record Route(ClusterState.Namespace from, TargetNamespace to) {}
+
+    private final TargetCluster cluster;
+    private final FitReport report;
+    /// The number of keys that would be loaded.
+    private final Map<Route, Long> routes = new LinkedHashMap<>();
+    private final Set<ClusterState.Namespace> fenced = new HashSet<>();
+    private long keys;
+    private long fences;
+
+    Survey(TargetCluster cluster, FitReport report) {
+        this.cluster = cluster;
+        this.report = report;
+    }
+
+    /// Returns whether the key would be loaded.
+    boolean add(ClusterState.Namespace source, DumpedKey key) throws CommandFailed, InterruptedException {
+        keys++;
+        boolean isLoaded = report.add(key, source.protocol());
+        routes.merge(new Route(source, cluster.namespaceOf(key.key())), isLoaded ? 1L : 0L, Long::sum);
+        return isLoaded;
+    }
+
+    /// Whether a key that was added fits.
+    boolean fits(ClusterState.Namespace source, DumpedKey key) throws CommandFailed, InterruptedException {
+        return report.fits(key, source.protocol());
+    }
+
+    void addFence(ClusterState.Namespace source, DumpedKey fence) {
+        fenced.add(source);
+        if (keepsFence(fence)) {
+            fences++;
+        } else {
+            report.addDifferent(
+                    "a fence that is lost, because its namespace is leaderless or its database is off",
+                    fence.key().toString());
+        }
+    }
+
+    boolean keepsFence(DumpedKey fence) {
+        return !cluster.namespaceOf(fence.key()).isLeaderless() && fence.key().database() < cluster.databases();
+    }
+
+    /// The number of fences that would be restored.
+    long fences() {
+        return fences;
+    }
+
+    long keys() {
+        return keys;
+    }
+
+    long expired() {
+        return report.expired();
+    }
+
+    long misfits() {
+        return report.unfit().count();
+    }
+
+    /// Whether any selected key or fence comes from this namespace.
+    boolean hasKeysOf(ClusterState.Namespace source) {
+        return fenced.contains(source)
+                || routes.keySet().stream().anyMatch(route -> route.from().equals(source));
+    }
+
+    void print(PrintWriter out) {
+        TextTable table = new TextTable();
+        table.row(List.of("FROM NAMESPACE", "TO NAMESPACE", "KEYS"));
+        routes.forEach((route, count) -> table.row(List.of(
+                route.from().name() + " (" + route.from().protocol() + ")",
+                route.to().name() + " (" + route.to().protocol() + ")",
+                count.toString())));
+        out.print(table.text());
+        if (fences > 0) {
+            out.println("Fences to restore: " + fences + ".");
+        }
+        report.print();
+    }
+}

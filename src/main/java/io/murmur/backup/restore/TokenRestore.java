@@ -1,0 +1,110 @@
+package io.murmur.backup.restore;
+
+import io.murmur.backup.archive.ClusterState;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.backup.export.Layout;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetCommand;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.tool.Pause;
+import io.murmur.tool.redis.Words;
+import io.murmur.resp.Reply;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/// Makes sure that new fencing tokens exceed those in a backup.
+///
+/// It raises the counter of every group to the highest token of all namespaces, because a lock can protect the keys of
+/// any namespace. That is not possible, or not certain, if a member runs an earlier release or a Paxos replica is
+/// unreachable. A new token is at least the time in microseconds, so it is then enough that the clocks have passed
+/// the highest token.
+///
+/// @param groups those whose counters are raised
+public record TokenRestore(long token, List<Long> groups) {
+
+    static final TokenRestore NONE = new TokenRestore(0, List.of());
+
+    private static final Duration WAIT_MAX = Duration.ofMinutes(1);
+
+    /// Checks the cluster, and writes nothing.
+    ///
+    /// @param isSameCluster whether the backup is of this cluster, whose clocks then need no check
+    static TokenRestore prepare(
+            ClusterState backup, boolean isSameCluster, TargetCluster cluster, TargetSession session, PrintWriter out)
+            throws CommandFailed, InterruptedException {
+        long token = highest(backup);
+        if (token > 0 && session.send(0, "KV.BACKUP", "LAYOUT") instanceof Reply.Listing reply) {
+            Layout layout = Layout.of(reply);
+            if (layout.hasFenceBackups()) {
+                return new TokenRestore(
+                        token,
+                        layout.namespaces().stream()
+                                .flatMap(space -> space.groups().stream())
+                                .toList());
+            }
+        }
+        if (token > 0 && !isSameCluster) {
+            awaitClocks(token, cluster, out);
+        }
+        return NONE;
+    }
+
+    void apply(boolean isSameCluster, TargetCluster cluster, TargetSession session, PrintWriter out)
+            throws CommandFailed, InterruptedException {
+        List<TargetCommand> commands = groups.stream()
+                .map(group -> new TargetCommand(0, Words.request("KV.BACKUP", "RAISE", group, token)))
+                .toList();
+        boolean isCertain = true;
+        for (TargetSession.Answer answer : session.sendAll(commands)) {
+            isCertain &= !(answer.reply() instanceof Reply.Null);
+            if (answer.reply() instanceof Reply.Failure failure) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "the restore is incomplete: the cluster has not raised its fencing tokens: " + failure.text());
+            }
+        }
+        if (!isCertain && !isSameCluster) {
+            awaitClocks(token, cluster, out);
+        }
+    }
+
+    /// The highest token; 0 if there is none. Backups of earlier releases lack that of a `paxos` namespace. The time of
+    /// the backup then stands for it.
+    private static long highest(ClusterState backup) {
+        long startMicros = ChronoUnit.MICROS.between(Instant.EPOCH, backup.startedAt());
+        return backup.namespaces().stream()
+                .mapToLong(source -> backup.fencingTokens()
+                        .getOrDefault(source.name(), source.protocol().equals("paxos") ? startMicros : 0))
+                .max()
+                .orElse(0);
+    }
+
+    /// Waits if that takes less than a minute.
+    ///
+    /// @throws CommandFailed if the clocks are further behind
+    public static void awaitClocks(long token, TargetCluster cluster, PrintWriter out)
+            throws CommandFailed, InterruptedException {
+        Duration behind = Duration.of(token - cluster.earliestClockMicros(), ChronoUnit.MICROS);
+        if (behind.compareTo(WAIT_MAX) > 0) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "new fencing tokens would be lower than " + token
+                            + " from the backup until the clocks of the cluster reach "
+                            + Instant.EPOCH
+                                    .plus(token, ChronoUnit.MICROS)
+                                    .plusSeconds(1)
+                                    .truncatedTo(ChronoUnit.SECONDS)
+                            + "; nothing was restored. Correct the clocks, wait, start and upgrade all nodes,"
+                            + " or add --allow-lower-tokens");
+        } else if (!behind.isNegative()) {
+            out.println("Waiting " + (behind.toSeconds() + 1)
+                    + " s until all clocks have passed the highest fencing token.");
+            out.flush();
+            Pause.millis(behind.toMillis() + 1);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.murmur.cli.backup;
+
+import io.murmur.backup.archive.ArchiveOpener;
+import io.murmur.backup.archive.ArchiveSettings;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options that say how to reach and decrypt a target. Secrets are never arguments: all users of a machine can see
+/// those.
+public final class ArchiveOptions {
+
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description = "Encrypt and decrypt backups with the key in FILE. Create it with: openssl rand -base64 32")
+    private @Nullable Path keyFile;
+
+    @Option(
+            names = "--s3-endpoint",
+            paramLabel = "URL",
+            description = "The S3 server. Default: AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL, or else Amazon S3.")
+    private @Nullable String endpoint;
+
+    @Option(
+            names = "--s3-region",
+            paramLabel = "NAME",
+            description = "The region of the bucket. Default: AWS_REGION or AWS_DEFAULT_REGION, or else us-east-1.")
+    private @Nullable String region;
+
+    @Option(
+            names = "--s3-path-style",
+            description = "Put the bucket into the path of requests, not into the host name.")
+    private boolean pathStyle;
+
+    @Option(
+            names = "--s3-authorities",
+            paramLabel = "FILE",
+            description = "The certificates of the private authority that signs the S3 server's (PEM).")
+    private @Nullable Path authorities;
+
+    @Option(
+            names = "--s3-credentials-file",
+            paramLabel = "FILE",
+            description = "A file in the format of ~/.aws/credentials. Default: the variables AWS_ACCESS_KEY_ID and"
+                    + " AWS_SECRET_ACCESS_KEY.")
+    private @Nullable Path credentialsFile;
+
+    private final Map<String, String> environment;
+
+    /// @param environment the environment variables
+    public ArchiveOptions(Map<String, String> environment) {
+        this.environment = Map.copyOf(environment);
+    }
+
+    public ArchiveOpener opener() {
+        return new ArchiveOpener(
+                new ArchiveSettings(keyFile, endpoint, region, pathStyle, authorities, credentialsFile), environment);
+    }
+}

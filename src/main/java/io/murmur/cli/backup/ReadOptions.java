@@ -1,0 +1,41 @@
+package io.murmur.cli.backup;
+
+import io.murmur.backup.export.ClusterReader;
+import io.murmur.backup.export.Pace;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.tool.NodeClient;
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.backup.load.TargetCluster;
+import java.util.Map;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The options of commands that read a whole cluster.
+public final class ReadOptions {
+
+    @Option(
+            names = "--max-rate",
+            paramLabel = "MIB",
+            description = "Read at most so many MiB per second; 0 for no limit. Default: 20.")
+    private double rate = 20;
+
+    @Mixin
+    private final NodeAddressOptions servers;
+
+    /// @param environment the environment variables
+    public ReadOptions(Map<String, String> environment) {
+        this.servers = new NodeAddressOptions(environment);
+    }
+
+    /// Connects to the cluster.
+    public ClusterReader open(ProgressLine progress) throws CommandFailed, InterruptedException {
+        if (Double.isNaN(rate) || rate < 0) {
+            throw new CommandFailed(ExitCode.USAGE, "--max-rate must be 0 or a positive number");
+        }
+        try (NodeClient node = servers.open()) {
+            return new ClusterReader(TargetCluster.of(node, progress::say), new Pace(rate, progress));
+        }
+    }
+}

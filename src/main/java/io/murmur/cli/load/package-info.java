@@ -1,9 +1,0 @@
-/// Loads keys into a running cluster through its plain Redis port, for `restore` and `import`.
-///
-/// [io.murmur.cli.load.TargetCluster] finds the cluster and its limits. [io.murmur.cli.load.KeyLoader] loads a stream
-/// of keys over several connections, and [io.murmur.cli.load.TargetSession] sends any other command. Both retry after
-/// temporary errors, also at other nodes. Where the keys come from is not here.
-@NullMarked
-package io.murmur.cli.load;
-
-import org.jspecify.annotations.NullMarked;

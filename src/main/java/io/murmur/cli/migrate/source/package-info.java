@@ -1,7 +1,0 @@
-/// Reads from Redis: snapshots, the stream of changes that a replica gets, and single keys.
-///
-/// [io.murmur.cli.migrate.source.SourceServers] finds the servers. This package does not know the target cluster.
-@NullMarked
-package io.murmur.cli.migrate.source;
-
-import org.jspecify.annotations.NullMarked;

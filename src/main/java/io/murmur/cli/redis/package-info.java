@@ -1,7 +1,0 @@
-/// A small blocking Redis client for the commands of `bin/murmur`, which talk to Murmur and to Redis itself.
-///
-/// [io.murmur.cli.redis.RedisConnection] is the entry. Retries and the choice of a node are not here.
-@NullMarked
-package io.murmur.cli.redis;
-
-import org.jspecify.annotations.NullMarked;

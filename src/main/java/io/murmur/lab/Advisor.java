@@ -1,0 +1,121 @@
+package io.murmur.lab;
+
+import io.murmur.lab.probe.Protocol;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Chooses the protocol with the lowest mean latency among those that meet a need and have passed their checks.
+///
+/// If several are about as fast, it prefers the one with the most commands and the strongest guarantees. It never
+/// chooses one that blocked keys while a node was down, if there is another.
+final class Advisor {
+
+    private static final List<Protocol> PREFERENCE = List.of(
+            Protocol.RAFT, Protocol.THREE_PHASE, Protocol.PAXOS, Protocol.ACTIVE, Protocol.TWO_PHASE, Protocol.PASSIVE);
+
+    // Smaller differences do not justify weaker guarantees, and are within the noise of a short run.
+    private static final double TIE_FACTOR = 1.1;
+    private static final double TIE_MILLIS = 1;
+
+    private static final String NAMESPACE = "app";
+
+    private final List<LabResult.OfProtocol> measured;
+    private final List<LabResult.Fault> faults;
+
+    Advisor(List<LabResult.OfProtocol> measured, List<LabResult.Fault> faults) {
+        this.measured = List.copyOf(measured);
+        this.faults = List.copyOf(faults);
+    }
+
+    Recommendation recommend(Need need) {
+        List<Recommendation.Alternative> alternatives = Stream.of(Need.values())
+                .filter(other -> other != need)
+                .flatMap(other -> choose(other).stream()
+                        .map(best -> new Recommendation.Alternative(
+                                other, other.text(), best.protocol(), best.meanMillis())))
+                .toList();
+        return choose(need)
+                .map(best -> new Recommendation(
+                        need,
+                        best.protocol(),
+                        reasons(need, best),
+                        best.protocol().hocon(NAMESPACE),
+                        "bin/murmur plan namespace " + NAMESPACE + " "
+                                + String.join(" ", best.protocol().settings()) + "\nbin/murmur plan commit",
+                        alternatives))
+                .orElseGet(() -> new Recommendation(
+                        need,
+                        null,
+                        List.of("No protocol of this run has passed its checks and suits " + need.text() + "."),
+                        null,
+                        null,
+                        alternatives));
+    }
+
+    private Stream<LabResult.UnderFault> underFaults(Protocol protocol) {
+        return faults.stream().flatMap(fault -> fault.protocols().stream()).filter(one -> one.protocol() == protocol);
+    }
+
+    private boolean hasBlocked(Protocol protocol) {
+        return underFaults(protocol)
+                .anyMatch(one -> one.locked() != null && one.locked().untilRestart());
+    }
+
+    /// The fastest first.
+    private List<LabResult.OfProtocol> candidates(Need need) {
+        return measured.stream()
+                .filter(one -> need.isMetBy(one.protocol()))
+                .filter(one -> underFaults(one.protocol())
+                        .allMatch(fault -> fault.check().passed()))
+                .sorted(Comparator.comparingDouble(LabResult.OfProtocol::meanMillis))
+                .toList();
+    }
+
+    private Optional<LabResult.OfProtocol> choose(Need need) {
+        List<LabResult.OfProtocol> all = candidates(need);
+        List<LabResult.OfProtocol> unblocked =
+                all.stream().filter(one -> !hasBlocked(one.protocol())).toList();
+        List<LabResult.OfProtocol> usable = unblocked.isEmpty() ? all : unblocked;
+        return usable.stream()
+                .filter(one ->
+                        one.meanMillis() <= TIE_FACTOR * usable.getFirst().meanMillis() + TIE_MILLIS)
+                .min(Comparator.comparingInt(one -> PREFERENCE.indexOf(one.protocol())));
+    }
+
+    private List<String> reasons(Need need, LabResult.OfProtocol best) {
+        List<String> reasons = new ArrayList<>();
+        List<LabResult.OfProtocol> candidates = candidates(need);
+        reasons.add("You need " + need.text() + ". The mean latency of your mix is "
+                + candidates.stream()
+                        .map(one -> Figures.brief(one.meanMillis()) + " ms with "
+                                + one.protocol().word())
+                        .collect(Collectors.joining(", "))
+                + ".");
+        for (LabResult.OfProtocol faster : candidates.subList(0, candidates.indexOf(best))) {
+            reasons.add(faster.protocol().word()
+                    + (hasBlocked(faster.protocol())
+                            ? " is faster, but it blocked keys until the killed node returned."
+                            : " is only slightly faster, and " + best.protocol().word() + " offers more."));
+        }
+        reasons.add(priceOf(best));
+        return reasons;
+    }
+
+    private static String priceOf(LabResult.OfProtocol best) {
+        return switch (best.protocol()) {
+            case PASSIVE ->
+                "Its reads can be stale, and a write that no other replica has fetched is lost with its disk.";
+            case ACTIVE -> "It merges concurrent writes, so it has no SET NX, lists, scripts or transactions.";
+            case RAFT ->
+                "It supports all Redis commands. One leader serves the namespace; in this run it was in "
+                        + best.leader() + ".";
+            case PAXOS -> "Each command can use only one key, and a key can hold 2 MiB.";
+            case TWO_PHASE -> "The keys of an unfinished transaction stay locked while its coordinator is down.";
+            case THREE_PHASE -> "Its leaders are spread over all nodes. Keys that share a {tag} save the extra round.";
+        };
+    }
+}

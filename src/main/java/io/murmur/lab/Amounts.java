@@ -1,0 +1,52 @@
+package io.murmur.lab;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Parses the numbers in the options of the lab. Each method throws an [IllegalArgumentException] that says what is
+/// allowed.
+public final class Amounts {
+
+    private static final Pattern AMOUNT = Pattern.compile("(\\d{1,9}(?:[.,]\\d{1,9})?) ?([a-z%]*)");
+    private static final Map<String, Double> BYTES = Map.of("", 1.0, "b", 1.0, "kb", 1e3, "k", 1024.0, "kib", 1024.0);
+    private static final int VALUE_BYTES_MIN = 16;
+    private static final int VALUE_BYTES_MAX = 256 << 10;
+
+    private Amounts() {}
+
+    /// A round trip, or a jitter.
+    public static double millis(String text) {
+        double millis = text.equals("0") ? 0 : parse(text, Map.of("ms", 1.0, "s", 1e3, "us", 1e-3));
+        return require(millis <= Network.ROUND_TRIP_MILLIS_MAX, millis, text, "a time from 0ms to 500ms, such as 20ms");
+    }
+
+    /// It needs the sign, because 0.5 could mean a half or half a percent.
+    public static double percent(String text) {
+        double percent = text.equals("0") ? 0 : parse(text, Map.of("%", 1.0));
+        return require(percent <= 100, percent, text, "a percentage from 0% to 100%, such as 5%");
+    }
+
+    public static int valueBytes(String text) {
+        double bytes = parse(text, BYTES);
+        boolean fits = bytes >= VALUE_BYTES_MIN && bytes <= VALUE_BYTES_MAX;
+        return (int) require(fits, bytes, text, "a size from 16 bytes to 256KiB, such as 100 or 4KiB");
+    }
+
+    /// Returns NaN for any other text.
+    private static double parse(String text, Map<String, Double> units) {
+        Matcher matcher = AMOUNT.matcher(text.strip().toLowerCase(Locale.ROOT));
+        return matcher.matches()
+                ? Double.parseDouble(matcher.group(1).replace(',', '.'))
+                        * units.getOrDefault(matcher.group(2), Double.NaN)
+                : Double.NaN;
+    }
+
+    private static double require(boolean fits, double value, String text, String allowed) {
+        if (!fits) {
+            throw new IllegalArgumentException("\"" + text + "\" is not " + allowed);
+        }
+        return value;
+    }
+}

@@ -1,0 +1,132 @@
+package io.murmur.lab;
+
+import io.murmur.lab.probe.Protocol;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// One run of the lab.
+///
+/// @param command the arguments, for the report
+public record Lab(Network network, Mix mix, List<Protocol> protocols, Need need, Durations durations, List<String> command) {
+
+    /// From this share on, the processors of the machine limit the throughput.
+    static final double BUSY_PERCENT = 75;
+
+    private static final List<String> FAULTS = List.of(LabResult.Fault.PARTITION, LabResult.Fault.KILL);
+    private static final List<String> MEMORY_FILE_SYSTEMS = List.of("tmpfs", "ramfs");
+
+    public boolean isQuick() {
+        return durations.equals(Durations.QUICK);
+    }
+
+    public int steps() {
+        return 1 + Measurements.steps(protocols.size()) + FAULTS.size() * FaultScene.STEPS;
+    }
+
+    /// Starts the nodes, runs all steps, and kills the nodes.
+    ///
+    /// @param folder an empty directory for their files
+    /// @param program a command that runs the program `murmur` with the arguments appended to it
+    public LabResult run(Path folder, List<String> program, Map<String, String> environment, Progress progress)
+            throws IOException, InterruptedException {
+        try (Testbed bed = new Testbed(folder, network, mix, program, environment)) {
+            progress.step("starting " + network.size() + " nodes");
+            bed.start();
+            List<LabResult.OfProtocol> measured = new Measurements(bed, protocols, durations, progress).run();
+            List<LabResult.Fault> faults = new ArrayList<>();
+            for (String kind : FAULTS) {
+                faults.add(new FaultScene(bed, protocols, kind).run(durations.fault(), progress));
+            }
+            String fileSystem = Files.getFileStore(folder).type();
+            return new LabResult(
+                    LabResult.FORMAT,
+                    command,
+                    Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                    machine(fileSystem),
+                    network,
+                    mix,
+                    measured,
+                    faults,
+                    new Advisor(measured, faults).recommend(need),
+                    notes(measured, fileSystem));
+        }
+    }
+
+    private static String machine(String fileSystem) {
+        return Runtime.getRuntime().availableProcessors() + " cores, " + System.getProperty("os.name") + " "
+                + System.getProperty("os.arch") + ", " + fileSystem + ", Java "
+                + Runtime.version().feature();
+    }
+
+    private List<String> notes(List<LabResult.OfProtocol> measured, String fileSystem) {
+        List<String> notes = new ArrayList<>();
+        if (protocols.contains(Protocol.RAFT) && isUneven()) {
+            notes.add(leaderNote());
+        }
+        String busy = namesOf(measured, one -> one.cpuPercent() >= BUSY_PERCENT);
+        if (!busy.isEmpty()) {
+            notes.add("This machine's processors limited the throughput of " + busy + ".");
+        }
+        String unexpected = namesOf(
+                measured,
+                one -> one.locations().stream()
+                        .anyMatch(at -> at.writes() != null && !at.writes().asPredicted()));
+        if (!unexpected.isEmpty()) {
+            notes.add("Writes of " + unexpected + " differ from their prediction by more than 20% plus 3 ms. The"
+                    + " prediction leaves out disks, lost packets, contention and other programs on this machine.");
+        }
+        String failing = namesOf(
+                measured,
+                one -> one.locations().stream().anyMatch(at -> at.throughput().failedPercent() > 0));
+        if (!failing.isEmpty()) {
+            notes.add("Some commands of " + failing + " failed at full load. They do not count as throughput.");
+        }
+        if (mix.readPercent() == 100 || mix.readPercent() == 0) {
+            notes.add("Your mix does not both read and write, so the throughput test cannot find stale reads. The"
+                    + " latency test and the faults use both.");
+        }
+        if (MEMORY_FILE_SYSTEMS.contains(fileSystem)) {
+            notes.add("The data was in memory (" + fileSystem
+                    + "), where syncs cost nothing. Use --data with a directory on a disk.");
+        }
+        if (isQuick()) {
+            notes.add("A quick run has few samples, so its p99 is rough, and its nodes run without the optimising"
+                    + " compiler.");
+        }
+        return notes;
+    }
+
+    private boolean isUneven() {
+        return IntStream.range(0, network.size())
+                        .mapToDouble(new Prediction(network)::meanThrough)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    private String leaderNote() {
+        Prediction prediction = new Prediction(network);
+        return "You cannot choose where raft has its leader. Its round trips predict a mean of "
+                + IntStream.range(0, network.size())
+                        .mapToObj(leader -> Figures.brief(prediction.meanThrough(leader)) + " ms with the leader in "
+                                + network.locations().get(leader))
+                        .collect(Collectors.joining(", "))
+                + ".";
+    }
+
+    private static String namesOf(List<LabResult.OfProtocol> measured, Predicate<LabResult.OfProtocol> filter) {
+        return measured.stream()
+                .filter(filter)
+                .map(one -> one.protocol().word())
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,37 @@
+package io.murmur.lab;
+
+import io.murmur.tool.Json;
+import io.murmur.server.http.WebFile;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The result of the lab as one HTML file that loads nothing. Its script draws the graphs from the JSON document.
+public final class LabPage {
+
+    private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+):?([^}]*)}}");
+
+    private LabPage() {}
+
+    /// Fills the places of the template. What is filled in is not searched for further places.
+    public static String of(LabResult result) {
+        return PLACE.matcher(text("lab/report.html"))
+                .replaceAll(place -> Matcher.quoteReplacement(
+                        switch (place.group(1)) {
+                            case "text" -> text(place.group(2));
+                            case "module" ->
+                                "data:text/javascript;base64,"
+                                        + Base64.getEncoder()
+                                                .encodeToString(
+                                                        text(place.group(2)).getBytes(StandardCharsets.UTF_8));
+                            // No name of a key or location can end the element.
+                            default -> Json.of(result).replace("<", "\\u003c");
+                        }));
+    }
+
+    private static String text(String path) {
+        return Objects.requireNonNull(WebFile.find(path), path).text();
+    }
+}

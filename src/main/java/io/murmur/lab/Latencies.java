@@ -1,0 +1,145 @@
+package io.murmur.lab;
+
+import io.murmur.lab.probe.Protocol;
+import io.murmur.lab.probe.Recorded;
+import io.murmur.machine.Key;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Measures the latency of one protocol at low load, and compares it with the [Prediction].
+final class Latencies {
+
+    private static final double TRACED_SHARE = 0.3;
+
+    /// The traced commands nearest to the median show where its time goes. Others may have taken another route.
+    private static final int NEAREST_ONE_IN = 5;
+
+    /// Reads and writes each have at least this share, so that both have enough samples.
+    private static final double KIND_PERCENT_MIN = 25;
+
+    /// A failed command counts like one that has timed out. Otherwise quick refusals would improve the mean.
+    private static final double FAILED_MILLIS = 5_000;
+
+    private static final List<Double> PERCENTILES = List.of(0.0, 25.0, 50.0, 75.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.9);
+
+    private final Testbed bed;
+    private final Protocol protocol;
+    private final List<Recorded> all;
+    private final Map<Integer, Integer> leaders = new TreeMap<>();
+
+    Latencies(Testbed bed, Protocol protocol, long millis) throws IOException, InterruptedException {
+        this.bed = bed;
+        this.protocol = protocol;
+        double readPercent = Math.clamp(bed.mix().readPercent(), KIND_PERCENT_MIN, 100 - KIND_PERCENT_MIN);
+        this.all = Load.light(bed, protocol, bed.mix().withReads(readPercent), TRACED_SHARE)
+                .run(millis);
+        for (String key :
+                all.stream().flatMap(one -> one.item().keys().stream()).toList()) {
+            if (!leaders.containsKey(partitionOf(key))) {
+                leaders.put(partitionOf(key), bed.leaderOf(protocol, key));
+            }
+        }
+    }
+
+    private static int partitionOf(String key) {
+        return Testbed.PARTITIONS.of(Key.of(key));
+    }
+
+    /// The location of the one leader; null unless the protocol has one.
+    @Nullable
+    String leader() {
+        return protocol == Protocol.RAFT
+                ? bed.network().locations().get(leaders.values().iterator().next())
+                : null;
+    }
+
+    /// Traced commands are left out: a traced transaction replies one round later.
+    private Stream<Recorded> plain() {
+        return all.stream().filter(one -> one.delays() == null);
+    }
+
+    /// The mean for the user's share of reads. Each location counts the same.
+    double meanMillis() {
+        double reads = bed.mix().readPercent() / 100;
+        return Figures.round(IntStream.range(0, bed.network().size())
+                .mapToDouble(location -> reads * meanOf(location, false) + (1 - reads) * meanOf(location, true))
+                .average()
+                .orElseThrow());
+    }
+
+    private double meanOf(int location, boolean isWrite) {
+        return plain().filter(one -> one.node() == location && one.isWrite() == isWrite)
+                .mapToDouble(one -> one.isAcknowledged() ? one.millis() : FAILED_MILLIS)
+                .average()
+                .orElse(FAILED_MILLIS);
+    }
+
+    /// Null if no such command was acknowledged.
+    LabResult.@Nullable Latency of(int location, boolean isWrite) {
+        Predicate<Recorded> isWanted =
+                one -> one.node() == location && one.isWrite() == isWrite && one.isAcknowledged();
+        List<Recorded> plain = plain().filter(isWanted).toList();
+        if (plain.isEmpty()) {
+            return null;
+        }
+        double median = quantile(plain, Recorded::millis, 0.5);
+        List<Recorded.Delays> traced = all.stream()
+                .filter(isWanted)
+                .map(Recorded::delays)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparingDouble(one -> Math.abs(one.totalMillis() - median)))
+                .toList();
+        List<Recorded.Delays> middle = traced.subList(0, Math.ceilDiv(traced.size(), NEAREST_ONE_IN));
+        return new LabResult.Latency(
+                plain.size(),
+                median,
+                quantile(plain, Recorded::millis, 0.99),
+                quantile(plain, this::predicted, 0.5),
+                mean(middle, Recorded.Delays::networkMillis),
+                mean(middle, Recorded.Delays::processingMillis),
+                mean(middle, Recorded.Delays::waitingMillis));
+    }
+
+    private double predicted(Recorded command) {
+        List<Integer> ofKeys = command.item().keys().stream()
+                .map(Latencies::partitionOf)
+                .sorted()
+                .map(partition -> Objects.requireNonNull(leaders.get(partition)))
+                .toList();
+        return new Prediction(bed.network())
+                .millis(
+                        protocol,
+                        command.isWrite(),
+                        command.node(),
+                        ofKeys,
+                        bed.replicasOf(command.item().key()));
+    }
+
+    /// The latency of writes at the percentiles for which there are enough of them.
+    List<LabResult.Point> tail() {
+        List<Recorded> writes =
+                plain().filter(one -> one.isWrite() && one.isAcknowledged()).toList();
+        return PERCENTILES.stream()
+                .filter(percentile -> writes.size() * (100 - percentile) >= 100)
+                .map(percentile ->
+                        new LabResult.Point(percentile, quantile(writes, Recorded::millis, percentile / 100)))
+                .toList();
+    }
+
+    private static double quantile(List<Recorded> commands, ToDoubleFunction<Recorded> millis, double share) {
+        return Figures.round(Figures.quantile(commands.stream().mapToDouble(millis), share));
+    }
+
+    private static double mean(List<Recorded.Delays> delays, ToDoubleFunction<Recorded.Delays> part) {
+        return Figures.round(delays.stream().mapToDouble(part).average().orElse(0));
+    }
+}

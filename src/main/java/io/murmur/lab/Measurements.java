@@ -1,0 +1,259 @@
+package io.murmur.lab;
+
+import io.murmur.lab.probe.Client;
+import io.murmur.lab.probe.History;
+import io.murmur.lab.probe.Item;
+import io.murmur.lab.probe.Protocol;
+import io.murmur.lab.probe.Recorded;
+import io.murmur.tool.Parallel;
+import io.murmur.tool.Pause;
+import io.murmur.wire.message.Audience;
+import io.murmur.wire.message.MessageKind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/// Measures the protocols while the network and all nodes work.
+final class Measurements {
+
+    private static final List<Integer> AGES_MILLIS = List.of(0, 5, 10, 20, 50, 100, 200, 400);
+    private static final List<Double> CONTENTION_PERCENTS = List.of(0.0, 10.0, 50.0, 100.0);
+    private static final double MILLIS_PER_SECOND = 1_000;
+
+    /// Time for the work that follows a reply, in addition to some round trips.
+    private static final long SETTLE_MILLIS = 100;
+
+    /// Messages that nodes also send when no client does anything, besides heartbeats.
+    private static final Set<MessageKind> BACKGROUND = EnumSet.of(
+            MessageKind.GOSSIP_SUMMARY,
+            MessageKind.GOSSIP_DIGEST,
+            MessageKind.GOSSIP_DELTA,
+            MessageKind.USERS_COMPARED,
+            MessageKind.ANNOUNCED);
+
+    private final Testbed bed;
+    private final List<Protocol> protocols;
+    private final Durations durations;
+    private final Progress progress;
+    private final int locations;
+
+    Measurements(Testbed bed, List<Protocol> protocols, Durations durations, Progress progress) {
+        this.bed = bed;
+        this.protocols = List.copyOf(protocols);
+        this.durations = durations;
+        this.progress = progress;
+        this.locations = bed.network().size();
+    }
+
+    /// How many steps [#run] reports.
+    static int steps(int protocols) {
+        return 4 * protocols + 1 + CONTENTION_PERCENTS.size();
+    }
+
+    List<LabResult.OfProtocol> run() throws IOException, InterruptedException {
+        // Without delays the warm-up runs more commands, and the preferred leaders win their elections.
+        for (Protocol protocol : protocols) {
+            progress.step("warming up " + protocol.word());
+            Load.full(bed, protocol).fill();
+            var _ = Load.full(bed, protocol).run(durations.warmUp());
+        }
+        bed.network().applyTo(bed.cluster().proxy());
+        // Full load comes first, so that the nodes learn the new round trips.
+        List<FullLoad> fullLoads = new ArrayList<>();
+        for (Protocol protocol : protocols) {
+            progress.step("throughput of " + protocol.word());
+            fullLoads.add(fullLoad(protocol));
+        }
+        List<List<LabResult.Cost>> costs = new ArrayList<>();
+        for (Protocol protocol : protocols) {
+            progress.step("messages and syncs of " + protocol.word());
+            costs.add(costs(protocol));
+        }
+        progress.step("freshness of reads");
+        List<List<LabResult.Point>> freshness = Parallel.map(protocols, this::freshness);
+        List<Latencies> latencies = new ArrayList<>();
+        for (Protocol protocol : protocols) {
+            progress.step("latency of " + protocol.word());
+            latencies.add(new Latencies(bed, protocol, durations.latency()));
+        }
+        List<List<LabResult.Contended>> levels = new ArrayList<>();
+        for (double percent : CONTENTION_PERCENTS) {
+            progress.step("contention of " + Figures.exact(percent) + "%");
+            levels.add(Parallel.map(protocols, protocol -> contended(protocol, percent)));
+        }
+        bed.requireRunning();
+        return IntStream.range(0, protocols.size())
+                .mapToObj(i -> new LabResult.OfProtocol(
+                        protocols.get(i),
+                        latencies.get(i).leader(),
+                        latencies.get(i).meanMillis(),
+                        fullLoads.get(i).cpuPercent(),
+                        byLocation(latencies.get(i), fullLoads.get(i), costs.get(i)),
+                        latencies.get(i).tail(),
+                        freshness.get(i),
+                        levels.stream().map(level -> level.get(i)).toList()))
+                .toList();
+    }
+
+    private List<LabResult.AtLocation> byLocation(Latencies latencies, FullLoad full, List<LabResult.Cost> costs) {
+        return IntStream.range(0, locations)
+                .mapToObj(at -> new LabResult.AtLocation(
+                        bed.network().locations().get(at),
+                        latencies.of(at, true),
+                        latencies.of(at, false),
+                        full.locations().get(at),
+                        costs.get(at)))
+                .toList();
+    }
+
+    private record FullLoad(double cpuPercent, List<LabResult.Throughput> locations) {}
+
+    private FullLoad fullLoad(Protocol protocol) throws IOException, InterruptedException {
+        List<Double> retriesBefore = Parallel.times(locations, node -> retries(protocol, node));
+        long cpuBefore = bed.cpuNanos();
+        List<Recorded> all = Load.full(bed, protocol).run(durations.throughput());
+        long nanos = TimeUnit.MILLISECONDS.toNanos(durations.throughput());
+        double cpuPercent = Figures.percent(
+                (double) (bed.cpuNanos() - cpuBefore),
+                (double) nanos * Runtime.getRuntime().availableProcessors());
+        History history = new History(all);
+        List<LabResult.Throughput> found = new ArrayList<>();
+        for (int node = 0; node < locations; node++) {
+            int location = node;
+            List<Recorded> here =
+                    all.stream().filter(one -> one.node() == location).toList();
+            List<Recorded> reads = here.stream()
+                    .filter(one -> !one.isWrite() && one.isAcknowledged())
+                    .toList();
+            double conflicts = protocol.isLeaderless()
+                    ? count(reads, read -> read.values().size() > 1)
+                    : retries(protocol, node) - retriesBefore.get(node);
+            // Each connection is busy all the time, also while it waits for its last reply after the end.
+            double seconds = here.stream().mapToDouble(Recorded::millis).sum()
+                    / MILLIS_PER_SECOND
+                    / bed.mix().connections();
+            found.add(new LabResult.Throughput(
+                    Figures.round(count(here, Recorded::isAcknowledged) / seconds),
+                    Figures.percent(count(reads, history::isStale), reads.size()),
+                    Figures.percent(conflicts, here.size()),
+                    Figures.percent(count(here, one -> !one.isAcknowledged()), here.size())));
+        }
+        return new FullLoad(Math.min(100, cpuPercent), found);
+    }
+
+    /// How often a node has repeated a step because of another command on the same key.
+    private double retries(Protocol protocol, int node) throws IOException, InterruptedException {
+        return switch (protocol) {
+            case PAXOS -> bed.inspector().metric(node, "murmur_paxos_conflicts_total");
+            case TWO_PHASE, THREE_PHASE ->
+                bed.inspector().metric(node, "murmur_transactions_total{outcome=\"retried\"}");
+            case ACTIVE, PASSIVE, RAFT -> 0;
+        };
+    }
+
+    private static double count(List<Recorded> commands, Predicate<Recorded> filter) {
+        return commands.stream().filter(filter).count();
+    }
+
+    /// Runs each location alone, so that all traffic and all syncs are its own.
+    private List<LabResult.Cost> costs(Protocol protocol) throws IOException, InterruptedException {
+        List<LabResult.Cost> costs = new ArrayList<>();
+        settle();
+        for (int location = 0; location < locations; location++) {
+            LongAdder messages = new LongAdder();
+            LongAdder bytes = new LongAdder();
+            long syncsBefore = syncs();
+            bed.cluster().proxy().observe(transit -> {
+                long caused = transit.kinds().stream()
+                        .filter(kind -> kind.audience() != Audience.ANYONE && !BACKGROUND.contains(kind))
+                        .count();
+                messages.add(caused);
+                bytes.add(caused == 0 ? 0 : transit.bytes());
+            });
+            double commands = Load.light(bed, protocol, bed.mix(), 0)
+                    .run(List.of(location), durations.cost())
+                    .size();
+            settle();
+            bed.cluster().proxy().observe(_ -> {});
+            costs.add(new LabResult.Cost(
+                    Figures.round(messages.sum() / commands),
+                    Figures.round(bytes.sum() / commands),
+                    Figures.round((syncs() - syncsBefore) / commands)));
+        }
+        return costs;
+    }
+
+    private void settle() throws InterruptedException {
+        Pause.millis(SETTLE_MILLIS + Math.round(2 * bed.network().longestRoundTrip()));
+    }
+
+    private long syncs() throws IOException, InterruptedException {
+        return Parallel.times(
+                        locations,
+                        node -> bed.inspector().status(node, false).storage().syncs())
+                .stream()
+                .reduce(0L, Long::sum);
+    }
+
+    /// Writes at each location, and reads at each other one after a pause.
+    private List<LabResult.Point> freshness(Protocol protocol) throws IOException, InterruptedException {
+        int pairs = locations * (locations - 1);
+        List<Map<Integer, Boolean>> seen = Parallel.times(2 * pairs, number -> {
+            int writer = number % locations;
+            int reader = (writer + 1 + number % pairs / locations) % locations;
+            return seenAtEachAge(bed.item(protocol, "fresh", number), writer, reader);
+        });
+        List<LabResult.Point> points = new ArrayList<>();
+        for (int millis : AGES_MILLIS) {
+            List<Boolean> reads = seen.stream()
+                    .map(ages -> ages.get(millis))
+                    .filter(Objects::nonNull)
+                    .toList();
+            if (!reads.isEmpty()) {
+                points.add(
+                        new LabResult.Point(millis, Figures.percent(Collections.frequency(reads, true), reads.size())));
+            }
+        }
+        return points;
+    }
+
+    /// An age is missing if its write or its read has failed, because that says nothing about staleness.
+    private Map<Integer, Boolean> seenAtEachAge(Item item, int writeAt, int readAt)
+            throws IOException, InterruptedException {
+        Map<Integer, Boolean> seen = new HashMap<>();
+        try (Client writer = bed.client(writeAt);
+                Client reader = bed.client(readAt)) {
+            reader.ping();
+            for (int millis : AGES_MILLIS) {
+                Recorded write = writer.write(item, bed.nextValue());
+                Pause.until(write.endNanos() + TimeUnit.MILLISECONDS.toNanos(millis));
+                Recorded read = reader.read(item);
+                if (write.isAcknowledged() && read.isAcknowledged()) {
+                    seen.put(millis, read.values().containsAll(write.values()));
+                }
+            }
+        }
+        return seen;
+    }
+
+    /// All protocols run at the same time.
+    private LabResult.Contended contended(Protocol protocol, double percent) throws IOException, InterruptedException {
+        Mix mix = bed.mix().withContention(percent);
+        List<Recorded> all = Load.light(bed, protocol, mix, 0).run(durations.contention());
+        return new LabResult.Contended(
+                percent,
+                Figures.round(
+                        all.stream().mapToDouble(Recorded::millis).average().orElse(0)),
+                Figures.percent(count(all, one -> !one.isAcknowledged()), all.size()));
+    }
+}

@@ -1,0 +1,48 @@
+package io.murmur.lab;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.murmur.lab.probe.Protocol;
+import java.util.Locale;
+import java.util.Set;
+
+/// What an application requires of its protocol. No measurement can tell that.
+public enum Need {
+    CACHE("a cache, whose reads may be stale", Protocol.values()),
+    DURABILITY(
+            "fresh reads, and writes that survive the loss of a disk",
+            Protocol.ACTIVE,
+            Protocol.RAFT,
+            Protocol.PAXOS,
+            Protocol.TWO_PHASE,
+            Protocol.THREE_PHASE),
+    CONDITIONS(
+            "locks and other conditional writes on one key",
+            Protocol.RAFT,
+            Protocol.PAXOS,
+            Protocol.TWO_PHASE,
+            Protocol.THREE_PHASE),
+    TRANSACTIONS("transactions on several keys", Protocol.RAFT, Protocol.TWO_PHASE, Protocol.THREE_PHASE);
+
+    private final String text;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
+    private final Set<Protocol> protocols;
+
+    Need(String text, Protocol... protocols) {
+        this.text = text;
+        this.protocols = Set.of(protocols);
+    }
+
+    @JsonValue
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    String text() {
+        return text;
+    }
+
+    boolean isMetBy(Protocol protocol) {
+        return protocols.contains(protocol);
+    }
+}

@@ -1,0 +1,84 @@
+package io.murmur.lab;
+
+import io.murmur.lab.proxy.FaultProxy;
+import io.murmur.lab.proxy.LinkQuality;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The locations of the nodes, and the links between them.
+///
+/// @param name of the profile or the file
+/// @param roundTripMillis between each two locations, by their indexes
+/// @param jitterMillis the most by which a round trip is longer or shorter
+/// @param lossPercent of packets
+public record Network(
+        String name,
+        List<String> locations,
+        List<List<Double>> roundTripMillis,
+        double jitterMillis,
+        double lossPercent) {
+
+    /// Nodes resend requests and suspect each other on slower links, so the lab would measure their timeouts.
+    static final double ROUND_TRIP_MILLIS_MAX = 500;
+
+    public static final String PROFILES = "room, zones, europe, usa, atlantic";
+
+    public Network {
+        locations = List.copyOf(locations);
+        roundTripMillis = roundTripMillis.stream().map(List::copyOf).toList();
+    }
+
+    /// A built-in profile; null if there is none with this name.
+    ///
+    /// The figures of regions are mean pings between AWS regions in June 2020, published with the fantoch framework
+    /// (`vitorenesduarte/fantoch`, `latency_aws`).
+    public static @Nullable Network profile(String name) {
+        return switch (name) {
+            case "room" -> of(name, List.of("rack A", "rack B", "rack C"), 0, 0, 0);
+            case "zones" -> of(name, List.of("zone A", "zone B", "zone C"), 1, 1, 1);
+            case "europe" -> of(name, List.of("Ireland", "London", "Frankfurt"), 10, 15, 24);
+            case "usa" -> of(name, List.of("Virginia", "Ohio", "Oregon"), 11, 49, 73);
+            case "atlantic" -> of(name, List.of("Virginia", "Ireland", "Oregon"), 71, 127, 73);
+            default -> null;
+        };
+    }
+
+    /// Three locations with the same round trip between all of them.
+    public static Network uniform(double millis) {
+        return of(Figures.exact(millis) + " ms", List.of("site A", "site B", "site C"), millis, millis, millis);
+    }
+
+    private static Network of(String name, List<String> locations, double ab, double bc, double ac) {
+        return new Network(
+                name, locations, List.of(List.of(0.0, ab, ac), List.of(ab, 0.0, bc), List.of(ac, bc, 0.0)), 0, 0);
+    }
+
+    public Network with(double jitter, double loss) {
+        return new Network(name, locations, roundTripMillis, jitter, loss);
+    }
+
+    int size() {
+        return locations.size();
+    }
+
+    double roundTrip(int one, int other) {
+        return roundTripMillis.get(one).get(other);
+    }
+
+    /// The time until a node has answers from a majority, itself included.
+    double toMajority(int node) {
+        return roundTripMillis.get(node).stream().sorted().toList().get(size() / 2);
+    }
+
+    double longestRoundTrip() {
+        return roundTripMillis.stream().flatMap(List::stream).reduce(0.0, Math::max);
+    }
+
+    void applyTo(FaultProxy proxy) {
+        for (int one = 0; one < size(); one++) {
+            for (int other = 0; other < one; other++) {
+                proxy.set(one, other, new LinkQuality(roundTrip(one, other), jitterMillis, lossPercent / 100, false));
+            }
+        }
+    }
+}

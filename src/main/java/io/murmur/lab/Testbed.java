@@ -1,0 +1,187 @@
+package io.murmur.lab;
+
+import io.murmur.lab.local.ChildNode;
+import io.murmur.lab.local.DevNode;
+import io.murmur.lab.local.FreePorts;
+import io.murmur.lab.local.LocalCluster;
+import io.murmur.lab.probe.Client;
+import io.murmur.lab.probe.Inspector;
+import io.murmur.lab.probe.Item;
+import io.murmur.lab.probe.Protocol;
+import io.murmur.tool.Pause;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.machine.Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The running cluster of the lab: a node at each location, each with a replica of every key. Thread-safe.
+final class Testbed implements AutoCloseable {
+
+    /// Few, so that all leaders are elected within the warm-up.
+    static final Partitions PARTITIONS = new Partitions(16);
+
+    private static final long READY_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final long POLL_MILLIS = 100;
+
+    private final LocalCluster cluster;
+    private final Inspector inspector;
+    private final Network network;
+    private final Mix mix;
+    private final FreePorts ports = new FreePorts();
+    private final AtomicLong lastValue = new AtomicLong();
+    private volatile List<List<Integer>> replicas = List.of();
+    private volatile List<Integer> preferredLeaders = List.of();
+
+    /// Writes the configurations. It starts nothing yet.
+    ///
+    /// @param program a command that runs the program `murmur` with the arguments appended to it
+    Testbed(Path folder, Network network, Mix mix, List<String> program, Map<String, String> environment)
+            throws IOException {
+        this.network = network;
+        this.mix = mix;
+        List<DevNode> nodes = new ArrayList<>();
+        for (int number = 1; number <= network.size(); number++) {
+            nodes.add(DevNode.in(
+                    folder,
+                    number,
+                    new DevNode.Ports(ports.next(nodes), ports.next(nodes), ports.next(nodes), ports.next(nodes))));
+        }
+        String shared = Stream.of(Protocol.values())
+                        .map(protocol -> protocol.hocon(protocol.word()) + "\n")
+                        .collect(Collectors.joining())
+                + "murmur.cluster.partitions = " + PARTITIONS.count() + "\n";
+        for (DevNode node : nodes) {
+            Files.writeString(node.config(), shared + node.settings(nodes, nodes.size()));
+        }
+        Map<String, String> withoutSettings = new TreeMap<>(environment);
+        withoutSettings.keySet().removeIf(name -> name.startsWith("MURMUR_"));
+        this.cluster = new LocalCluster(nodes, program, withoutSettings, true);
+        this.inspector = new Inspector(nodes);
+    }
+
+    /// Starts the nodes, and waits until they are ready. Their links have no delay yet.
+    void start() throws IOException, InterruptedException {
+        cluster.startAll();
+        awaitReady();
+        replicas = inspector.replicas(0);
+        preferredLeaders = inspector.preferredLeaders(0);
+    }
+
+    void awaitReady() throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + READY_NANOS;
+        for (int node = 0; node < network.size(); node++) {
+            while (!inspector.isReady(node) || !reachesAll(node)) {
+                requireRunning();
+                if (System.nanoTime() - deadline > 0) {
+                    throw new IOException(trouble(node, "has not become ready within two minutes"));
+                }
+                Pause.millis(POLL_MILLIS);
+            }
+        }
+    }
+
+    private boolean reachesAll(int node) throws IOException, InterruptedException {
+        return inspector.status(node, false).members().stream()
+                .allMatch(member -> member.reachable() && member.answers());
+    }
+
+    /// Fails if a node has ended, since all further figures would be wrong.
+    void requireRunning() throws IOException {
+        for (int node = 0; node < network.size(); node++) {
+            if (!cluster.isAlive(node)) {
+                throw new IOException(trouble(node, "has ended"));
+            }
+        }
+    }
+
+    private String trouble(int node, String what) {
+        return "the node in " + network.locations().get(node) + " " + what + ". Its log ends with:\n  "
+                + String.join(
+                        "\n  ", Objects.requireNonNull(cluster.child(node)).lastWords());
+    }
+
+    LocalCluster cluster() {
+        return cluster;
+    }
+
+    Inspector inspector() {
+        return inspector;
+    }
+
+    Network network() {
+        return network;
+    }
+
+    Mix mix() {
+        return mix;
+    }
+
+    Client client(int location) {
+        return new Client(location, cluster.nodes().get(location), mix.valueBytes());
+    }
+
+    /// A value that no other write has.
+    String nextValue() {
+        return "v" + lastValue.incrementAndGet();
+    }
+
+    /// An item of a series. Consecutive numbers take turns over the nodes that lead their keys, and the two keys of
+    /// a commit protocol have different leaders.
+    Item item(Protocol protocol, String series, int number) {
+        int size = network.size();
+        String name = mix.key() + "-" + series + number;
+        String key = keyLedBy(number % size, number / size, protocol, name);
+        return protocol.isCommit()
+                ? new Item(protocol, List.of(key, keyLedBy((number + 1) % size, number / size, protocol, name)))
+                : new Item(protocol, List.of(key));
+    }
+
+    private String keyLedBy(int node, int turn, Protocol protocol, String name) {
+        List<Integer> partitions = IntStream.range(0, PARTITIONS.count())
+                .filter(partition -> preferredLeaders.get(partition) == node)
+                .boxed()
+                .toList();
+        return Item.keyIn(partitions.get(turn % partitions.size()), PARTITIONS, protocol.word(), name);
+    }
+
+    /// The replicas of a key, in the order in which nodes ask them.
+    List<Integer> replicasOf(String key) {
+        return replicas.get(PARTITIONS.of(Key.of(key)));
+    }
+
+    /// The node that orders the commands on a key: its leader, or its Paxos proposer. The key must have been used.
+    int leaderOf(Protocol protocol, String key) throws IOException, InterruptedException {
+        int leader = protocol.isLeaderless() || protocol == Protocol.PAXOS
+                ? -1
+                : inspector.indexOf(inspector.replica(0, key).leader());
+        return leader >= 0 ? leader : preferredLeaders.get(PARTITIONS.of(Key.of(key)));
+    }
+
+    /// The processor time of the nodes and of this process.
+    long cpuNanos() {
+        Duration own = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+        return cluster.children().stream()
+                .map(ChildNode::cpuTime)
+                .reduce(own, Duration::plus)
+                .toNanos();
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+        inspector.close();
+        ports.close();
+    }
+}

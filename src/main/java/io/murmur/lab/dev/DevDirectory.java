@@ -1,0 +1,78 @@
+package io.murmur.lab.dev;
+
+import com.typesafe.config.ConfigUtil;
+import io.murmur.lab.local.DevNode;
+import io.murmur.lab.playground.PlaygroundServer;
+import io.murmur.node.configuration.BadSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The folder of a cluster on this machine, with `murmur-1.conf`, `murmur-1/` and `murmur-1.log` for the first
+/// node.
+///
+/// @param root absolute
+public record DevDirectory(Path root) {
+
+    /// The most nodes of a cluster. With more, one machine is too slow, and their port numbers could collide.
+    public static final int NODES_MAX = 9;
+
+    private static final int REPLICAS = 3;
+
+    public DevDirectory {
+        root = root.toAbsolutePath().normalize();
+    }
+
+    public DevNode node(int number, DevNode.Ports ports) {
+        return DevNode.in(root, number, ports);
+    }
+
+    private Path configOf(int number) {
+        return root.resolve(DevNode.nameOf(number) + ".conf");
+    }
+
+    /// The number of nodes that the cluster in this folder has; 0 if there is none.
+    public int size() {
+        return (int) IntStream.rangeClosed(1, NODES_MAX)
+                .takeWhile(number -> Files.exists(configOf(number)))
+                .count();
+    }
+
+    /// Writes the configuration of each node.
+    ///
+    /// @param shared a file with settings for all nodes, or null
+    /// @param hasPlayground whether to write the settings of the playground
+    public void write(List<DevNode> nodes, @Nullable Path shared, Map<String, String> environment, boolean hasPlayground)
+            throws IOException, BadSettings {
+        DevNamespaces namespaces = size() == 0 ? DevNamespaces.forNewCluster(shared, environment) : namespaces();
+        Files.createDirectories(root);
+        String include = shared == null
+                ? ""
+                : "include required(file(" + quoted(shared.toAbsolutePath().toString()) + "))\n";
+        for (DevNode node : nodes) {
+            Files.writeString(
+                    node.config(),
+                    namespaces.settings() + (hasPlayground ? PlaygroundServer.clusterSettings() : "") + include
+                            + "# Written by murmur dev at each start. For settings of your own: --config FILE.\n"
+                            + node.settings(nodes, Math.min(REPLICAS, nodes.size())));
+        }
+    }
+
+    /// Whether the cluster in this folder was formed with the settings of the playground.
+    public boolean hasPlayground() throws IOException {
+        return size() > 0 && Files.readString(configOf(1)).contains(PlaygroundServer.clusterSettings());
+    }
+
+    /// The namespaces of the cluster that is in this folder.
+    public DevNamespaces namespaces() throws IOException {
+        return DevNamespaces.in(Files.readString(configOf(1)));
+    }
+
+    private static String quoted(String text) {
+        return ConfigUtil.quoteString(text);
+    }
+}

@@ -1,0 +1,32 @@
+package io.murmur.lab.dev;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.lab.local.DevNode;
+import io.murmur.tool.PortProbe;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks that the ports of all nodes are free before any node is started.
+public final class PortCheck {
+
+    private PortCheck() {}
+
+    /// Fails with a list of all ports in use.
+    ///
+    /// @param advice a sentence that says what to do
+    public static void requireFree(List<DevNode> nodes, String advice) throws CommandFailed {
+        List<String> taken = new ArrayList<>();
+        for (DevNode node : nodes) {
+            for (DevNode.Port port : node.ports().all()) {
+                if (PortProbe.obstacle(DevNode.HOST, port.number()) != null) {
+                    taken.add(port.key() + " of " + node.name() + " is " + port.number());
+                }
+            }
+        }
+        if (!taken.isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE, String.join(", ", taken) + ", but something listens there already. " + advice);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.murmur.lab.dev;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Shows one status line per node, and messages.
+///
+/// On a terminal the status lines stay below the messages and are redrawn when they change. In a file or pipe a line
+/// is written whenever it has changed. Not thread-safe.
+public final class StatusDisplay {
+
+    private static final String ESCAPE = "\u001b[";
+    private static final String UP = "A";
+    private static final String CLEAR_BELOW = ESCAPE + "J";
+    private static final String NO_WRAP = ESCAPE + "?7l";
+    private static final String WRAP = ESCAPE + "?7h";
+
+    private final PrintWriter out;
+    private final boolean isTerminal;
+    private List<String> shown = new ArrayList<>();
+
+    public StatusDisplay(PrintWriter out, boolean isTerminal) {
+        this.out = out;
+        this.isTerminal = isTerminal;
+    }
+
+    /// Shows the status lines, one per node, always in the same order.
+    void show(List<String> lines) {
+        if (lines.equals(shown)) {
+            return;
+        }
+        if (isTerminal) {
+            erase();
+            draw(lines);
+        } else {
+            for (int at = 0; at < lines.size(); at++) {
+                if (at >= shown.size() || !lines.get(at).equals(shown.get(at))) {
+                    out.println(lines.get(at));
+                }
+            }
+        }
+        shown = List.copyOf(lines);
+        out.flush();
+    }
+
+    /// Prints a message above the status lines.
+    void say(String text) {
+        if (isTerminal) {
+            erase();
+        }
+        out.println(text);
+        if (isTerminal) {
+            draw(shown);
+        }
+        out.flush();
+    }
+
+    private void erase() {
+        if (!shown.isEmpty()) {
+            out.print("\r" + ESCAPE + shown.size() + UP + CLEAR_BELOW);
+        }
+    }
+
+    /// Turns off line wrapping while drawing: a wrapped line would take up two lines and break the next redraw.
+    private void draw(List<String> lines) {
+        out.print(NO_WRAP);
+        lines.forEach(out::println);
+        out.print(WRAP);
+    }
+}

@@ -1,0 +1,158 @@
+package io.murmur.lab.dev;
+
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeHttp;
+import io.murmur.lab.local.ChildNode;
+import io.murmur.lab.local.DevNode;
+import io.murmur.lab.local.LocalCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Shows the state of nodes, and stops them.
+///
+/// - Watching -> Stopping: after [#stop], each node receives SIGTERM and is killed if it takes too long.
+/// - Watching -> Ended: all nodes that were started here have ended by themselves.
+///
+/// A node that has ended is not restarted. If it is started from another terminal, it is shown like the others but not
+/// stopped.
+public final class Supervisor {
+
+    private static final long POLL_MILLIS = 200;
+    /// The interval once all nodes are ready. Each request costs the nodes processor time.
+    private static final long CALM_POLL_MILLIS = 1_000;
+
+    /// Slightly more than the time limit of a node for its own stop.
+    private static final long STOP_SECONDS = 11;
+
+    /// The messages of the supervisor.
+    ///
+    /// @param ready printed when all nodes are ready for the first time
+    /// @param again the command that restarts a node, by its number
+    public record Words(String ready, IntFunction<String> again) {}
+
+    private final NodeHttp http;
+    private final StatusDisplay board;
+    private final Words words;
+    private final LocalCluster cluster;
+    private final List<ChildNode> mourned = new ArrayList<>();
+    private final CountDownLatch stop = new CountDownLatch(1);
+    private boolean toldReady;
+
+    /// Creates a supervisor.
+    ///
+    /// @param http asks the nodes how they are
+    public Supervisor(StatusDisplay board, Words words, LocalCluster cluster, NodeHttp http) {
+        this.http = http;
+        this.board = board;
+        this.words = words;
+        this.cluster = cluster;
+    }
+
+    /// Makes [#run] stop all nodes and return. Thread-safe.
+    public void stop() {
+        stop.countDown();
+    }
+
+    /// Runs until [#stop] is called, or until all nodes that were started here have ended.
+    public int run() throws InterruptedException {
+        try (HealthProbe probe = new HealthProbe(http)) {
+            boolean isStopped = false;
+            while (!isStopped && cluster.children().stream().anyMatch(ChildNode::isAlive)) {
+                boolean isCalm = show(probe);
+                isStopped = stop.await(isCalm ? CALM_POLL_MILLIS : POLL_MILLIS, TimeUnit.MILLISECONDS);
+            }
+            if (isStopped) {
+                return stopAll();
+            }
+            var _ = show(probe);
+        }
+        board.say("All nodes that were started here have ended.");
+        return ExitCode.FAILURE;
+    }
+
+    /// Updates the display; returns whether all nodes are ready.
+    private boolean show(HealthProbe probe) throws InterruptedException {
+        List<ObservedNode> sights = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
+        for (int at = 0; at < cluster.nodes().size(); at++) {
+            DevNode node = cluster.nodes().get(at);
+            ChildNode child = cluster.child(at);
+            sights.add(look(node, child, probe));
+            lines.add(
+                    sights.getLast().lineOf(node, child != null && child.isAlive() ? Long.toString(child.pid()) : ""));
+        }
+        cluster.children().stream()
+                .filter(child -> !child.isAlive() && !mourned.contains(child))
+                .forEach(this::mourn);
+        board.show(lines);
+        boolean areReady = sights.stream().allMatch(ObservedNode::isReady);
+        if (!toldReady && areReady) {
+            toldReady = true;
+            board.say(words.ready());
+        }
+        return areReady;
+    }
+
+    private ObservedNode look(DevNode node, @Nullable ChildNode child, HealthProbe probe) throws InterruptedException {
+        ObservedNode seen = probe.look(node);
+        if (child == null || child.isAlive()) {
+            ObservedNode silent = child == null ? ObservedNode.away() : ObservedNode.starting();
+            return seen == null ? silent : seen;
+        }
+        return seen == null
+                ? ObservedNode.ended(child.exitCode())
+                : new ObservedNode(seen.state(), seen.isReady(), "started elsewhere; " + seen.detail());
+    }
+
+    private void mourn(ChildNode child) {
+        mourned.add(child);
+        StringBuilder text = new StringBuilder()
+                .append(child.node().name())
+                .append(" ended with exit code ")
+                .append(child.exitCode())
+                .append(meaningOf(child.exitCode()))
+                .append("; start it again with: ")
+                .append(words.again().apply(child.node().number()));
+        List<String> lastWords = child.lastWords();
+        if (!lastWords.isEmpty()) {
+            text.append("\n  last lines of ").append(child.node().log());
+            lastWords.forEach(line -> text.append("\n    ").append(line));
+        }
+        board.say(text.toString());
+    }
+
+    private static String meaningOf(int exitCode) {
+        return switch (exitCode) {
+            case ExitCode.USAGE -> " (bad configuration)";
+            case ExitCode.REFUSED -> " (its data directory was refused)";
+            case ExitCode.HALTED -> " (it ended itself at once, its log says why)";
+            case 137 -> " (killed)";
+            default -> "";
+        };
+    }
+
+    private int stopAll() throws InterruptedException {
+        List<ChildNode> living =
+                cluster.children().stream().filter(ChildNode::isAlive).toList();
+        board.say("Stopping " + living.size() + (living.size() == 1 ? " node" : " nodes") + " ...");
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
+        living.forEach(ChildNode::stop);
+        List<String> unclean = new ArrayList<>();
+        for (ChildNode child : living) {
+            child.awaitEnd(deadline);
+            if (child.exitCode() != ExitCode.OK) {
+                unclean.add(child.node().name() + " (exit code " + child.exitCode() + ")");
+            }
+        }
+        if (unclean.isEmpty()) {
+            board.say("Stopped.");
+            return ExitCode.OK;
+        }
+        board.say("Stopped, but not cleanly: " + String.join(", ", unclean) + ". They recover at the next start.");
+        return ExitCode.FAILURE;
+    }
+}

@@ -1,0 +1,123 @@
+package io.murmur.lab.local;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// The process of one node. Its standard input is a pipe from this process, and it stops when the pipe is closed. The
+/// kernel closes the pipe even if this process is killed.
+public final class ChildNode {
+
+    private static final int TAIL_BYTES = 8 * 1024;
+    private static final int LINES_MAX = 8;
+
+    /// Variables that would give all nodes the same name and ports. Other variables apply to all nodes.
+    private static final List<String> PLACES = List.of("MURMUR_NODE_", "MURMUR_PORTS_", "MURMUR_CLUSTER_");
+
+    private final DevNode node;
+    private final Process process;
+    private final long logStart;
+
+    private ChildNode(DevNode node, Process process, long logStart) {
+        this.node = node;
+        this.process = process;
+        this.logStart = logStart;
+    }
+
+    /// Starts the process. Its output is appended to its log.
+    ///
+    /// @param program a command that runs the program `murmur` with the arguments appended to it
+    /// @param environment all its variables
+    static ChildNode start(DevNode node, List<String> program, Map<String, String> environment) throws IOException {
+        List<String> command = new ArrayList<>(program);
+        command.addAll(List.of("node", "--config", node.config().toString(), "--stop-with-parent"));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()));
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        long logStart = Files.exists(node.log()) ? Files.size(node.log()) : 0;
+        return new ChildNode(node, builder.start(), logStart);
+    }
+
+    /// Removes the variables for settings that `murmur dev` determines itself.
+    public static void forgetPlaces(Map<String, String> environment) {
+        environment.keySet().removeIf(name -> PLACES.stream().anyMatch(name::startsWith));
+    }
+
+    public DevNode node() {
+        return node;
+    }
+
+    public long pid() {
+        return process.pid();
+    }
+
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /// The processor time that it has used; zero if that is unknown.
+    public Duration cpuTime() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
+    /// The exit code. The process must have ended.
+    public int exitCode() {
+        return process.exitValue();
+    }
+
+    /// Sends SIGKILL, and waits for the end.
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    void whenEnded(Runnable action) {
+        var _ = process.onExit().thenRun(action);
+    }
+
+    /// Sends SIGTERM.
+    public void stop() {
+        process.destroy();
+    }
+
+    /// Waits until the process has ended, and kills it at the deadline.
+    public void awaitEnd(long deadlineNanos) throws InterruptedException {
+        long left = Math.max(0, deadlineNanos - System.nanoTime());
+        try {
+            process.onExit().get(left, TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException late) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    /// The last lines of its output since the start.
+    public List<String> lastWords() {
+        return lastLines(node.log(), logStart);
+    }
+
+    public static List<String> lastLines(Path log, long start) {
+        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
+            long from = Math.max(start, file.length() - TAIL_BYTES);
+            byte[] tail = new byte[(int) Math.max(0, file.length() - from)];
+            file.seek(from);
+            file.readFully(tail);
+            List<String> lines = new String(tail, StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .toList();
+            return lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size());
+        } catch (IOException unreadable) {
+            return List.of("(its log cannot be read: " + unreadable.getMessage() + ")");
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.murmur.lab.local;
+
+import io.murmur.lab.proxy.FaultProxy;
+import io.murmur.node.settings.NodePlace;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Starts and kills the processes of local nodes. Methods take the index of a node in the list. Thread-safe.
+public final class LocalCluster implements AutoCloseable {
+
+    private final List<DevNode> nodes;
+    private final List<String> program;
+    private final Map<String, String> environment;
+    private final @Nullable FaultProxy proxy;
+    private final Map<Integer, ChildNode> children = new TreeMap<>();
+    private final FreePorts ports = new FreePorts();
+    private boolean isClosed;
+
+    /// Starts nothing yet.
+    ///
+    /// @param program a command that runs the program `murmur` with the arguments appended to it
+    /// @param environment of the nodes
+    /// @param isProxied whether the nodes reach each other through a [FaultProxy]
+    public LocalCluster(List<DevNode> nodes, List<String> program, Map<String, String> environment, boolean isProxied)
+            throws IOException {
+        this.nodes = List.copyOf(nodes);
+        this.program = List.copyOf(program);
+        this.environment = Map.copyOf(environment);
+        this.proxy = isProxied ? new FaultProxy(routesOf(nodes)) : null;
+    }
+
+    private List<FaultProxy.Route> routesOf(List<DevNode> nodes) throws IOException {
+        List<FaultProxy.Route> routes = new ArrayList<>();
+        for (DevNode node : nodes) {
+            NodePlace.BehindProxy behind = new NodePlace.BehindProxy(ports.next(nodes), ports.next(nodes));
+            routes.add(new FaultProxy.Route(node.ports().internal(), ports.next(nodes), behind));
+        }
+        return routes;
+    }
+
+    public List<DevNode> nodes() {
+        return nodes;
+    }
+
+    /// The proxy of a cluster that has one.
+    public FaultProxy proxy() {
+        return Objects.requireNonNull(proxy);
+    }
+
+    /// Starts a node, unless it is running or the cluster was closed.
+    public synchronized void start(int node) throws IOException {
+        if (isClosed || isAlive(node)) {
+            return;
+        }
+        // The ports of the proxy are not in the configuration file, so the file also works without this process.
+        Map<String, String> variables = new TreeMap<>(environment);
+        if (proxy != null) {
+            FaultProxy.Route route = proxy.routeOf(node);
+            variables.put("MURMUR_PORTS_LINKS", Integer.toString(route.links()));
+            variables.put(
+                    "MURMUR_PORTS_BEHIND_PROXY_LINKS",
+                    Integer.toString(route.behind().links()));
+            variables.put(
+                    "MURMUR_PORTS_BEHIND_PROXY_INTERNAL",
+                    Integer.toString(route.behind().internal()));
+            proxy.listen(node);
+        }
+        ChildNode child = ChildNode.start(nodes.get(node), program, variables);
+        children.put(node, child);
+        child.whenEnded(() -> releasePorts(node));
+    }
+
+    public void startAll() throws IOException {
+        for (int node = 0; node < nodes.size(); node++) {
+            start(node);
+        }
+    }
+
+    private synchronized void releasePorts(int node) {
+        if (proxy != null && !isAlive(node)) {
+            proxy.stopListening(node);
+        }
+    }
+
+    /// Sends SIGKILL to a node, and waits for its end.
+    public void kill(int node) {
+        ChildNode child = child(node);
+        if (child != null) {
+            child.kill();
+            releasePorts(node);
+        }
+    }
+
+    /// The last process of a node; null if none was started.
+    public synchronized @Nullable ChildNode child(int node) {
+        return children.get(node);
+    }
+
+    public synchronized List<ChildNode> children() {
+        return List.copyOf(children.values());
+    }
+
+    public boolean isAlive(int node) {
+        ChildNode child = child(node);
+        return child != null && child.isAlive();
+    }
+
+    /// Kills the nodes that are still running.
+    @Override
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+        }
+        children().forEach(ChildNode::kill);
+        if (proxy != null) {
+            proxy.close();
+        }
+        ports.close();
+    }
+}

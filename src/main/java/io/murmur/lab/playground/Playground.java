@@ -1,0 +1,252 @@
+package io.murmur.lab.playground;
+
+import io.murmur.lab.local.LocalCluster;
+import io.murmur.lab.probe.Client;
+import io.murmur.lab.probe.CrashDuringWrites;
+import io.murmur.lab.probe.Inspector;
+import io.murmur.lab.probe.Item;
+import io.murmur.lab.probe.Protocol;
+import io.murmur.tool.Parallel;
+import io.murmur.tool.Pause;
+import io.murmur.lab.proxy.FaultProxy;
+import io.murmur.lab.proxy.LinkQuality;
+import io.murmur.server.http.status.NodeStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The state and the actions of the playground. Methods take the index of a node. Thread-safe.
+final class Playground {
+
+    private static final long LOOK_MILLIS = 50;
+
+    /// Enough for a node that has never coordinated a transaction, on a busy machine.
+    private static final long SEND_MILLIS = 500;
+
+    /// A recording goes on for this long after the replicas agree, so that it also has a round of gossip.
+    private static final long AFTERMATH_MILLIS = 1_500;
+
+    private static final long RECORDING_MILLIS_MAX = 30_000;
+
+    private final LocalCluster cluster;
+    private final FaultProxy proxy;
+    private final Inspector inspector;
+    private final PlayKeys keys;
+    private final Journal journal;
+    private final int size;
+    private volatile RecoveryLog recovery = new RecoveryLog(0, List.of(), (_, _) -> false);
+
+    Playground(LocalCluster cluster, Inspector inspector) {
+        this.cluster = cluster;
+        this.proxy = cluster.proxy();
+        this.inspector = inspector;
+        this.keys = new PlayKeys(inspector);
+        this.journal = new Journal(cluster.nodes());
+        this.size = cluster.nodes().size();
+        recovery.finish();
+    }
+
+    PlaygroundState state() throws IOException, InterruptedException {
+        List<PlaygroundState.Node> nodes = Parallel.times(size, this::node);
+        int ready = nodes.stream().map(PlaygroundState.Node::state).toList().indexOf("ready");
+        if (ready >= 0) {
+            keys.look(ready);
+        }
+        List<PlaygroundState.Link> links = new ArrayList<>();
+        for (int one = 0; one < size; one++) {
+            for (int other = one + 1; other < size; other++) {
+                LinkQuality quality = proxy.quality(one, other);
+                links.add(new PlaygroundState.Link(one, other, quality.isCut(), quality.roundTripMillis()));
+            }
+        }
+        long nanos = System.nanoTime();
+        List<Item> items = keys.items();
+        List<PlaygroundState.Row> rows = rows(items);
+        return new PlaygroundState(
+                keys.name(),
+                nodes,
+                links,
+                rows,
+                journal.latest(),
+                journal.counters(items, rows, nanos),
+                recovery.shown());
+    }
+
+    private PlaygroundState.Node node(int node) throws InterruptedException {
+        String name = cluster.nodes().get(node).name();
+        try {
+            NodeStatus status = inspector.status(node, false);
+            String state = !cluster.isAlive(node) ? "elsewhere" : status.node().isReady() ? "ready" : "starting";
+            return new PlaygroundState.Node(name, state, (int) status.members().stream()
+                    .filter(NodeStatus.Member::reachable)
+                    .count());
+        } catch (IOException silent) {
+            return new PlaygroundState.Node(name, cluster.isAlive(node) ? "starting" : "killed", 0);
+        }
+    }
+
+    private List<PlaygroundState.Row> rows(List<Item> items) throws IOException, InterruptedException {
+        List<List<Inspector.@Nullable Replica>> byNode = Parallel.times(size, node -> replicasAt(node, items));
+        List<PlaygroundState.Row> rows = new ArrayList<>();
+        for (Item item : items) {
+            List<Inspector.@Nullable Replica> cells = new ArrayList<>();
+            byNode.forEach(replicas -> cells.add(replicas.get(rows.size())));
+            rows.add(new PlaygroundState.Row(item.protocol(), item.key(), cells));
+        }
+        return rows;
+    }
+
+    private List<Inspector.@Nullable Replica> replicasAt(int node, List<Item> items) throws InterruptedException {
+        List<Inspector.@Nullable Replica> replicas = new ArrayList<>();
+        for (Item item : items) {
+            try {
+                replicas.add(inspector.replica(node, item.key()));
+            } catch (IOException downOrStarting) {
+                replicas.add(null);
+            }
+        }
+        return replicas;
+    }
+
+    void setUp() throws Refusal, IOException, InterruptedException {
+        requireHealthy("add namespaces");
+        keys.addNamespaces(0);
+    }
+
+    private void requireHealthy(String purpose) throws Refusal, InterruptedException {
+        for (int node = 0; node < size; node++) {
+            int from = node;
+            if (!inspector.isReady(node)
+                    || IntStream.range(0, size)
+                            .anyMatch(to -> proxy.quality(from, to).isCut())) {
+                throw new Refusal("All nodes must be ready and connected to " + purpose + ". Heal everything first.");
+            }
+        }
+    }
+
+    void rename(String name) throws Refusal {
+        keys.rename(name);
+        recovery.finish();
+    }
+
+    PlaygroundState.Command send(int node, Protocol protocol, boolean isWrite) throws Refusal {
+        Item item = keys.item(protocol);
+        try (Client client = new Client(node, cluster.nodes().get(node), 0)) {
+            return journal.add(isWrite ? client.write(item, journal.nextValue()) : client.read(item));
+        }
+    }
+
+    /// Connections to a node that another process has started do not pass through the proxy.
+    private void requireOwn(int node) throws Refusal, InterruptedException {
+        if (node(node).state().equals("elsewhere")) {
+            throw new Refusal(cluster.nodes().get(node).name()
+                    + " was started in another terminal. Stop it there, and start it here.");
+        }
+    }
+
+    synchronized void setLink(int one, int other, LinkQuality quality)
+            throws Refusal, IOException, InterruptedException {
+        requireOwn(one);
+        requireOwn(other);
+        if (proxy.quality(one, other).isCut() && !quality.isCut()) {
+            record((from, to) -> (from == one && to == other) || (from == other && to == one));
+        }
+        proxy.set(one, other, quality);
+    }
+
+    synchronized void isolate(int node) throws Refusal, InterruptedException {
+        for (int each = 0; each < size; each++) {
+            requireOwn(each);
+        }
+        proxy.isolate(node, true);
+    }
+
+    synchronized void kill(int node) throws Refusal, InterruptedException {
+        requireOwn(node);
+        if (IntStream.range(0, size).noneMatch(other -> other != node && cluster.isAlive(other))) {
+            throw new Refusal("This is the last running node. Without it, murmur dev would end.");
+        }
+        cluster.kill(node);
+    }
+
+    synchronized void start(int node) throws Refusal, IOException, InterruptedException {
+        requireOwn(node);
+        if (!cluster.isAlive(node)) {
+            record((from, to) -> from == node || to == node);
+            cluster.start(node);
+        }
+    }
+
+    /// Restores all links, and starts all killed nodes.
+    synchronized void heal() throws IOException, InterruptedException {
+        List<Integer> killed = new ArrayList<>();
+        Set<List<Integer>> cut = new HashSet<>();
+        for (int node = 0; node < size; node++) {
+            int from = node;
+            IntStream.range(0, size)
+                    .filter(to -> proxy.quality(from, to).isCut())
+                    .forEach(to -> cut.add(List.of(from, to)));
+            if (node(node).state().equals("killed")) {
+                killed.add(node);
+            }
+        }
+        if (!killed.isEmpty() || !cut.isEmpty()) {
+            record((from, to) -> killed.contains(from) || killed.contains(to) || cut.contains(List.of(from, to)));
+        }
+        IntStream.range(0, size * size).forEach(pair -> proxy.set(pair / size, pair % size, LinkQuality.PERFECT));
+        for (int node : killed) {
+            cluster.start(node);
+        }
+    }
+
+    /// Begins a transaction in each commit protocol, and kills their coordinator before it decides. Returns that
+    /// node.
+    synchronized int killCoordinator() throws Refusal, IOException, InterruptedException {
+        requireHealthy("begin the transactions");
+        List<Item> items = List.of(keys.item(Protocol.TWO_PHASE), keys.item(Protocol.THREE_PHASE));
+        List<Integer> candidates =
+                new ArrayList<>(IntStream.range(0, size).boxed().toList());
+        for (String key : items.stream().flatMap(item -> item.keys().stream()).toList()) {
+            int leader = inspector.indexOf(inspector.replica(0, key).leader());
+            if (candidates.size() > 1) {
+                candidates.removeIf(node -> node == leader);
+            }
+        }
+        int coordinator = candidates.getLast();
+        requireOwn(coordinator);
+        CrashDuringWrites.run(cluster, coordinator, items, journal::nextValue, SEND_MILLIS)
+                .forEach(journal::add);
+        return coordinator;
+    }
+
+    private void record(BiPredicate<Integer, Integer> isAffected) throws IOException, InterruptedException {
+        recovery.finish();
+        List<Item> items = keys.items();
+        RecoveryLog log = new RecoveryLog(recovery.shown().number() + 1, rows(items), isAffected);
+        recovery = log;
+        proxy.observe(log::note);
+        Thread.startVirtualThread(() -> watch(log, items));
+    }
+
+    private void watch(RecoveryLog log, List<Item> items) {
+        try {
+            long endMillis = RECORDING_MILLIS_MAX;
+            while (!log.isFinished() && log.millis() < endMillis) {
+                List<PlaygroundState.Row> rows = rows(items);
+                log.note(rows);
+                boolean isAgreed = rows.stream().allMatch(row -> row.agreed() != null);
+                endMillis = isAgreed ? Math.min(endMillis, log.millis() + AFTERMATH_MILLIS) : RECORDING_MILLIS_MAX;
+                Pause.millis(LOOK_MILLIS);
+            }
+        } catch (IOException | InterruptedException _) {
+            // The process is ending.
+        } finally {
+            log.finish();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.murmur.lab.playground;
+
+import io.murmur.lab.probe.Protocol;
+import io.murmur.lab.proxy.LinkQuality;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Turns the parameters of a request into an action of the [Playground].
+final class PlaygroundActions {
+
+    private static final int DELAY_MILLIS_MAX = 1_000;
+
+    /// The reply to an action.
+    ///
+    /// @param command null unless it has sent one
+    /// @param node null unless it has chosen one
+    record Done(
+            PlaygroundState.@Nullable Command command,
+            @Nullable Integer node) {}
+
+    private final Playground playground;
+    private final int nodes;
+    private final Map<String, String> parameters = new TreeMap<>();
+
+    /// @param query as it stands in the address; null if there is none
+    PlaygroundActions(Playground playground, int nodes, @Nullable String query) {
+        this.playground = playground;
+        this.nodes = nodes;
+        for (String pair : Objects.requireNonNullElse(query, "").split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            parameters.put(parts[0], parts.length == 1 ? "" : URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+        }
+    }
+
+    Done run(String action) throws Refusal, IOException, InterruptedException {
+        switch (action) {
+            case "write", "read" -> {
+                return new Done(playground.send(node("node"), protocol(), action.equals("write")), null);
+            }
+            case "kill-coordinator" -> {
+                return new Done(null, playground.killCoordinator());
+            }
+            case "set-up" -> playground.setUp();
+            case "key" -> playground.rename(parameters.getOrDefault("name", ""));
+            case "cut" -> playground.setLink(node("one"), other(), LinkQuality.PERFECT.cut(true));
+            case "connect" ->
+                playground.setLink(
+                        node("one"), other(), new LinkQuality(number("delay", DELAY_MILLIS_MAX), 0, 0, false));
+            case "isolate" -> playground.isolate(node("node"));
+            case "kill" -> playground.kill(node("node"));
+            case "start" -> playground.start(node("node"));
+            case "heal" -> playground.heal();
+            default -> throw new Refusal("The playground has no such action.");
+        }
+        return new Done(null, null);
+    }
+
+    private int node(String name) throws Refusal {
+        return number(name, nodes - 1);
+    }
+
+    private int other() throws Refusal {
+        if (node("other") == node("one")) {
+            throw new Refusal("A link needs two different nodes.");
+        }
+        return node("other");
+    }
+
+    private int number(String name, int max) throws Refusal {
+        String text = parameters.getOrDefault(name, "");
+        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > max) {
+            throw new Refusal("The parameter " + name + " must be from 0 to " + max + ".");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private Protocol protocol() throws Refusal {
+        return Stream.of(Protocol.values())
+                .filter(protocol -> protocol.word().equals(parameters.get("protocol")))
+                .findFirst()
+                .orElseThrow(() -> new Refusal("The parameter protocol must be one of the six protocols."));
+    }
+}

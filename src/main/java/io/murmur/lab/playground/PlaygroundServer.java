@@ -1,0 +1,162 @@
+package io.murmur.lab.playground;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.murmur.tool.Json;
+import io.murmur.lab.local.DevNode;
+import io.murmur.lab.local.LocalCluster;
+import io.murmur.lab.probe.Inspector;
+import io.murmur.server.http.WebFile;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+
+/// Serves the dashboard with the playground on the loopback address. It passes the dashboard's own requests on to the
+/// first node that answers, so the page survives the death of any node.
+///
+/// Other pages in the user's browser cannot reach an action:
+///
+/// - An action needs a header of its own. A browser sends that to another origin only with the server's consent
+///   (CORS), which this server never gives.
+/// - Every request must name a loopback host. So a page cannot become the same origin by resolving its own name to
+///   127.0.0.1.
+/// - No other page may show this one in a frame.
+public final class PlaygroundServer implements AutoCloseable {
+
+    private static final String ACTION_HEADER = "Murmur-Playground";
+    private static final String PREFIX = "/playground/";
+    private static final String TEXT = "text/plain; charset=utf-8";
+    private static final String JSON = "application/json";
+    private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:[0-9]+)?");
+    private static final List<String> OF_NODES =
+            List.of("/overview", "/commands", "/status", "/plan", "/cuts", "/explain", "/health/live");
+
+    private record Response(int status, String type, String body) {
+
+        static Response sentence(int status, String text) {
+            return new Response(status, TEXT, text + "\n");
+        }
+    }
+
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Inspector inspector;
+    private final Playground playground;
+    private final int nodes;
+
+    /// Starts to serve.
+    ///
+    /// @param cluster has a proxy, and its nodes need neither a password nor TLS
+    /// @param port 0 for any free port
+    public PlaygroundServer(LocalCluster cluster, int port) throws IOException {
+        this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        this.inspector = new Inspector(cluster.nodes());
+        this.playground = new Playground(cluster, inspector);
+        this.nodes = cluster.nodes().size();
+        server.setExecutor(threads);
+        server.createContext("/", this::handle);
+        server.start();
+    }
+
+    /// The lines that the configuration of a new cluster needs for the playground.
+    public static String clusterSettings() {
+        return PlayKeys.settings();
+    }
+
+    /// The address of the dashboard.
+    public String address() {
+        return "http://" + DevNode.HOST + ":" + server.getAddress().getPort() + "/";
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Response response = responseTo(exchange);
+            Headers headers = exchange.getResponseHeaders();
+            headers.set("Content-Type", response.type());
+            headers.set("Content-Security-Policy", WebFile.POLICY);
+            headers.set("Cache-Control", "no-store");
+            headers.set("X-Content-Type-Options", "nosniff");
+            byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
+            boolean hasBody = !exchange.getRequestMethod().equals("HEAD");
+            exchange.sendResponseHeaders(response.status(), hasBody ? body.length : -1);
+            if (hasBody) {
+                exchange.getResponseBody().write(body);
+            }
+        }
+    }
+
+    private Response responseTo(HttpExchange exchange) {
+        Headers headers = exchange.getRequestHeaders();
+        String host = Objects.requireNonNullElse(headers.getFirst("Host"), "");
+        String origin = Objects.requireNonNullElse(headers.getFirst("Origin"), "http://" + host);
+        if (!LOOPBACK.matcher(host).matches() || !origin.equals("http://" + host)) {
+            return Response.sentence(403, "This server answers only its own page, at " + address());
+        }
+        try {
+            return switch (exchange.getRequestMethod()) {
+                case "GET", "HEAD" -> page(exchange.getRequestURI());
+                case "POST" -> action(exchange.getRequestURI(), headers);
+                default -> Response.sentence(405, "Use GET or POST.");
+            };
+        } catch (Refusal refusal) {
+            return Response.sentence(409, String.valueOf(refusal.getMessage()));
+        } catch (IOException | InterruptedException failed) {
+            return Response.sentence(
+                    503, "Not done: " + Objects.requireNonNullElse(failed.getMessage(), "a node does not answer"));
+        }
+    }
+
+    private Response action(URI uri, Headers headers) throws Refusal, IOException, InterruptedException {
+        if (!uri.getPath().startsWith(PREFIX) || !headers.containsKey(ACTION_HEADER)) {
+            return Response.sentence(
+                    403, "An action is a POST to " + PREFIX + " with the header " + ACTION_HEADER + ".");
+        }
+        PlaygroundActions actions = new PlaygroundActions(playground, nodes, uri.getRawQuery());
+        return new Response(200, JSON, Json.of(actions.run(uri.getPath().substring(PREFIX.length()))));
+    }
+
+    private Response page(URI uri) throws IOException, InterruptedException {
+        String path = uri.getPath();
+        if (path.equals(PREFIX + "state")) {
+            return new Response(200, JSON, Json.of(playground.state()));
+        } else if (OF_NODES.contains(path)) {
+            return ofNode(path + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
+        }
+        WebFile file = WebFile.find(path.equals("/") ? "dashboard/index.html" : path.substring(1));
+        if (file == null) {
+            return Response.sentence(404, "There is nothing at this path. Each node has an HTTP port of its own.");
+        }
+        String link = "  <a href=\"#playground\">Playground</a>\n    </nav>";
+        return new Response(
+                200, file.mediaType(), path.equals("/") ? file.text().replace("</nav>", link) : file.text());
+    }
+
+    private Response ofNode(String pathAndQuery) throws InterruptedException {
+        for (int node = 0; node < nodes; node++) {
+            try {
+                HttpResponse<byte[]> answer = inspector.fetch(node, pathAndQuery);
+                String type = answer.headers().firstValue("Content-Type").orElse(TEXT);
+                return new Response(answer.statusCode(), type, new String(answer.body(), StandardCharsets.UTF_8));
+            } catch (IOException _) {
+                // Try the next node.
+            }
+        }
+        return Response.sentence(503, "No node answers.");
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+        inspector.close();
+    }
+}

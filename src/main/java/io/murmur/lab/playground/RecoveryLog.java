@@ -1,0 +1,111 @@
+package io.murmur.lab.playground;
+
+import io.murmur.lab.probe.Inspector;
+import io.murmur.lab.proxy.Transit;
+import io.murmur.wire.message.MessageKind;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// Records how replicas come together after a heal or a restart, which is too fast to watch. It keeps the first
+/// message of each phase, and each change of a replica. Thread-safe.
+final class RecoveryLog {
+
+    /// The steps of a recovery, and the messages that show them.
+    enum Phase {
+        HEARTBEAT,
+        GOSSIP,
+        DIGEST,
+        MERKLE,
+        CLOCKS,
+        FETCH,
+        REPAIR,
+        NOTICE,
+        CONSENSUS;
+
+        static @Nullable Phase of(MessageKind kind) {
+            return switch (kind) {
+                case HELLO -> HEARTBEAT;
+                case GOSSIP_SUMMARY, GOSSIP_DIGEST, GOSSIP_DELTA -> GOSSIP;
+                case ANNOUNCED -> DIGEST;
+                case HOLDINGS_SKETCHED, HOLDINGS_LISTED, KEYS_LISTED -> MERKLE;
+                case CLOCKS_SHOWN -> CLOCKS;
+                case SEND_MISSING, SEND_OBJECTS -> FETCH;
+                case MISSING_SENT, OBJECTS_SENT -> REPAIR;
+                case UNPUSHED -> NOTICE;
+                case PARTITIONS -> CONSENSUS;
+                default -> null;
+            };
+        }
+    }
+
+    private final int number;
+    private final long startNanos = System.nanoTime();
+    private final List<PlaygroundState.Row> before;
+    private final BiPredicate<Integer, Integer> isAffected;
+    private final List<PlaygroundState.Event> events = new ArrayList<>();
+    private final Set<Phase> seen = EnumSet.noneOf(Phase.class);
+    private List<PlaygroundState.Row> last;
+    private boolean isFinished;
+
+    /// @param isAffected whether messages from one node to another could not pass before
+    RecoveryLog(int number, List<PlaygroundState.Row> before, BiPredicate<Integer, Integer> isAffected) {
+        this.number = number;
+        this.before = List.copyOf(before);
+        this.last = this.before;
+        this.isAffected = isAffected;
+    }
+
+    synchronized void note(Transit transit) {
+        if (isFinished || !isAffected.test(transit.from(), transit.to())) {
+            return;
+        }
+        for (MessageKind kind : transit.kinds()) {
+            Phase phase = Phase.of(kind);
+            if (phase != null && seen.add(phase)) {
+                String word = phase.name().toLowerCase(Locale.ROOT);
+                events.add(new PlaygroundState.Event(millis(), word, transit.from(), transit.to(), null, null));
+                if (phase == Phase.MERKLE) {
+                    // Earlier fetches were for passive writes. Those that follow from the comparison are news.
+                    seen.removeAll(EnumSet.of(Phase.FETCH, Phase.REPAIR));
+                }
+            }
+        }
+    }
+
+    /// The replicas were read again.
+    synchronized void note(List<PlaygroundState.Row> rows) {
+        for (int row = 0; row < rows.size(); row++) {
+            for (int node = 0; node < rows.get(row).cells().size(); node++) {
+                Inspector.Replica now = rows.get(row).cells().get(node);
+                Inspector.Replica earlier = last.get(row).cells().get(node);
+                if (now != null && (earlier == null || !now.values().equals(earlier.values()))) {
+                    events.add(new PlaygroundState.Event(
+                            millis(), "stored", node, node, rows.get(row).protocol(), now));
+                }
+            }
+        }
+        last = List.copyOf(rows);
+    }
+
+    long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    synchronized void finish() {
+        isFinished = true;
+    }
+
+    synchronized boolean isFinished() {
+        return isFinished;
+    }
+
+    synchronized PlaygroundState.Recovery shown() {
+        return new PlaygroundState.Recovery(number, isFinished, before, List.copyOf(events));
+    }
+}

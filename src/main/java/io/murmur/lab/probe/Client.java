@@ -1,0 +1,206 @@
+package io.murmur.lab.probe;
+
+import io.murmur.lab.local.DevNode;
+import io.murmur.tool.redis.RedisConnection;
+import io.murmur.machine.trace.Stage;
+import io.murmur.machine.trace.TimeKind;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Sends one command at a time to one node, and records the outcome. It never retries, and connects again when it has
+/// lost its connection. Not thread-safe.
+public final class Client implements AutoCloseable {
+
+    /// Fills values up to their size.
+    private static final char PADDING = '~';
+
+    private static final double MICROS_PER_MILLI = 1_000;
+
+    /// A command whose reply has not been read.
+    ///
+    /// @param value null for a read
+    /// @param refusal why it was not sent; null if it may have been
+    private record Sent(
+            Item item,
+            @Nullable String value,
+            boolean isTraced,
+            long nanos,
+            @Nullable String refusal) {}
+
+    private final int node;
+    private final int port;
+    private final int valueBytes;
+    private @Nullable RedisConnection connection;
+    private @Nullable Sent sent;
+
+    /// @param node the index of the node, for the records
+    /// @param valueBytes shorter values are padded to this size
+    public Client(int node, DevNode address, int valueBytes) {
+        this.node = node;
+        this.port = address.ports().single();
+        this.valueBytes = valueBytes;
+    }
+
+    public Recorded write(Item item, String value) {
+        send(item, value, false);
+        return receive();
+    }
+
+    public Recorded read(Item item) {
+        send(item, null, false);
+        return receive();
+    }
+
+    /// Sends a command, which [#receive] must follow.
+    ///
+    /// @param value null for a read
+    /// @param isTraced whether to ask the node where the time went
+    public void send(Item item, @Nullable String value, boolean isTraced) {
+        List<String> command = new ArrayList<>(isTraced ? List.of("KV.DELAYS") : List.of());
+        command.addAll(value == null ? item.read() : item.write(padded(value)));
+        RedisConnection open;
+        try {
+            open = connected();
+        } catch (IOException down) {
+            sent = new Sent(item, value, isTraced, System.nanoTime(), "The node is down.");
+            return;
+        }
+        sent = new Sent(item, value, isTraced, System.nanoTime(), null);
+        try {
+            open.send(command);
+        } catch (IOException lost) {
+            close();
+        }
+    }
+
+    private String padded(String value) {
+        return value + String.valueOf(PADDING).repeat(Math.max(0, valueBytes - value.length()));
+    }
+
+    /// A value as it was before it was padded.
+    static String unpadded(String value) {
+        int end = value.indexOf(PADDING);
+        return end < 0 ? value : value.substring(0, end);
+    }
+
+    private RedisConnection connected() throws IOException {
+        if (connection == null) {
+            connection = new RedisConnection(port);
+        }
+        return connection;
+    }
+
+    /// Returns when the node has answered a `PING`.
+    public void ping() throws IOException {
+        RedisConnection open = connected();
+        open.send(List.of("PING"));
+        var _ = open.receive();
+    }
+
+    /// Waits for the outcome of the command that was sent last.
+    public Recorded receive() {
+        Sent command = Objects.requireNonNull(sent);
+        if (command.refusal() != null) {
+            return failed(command, Recorded.Outcome.REFUSED, command.refusal());
+        }
+        try {
+            if (connection != null) {
+                return answered(command, connection.receive());
+            }
+        } catch (IOException lost) {
+            close();
+        }
+        return failed(command, Recorded.Outcome.UNKNOWN, "The connection ended without a reply.");
+    }
+
+    private Recorded answered(Sent command, Reply outer) {
+        long endNanos = System.nanoTime();
+        boolean hasTrace = command.isTraced() && outer instanceof Reply.Listing;
+        Reply reply = hasTrace ? fieldOf(outer, "reply") : outer;
+        if (reply instanceof Reply.Failure failure) {
+            boolean isUnknown = failure.code().equals("UNKNOWN");
+            return failed(command, isUnknown ? Recorded.Outcome.UNKNOWN : Recorded.Outcome.REFUSED, failure.text());
+        }
+        String written = command.value();
+        return new Recorded(
+                node,
+                command.item(),
+                written != null,
+                written != null
+                        ? List.of(written)
+                        : valuesIn(reply, command.item().protocol()),
+                command.nanos(),
+                endNanos,
+                Recorded.Outcome.ACKNOWLEDGED,
+                "",
+                hasTrace ? delaysIn(outer) : null);
+    }
+
+    private Recorded failed(Sent command, Recorded.Outcome outcome, String error) {
+        String written = command.value();
+        List<String> values = written == null ? List.of() : List.of(written);
+        return new Recorded(
+                node,
+                command.item(),
+                written != null,
+                values,
+                command.nanos(),
+                System.nanoTime(),
+                outcome,
+                error,
+                null);
+    }
+
+    private static List<String> valuesIn(Reply reply, Protocol protocol) {
+        Reply values = protocol.isLeaderless() ? fieldOf(reply, "values") : reply;
+        return (values instanceof Reply.Bulk ? List.of(values) : elementsOf(values))
+                .stream()
+                        .map(value -> value instanceof Reply.Bulk ? unpadded(value.toString()) : "")
+                        .toList();
+    }
+
+    /// Leaves out the commit round of a transaction. Only `KV.DELAYS` waits for it.
+    private static Recorded.Delays delaysIn(Reply trace) {
+        Map<String, Double> byPart = new TreeMap<>();
+        elementsOf(fieldOf(trace, "operations")).stream()
+                .flatMap(operation -> elementsOf(fieldOf(operation, "path")).stream())
+                .map(Client::elementsOf)
+                .filter(span -> !span.getFirst().toString().equals(Stage.COMMIT.text()))
+                .forEach(span -> byPart.merge(span.get(2).toString(), millisOf(span.getLast()), Double::sum));
+        return new Recorded.Delays(
+                byPart.getOrDefault(TimeKind.NETWORK.text(), 0.0),
+                byPart.getOrDefault(TimeKind.PROCESSING.text(), 0.0),
+                byPart.getOrDefault(TimeKind.WAITING.text(), 0.0));
+    }
+
+    private static double millisOf(Reply micros) {
+        return micros instanceof Reply.Whole(var number) ? number / MICROS_PER_MILLI : 0;
+    }
+
+    static List<Reply> elementsOf(Reply reply) {
+        return reply instanceof Reply.Listing(var elements) ? elements : List.of();
+    }
+
+    /// RESP2 sends a map as a list of names and values.
+    private static Reply fieldOf(Reply map, String name) {
+        List<Reply> elements = elementsOf(map);
+        int at = elements.indexOf(Reply.bulk(name));
+        return at < 0 ? Replies.NULL : elements.get(at + 1);
+    }
+
+    /// Closes the connection. The next command opens a new one.
+    @Override
+    public void close() {
+        if (connection != null) {
+            connection.close();
+        }
+        connection = null;
+    }
+}

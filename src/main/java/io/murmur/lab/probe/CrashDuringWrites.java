@@ -1,0 +1,47 @@
+package io.murmur.lab.probe;
+
+import io.murmur.lab.local.LocalCluster;
+import io.murmur.tool.Pause;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Kills a node at the worst moment: it has sent writes to other nodes, and has not received their answers.
+public final class CrashDuringWrites {
+
+    private CrashDuringWrites() {}
+
+    /// Writes each item through the node, and kills the node. Returns the writes.
+    ///
+    /// @param values gives a new value for each write
+    /// @param sendMillis time for the node to put its messages on the wire
+    public static List<Recorded> run(
+            LocalCluster cluster, int node, List<Item> items, Supplier<String> values, long sendMillis)
+            throws IOException, InterruptedException {
+        List<Client> clients = Stream.generate(
+                        () -> new Client(node, cluster.nodes().get(node), 0))
+                .limit(items.size() + 1L)
+                .toList();
+        try {
+            for (Client client : clients) {
+                client.ping();
+            }
+            cluster.proxy().whileDeaf(node, () -> {
+                for (int i = 0; i < items.size(); i++) {
+                    clients.get(i).send(items.get(i), values.get(), false);
+                }
+                // One thread of the node serves all connections. After two replies it has handled the writes.
+                clients.getLast().ping();
+                clients.getLast().ping();
+                Pause.millis(sendMillis);
+                cluster.kill(node);
+            });
+            return clients.subList(0, items.size()).stream()
+                    .map(Client::receive)
+                    .toList();
+        } finally {
+            clients.forEach(Client::close);
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.murmur.lab.probe;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.murmur.linear.LinearizabilityChecker;
+import io.murmur.linear.Operation;
+import io.murmur.linear.Verdict;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/// Judges recorded operations. No two writes may have the same value. Immutable.
+///
+/// A value that no write of the history has is taken to be older than all of them.
+public final class History {
+
+    /// Keeps the search for one key below a second or so.
+    private static final long RUNS_MAX = 300_000;
+
+    /// Whether the operations can be put in one order that respects real time.
+    public enum Linearizable {
+        YES,
+        NO,
+        UNDECIDED;
+
+        @JsonValue
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private final List<Recorded> operations;
+    private final Map<String, Recorded> writesByValue = new HashMap<>();
+
+    /// For each item and each time at which a write was acknowledged: when the newest write was sent that had been
+    /// acknowledged by then.
+    private final Map<Item, NavigableMap<Long, Long>> newestSent = new HashMap<>();
+
+    public History(Collection<Recorded> operations) {
+        this.operations = List.copyOf(operations);
+        List<Recorded> writes = operations.stream()
+                .filter(Recorded::isWrite)
+                .sorted(Comparator.comparingLong(Recorded::endNanos))
+                .toList();
+        for (Recorded write : writes) {
+            writesByValue.put(write.values().getFirst(), write);
+            if (write.isAcknowledged()) {
+                NavigableMap<Long, Long> times = newestSent.computeIfAbsent(write.item(), _ -> new TreeMap<>());
+                long before =
+                        times.isEmpty() ? Long.MIN_VALUE : times.lastEntry().getValue();
+                times.put(write.endNanos(), Math.max(before, write.sentNanos()));
+            }
+        }
+    }
+
+    /// Whether an acknowledged read has missed a write that was acknowledged before the read was sent.
+    public boolean isStale(Recorded read) {
+        return !read.isWrite() && read.isAcknowledged() && lacksWrite(read.item(), read.values(), read.sentNanos());
+    }
+
+    /// Whether some write that was acknowledged before `nanos` is newer than all these values.
+    public boolean lacksWrite(Item item, List<String> values, long nanos) {
+        Map.Entry<Long, Long> newest =
+                newestSent.getOrDefault(item, Collections.emptyNavigableMap()).lowerEntry(nanos);
+        return newest != null && values.stream().allMatch(value -> isOlder(value, newest.getValue()));
+    }
+
+    /// A write with an unknown outcome may take effect at any later time.
+    private boolean isOlder(String value, long nanos) {
+        Recorded write = writesByValue.get(value);
+        return write == null || (write.outcome() != Recorded.Outcome.UNKNOWN && write.endNanos() < nanos);
+    }
+
+    /// Whether a write of this history has the value.
+    public boolean knows(String value) {
+        return writesByValue.containsKey(value);
+    }
+
+    public long staleReads() {
+        return operations.stream().filter(this::isStale).count();
+    }
+
+    /// The number of writes that were refused, although a read returned their value.
+    public long refusedButRead() {
+        return operations.stream()
+                .filter(operation -> !operation.isWrite())
+                .flatMap(read -> read.values().stream())
+                .distinct()
+                .map(writesByValue::get)
+                .filter(write -> write != null && write.outcome() == Recorded.Outcome.REFUSED)
+                .count();
+    }
+
+    /// The keys must not have existed before the first operation. Of concurrent values it judges the first, which
+    /// is the one that `GET` returns.
+    public Linearizable linearizable() {
+        List<Operation> history = operations.stream().map(History::operationOf).toList();
+        return switch (new LinearizabilityChecker(RUNS_MAX).check(history)) {
+            case Verdict.Right _ -> Linearizable.YES;
+            case Verdict.Wrong _ -> Linearizable.NO;
+            case Verdict.Undecided _ -> Linearizable.UNDECIDED;
+        };
+    }
+
+    private static Operation operationOf(Recorded recorded) {
+        Item item = recorded.item();
+        List<String> read = item.protocol().isCommit() ? item.read() : List.of("GET", item.key());
+        List<String> command = recorded.isWrite() ? item.write(recorded.values().getFirst()) : read;
+        Operation.Outcome outcome = switch (recorded.outcome()) {
+            case ACKNOWLEDGED -> new Operation.Outcome.Answered(recorded.endNanos(), replyOf(recorded));
+            case REFUSED -> new Operation.Outcome.Refused();
+            case UNKNOWN -> new Operation.Outcome.Unanswered();
+        };
+        return Operation.single(
+                "node " + recorded.node(), recorded.sentNanos(), outcome, command.toArray(String[]::new));
+    }
+
+    private static Reply replyOf(Recorded recorded) {
+        List<Reply> values = recorded.values().stream()
+                .map(value -> value.isEmpty() ? Replies.NULL : Reply.bulk(value))
+                .toList();
+        if (recorded.isWrite()) {
+            return Replies.OK;
+        } else if (recorded.item().protocol().isCommit()) {
+            return new Reply.Listing(values);
+        }
+        return values.isEmpty() ? Replies.NULL : values.getFirst();
+    }
+}

@@ -1,0 +1,188 @@
+package io.murmur.lab.probe;
+
+import io.murmur.tool.Address;
+import io.murmur.tool.NodeHttp;
+import io.murmur.lab.local.DevNode;
+import io.murmur.tool.redis.RedisConnection;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.resp.Reply;
+import io.murmur.server.http.status.Explanation;
+import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.StatusJson;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the HTTP pages of local nodes, which it takes by their index. Thread-safe.
+public final class Inspector implements AutoCloseable {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int OK = 200;
+
+    /// What the replica on one node holds of a key.
+    ///
+    /// @param values empty if the key does not exist there; several if they are concurrent
+    /// @param leader the name of the node that the replica follows; null if it knows none, or if there are no
+    ///     leaders
+    public record Replica(List<String> values, @Nullable String leader) {
+
+        public Replica {
+            values = List.copyOf(values);
+        }
+    }
+
+    private final List<DevNode> nodes;
+    private final NodeHttp http = NodeHttp.anonymous(null);
+    private final HttpClient client = http.client(TIMEOUT);
+
+    public Inspector(List<DevNode> nodes) {
+        this.nodes = List.copyOf(nodes);
+    }
+
+    /// The response to a GET request, whatever its status.
+    public HttpResponse<byte[]> fetch(int node, String path) throws IOException, InterruptedException {
+        return client.send(requestOf(node, path).build(), HttpResponse.BodyHandlers.ofByteArray());
+    }
+
+    private HttpRequest.Builder requestOf(int node, String path) {
+        return http.request(new Address(DevNode.HOST, nodes.get(node).ports().http()), path)
+                .timeout(TIMEOUT);
+    }
+
+    private byte[] get(int node, String path) throws IOException, InterruptedException {
+        try {
+            return bodyOf(node, fetch(node, path));
+        } catch (ConnectException down) {
+            throw new IOException(nodes.get(node).name() + " is not running", down);
+        }
+    }
+
+    private byte[] bodyOf(int node, HttpResponse<byte[]> response) throws IOException {
+        if (response.statusCode() != OK) {
+            throw new IOException(
+                    nodes.get(node).name() + ": " + new String(response.body(), StandardCharsets.UTF_8).strip());
+        }
+        return response.body();
+    }
+
+    public boolean isReady(int node) throws InterruptedException {
+        try {
+            return fetch(node, "/health/ready").statusCode() == OK;
+        } catch (IOException down) {
+            return false;
+        }
+    }
+
+    /// The document of `/status`.
+    ///
+    /// @param withPartitions whether to list the replicas of each partition
+    public NodeStatus status(int node, boolean withPartitions) throws IOException, InterruptedException {
+        return StatusJson.read(get(node, "/status?partitions=" + withPartitions));
+    }
+
+    /// For each partition, the indexes of its replicas in the order of the partition map.
+    public List<List<Integer>> replicas(int node) throws IOException, InterruptedException {
+        NodeStatus.Partitions partitions = status(node, true).partitions();
+        if (partitions == null || partitions.each() == null) {
+            throw new IOException(nodes.get(node).name() + " belongs to no cluster yet");
+        }
+        return partitions.each().stream()
+                .map(partition -> partition.owners().stream().map(this::indexOf).toList())
+                .toList();
+    }
+
+    /// For each partition, the index of the node to which Redis Cluster clients are sent. While all nodes are up,
+    /// that is the preferred leader in spread `raft` namespaces, and the proposer in `paxos` namespaces.
+    public List<Integer> preferredLeaders(int node) throws IOException, InterruptedException {
+        Partitions partitions = new Partitions(replicas(node).size());
+        List<Reply> ports =
+                nodes.stream().map(one -> Reply.number(one.ports().redis())).toList();
+        NavigableMap<Long, Integer> byFirstSlot = new TreeMap<>();
+        try (RedisConnection connection =
+                new RedisConnection(nodes.get(node).ports().redis())) {
+            connection.send(List.of("CLUSTER", "SLOTS"));
+            for (Reply range : Client.elementsOf(connection.receive())) {
+                List<Reply> fields = Client.elementsOf(range);
+                if (fields.getFirst() instanceof Reply.Whole(var slot)) {
+                    byFirstSlot.put(
+                            slot, ports.indexOf(Client.elementsOf(fields.get(2)).get(1)));
+                }
+            }
+        }
+        if (!byFirstSlot.containsKey(0L)) {
+            throw new IOException(nodes.get(node).name() + " has no map of the slots yet");
+        }
+        return IntStream.range(0, partitions.count())
+                .mapToObj(partition -> byFirstSlot
+                        .floorEntry((long) partitions.firstSlotOf(partition))
+                        .getValue())
+                .toList();
+    }
+
+    /// The index of the node with a name; -1 if there is none.
+    public int indexOf(@Nullable String name) {
+        return nodes.stream().map(DevNode::name).toList().indexOf(name);
+    }
+
+    /// The value of a series in `/metrics`, such as `murmur_transactions_total{outcome="retried"}`; 0 if there is
+    /// none.
+    public double metric(int node, String series) throws IOException, InterruptedException {
+        return new String(get(node, "/metrics"), StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith(series + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(series.length() + 1)))
+                .sum();
+    }
+
+    public PlanDocument plan(int node) throws IOException, InterruptedException {
+        return StatusJson.readPlan(get(node, "/plan"));
+    }
+
+    /// Carries out an action of `murmur plan`.
+    public void order(int node, String action, List<String> words) throws IOException, InterruptedException {
+        StringBuilder path = new StringBuilder("/plan?cluster=" + plan(node).cluster() + "&action=" + action);
+        words.forEach(word -> path.append("&word=").append(URLEncoder.encode(word, StandardCharsets.UTF_8)));
+        HttpRequest request = requestOf(node, path.toString())
+                .POST(HttpRequest.BodyPublishers.noBody())
+                .build();
+        var _ = bodyOf(node, client.send(request, HttpResponse.BodyHandlers.ofByteArray()));
+    }
+
+    /// Reads a key from the store of one node. Unlike a client's read, this asks no other node and repairs nothing.
+    public Replica replica(int node, String key) throws IOException, InterruptedException {
+        String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
+        Explanation found = StatusJson.readExplanation(get(node, "/explain?local=true&keyhex=" + hex));
+        if (found.replicas().isEmpty()) {
+            throw new IOException(nodes.get(node).name() + " cannot show its replica yet");
+        }
+        Explanation.Led led = found.led();
+        Stream<@Nullable String> values = led == null
+                ? found.versions().stream()
+                        .filter(one -> one.kind().startsWith("value"))
+                        .map(Explanation.Version::preview)
+                : led.rows().stream().map(Explanation.Row::value);
+        return new Replica(
+                values.filter(Objects::nonNull).map(Client::unpadded).sorted().toList(),
+                led == null ? null : led.leader());
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+        client.close();
+    }
+}

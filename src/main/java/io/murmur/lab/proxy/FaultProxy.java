@@ -1,0 +1,180 @@
+package io.murmur.lab.proxy;
+
+import io.murmur.node.settings.NodePlace;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/// Listens on the ports at which nodes expect each other, and forwards to the ports on which they really listen.
+/// Nodes are counted from 0. Thread-safe.
+public final class FaultProxy implements AutoCloseable {
+
+    /// The ports of one node.
+    ///
+    /// @param internal where other nodes reach its remoting, and the proxy listens
+    /// @param links the same for its links
+    /// @param behind where the node listens
+    public record Route(int internal, int links, NodePlace.BehindProxy behind) {}
+
+    private final List<Route> routes;
+    private final Callers callers;
+    private final AtomicReferenceArray<LinkQuality> qualities;
+    private final Map<Integer, List<ServerSocket>> listeners = new TreeMap<>();
+    private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
+    private volatile Consumer<Transit> observer = _ -> {};
+
+    /// Creates a proxy with perfect links. It does not listen yet.
+    public FaultProxy(List<Route> routes) {
+        this.routes = List.copyOf(routes);
+        this.callers = new Callers(routes.stream().map(Route::links).toList());
+        this.qualities =
+                new AtomicReferenceArray<>(Collections.nCopies(routes.size() * routes.size(), LinkQuality.PERFECT)
+                        .toArray(LinkQuality[]::new));
+    }
+
+    public Route routeOf(int node) {
+        return routes.get(node);
+    }
+
+    /// Accepts connections to a node.
+    ///
+    /// @throws IOException if one of its ports is taken
+    public synchronized void listen(int node) throws IOException {
+        stopListening(node);
+        Route route = routes.get(node);
+        List<ServerSocket> sockets = List.of(new ServerSocket(), new ServerSocket());
+        listeners.put(node, sockets);
+        try {
+            serve(
+                    sockets.getFirst(),
+                    route.internal(),
+                    Framing.REMOTING,
+                    node,
+                    route.behind().internal());
+            serve(
+                    sockets.getLast(),
+                    route.links(),
+                    Framing.LINK,
+                    node,
+                    route.behind().links());
+        } catch (IOException taken) {
+            stopListening(node);
+            throw taken;
+        }
+    }
+
+    private void serve(ServerSocket listener, int port, Framing framing, int node, int behind) throws IOException {
+        try {
+            listener.setReuseAddress(true);
+            listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        } catch (IOException taken) {
+            throw new IOException("the proxy cannot listen on port " + port + ": " + taken.getMessage(), taken);
+        }
+        startThread(() -> accept(listener, framing, node, behind));
+    }
+
+    private void accept(ServerSocket listener, Framing framing, int node, int behind) {
+        try {
+            while (true) {
+                Relay relay = new Relay(this, framing, node, listener.accept());
+                relays.add(relay);
+                startThread(() -> relay.run(behind));
+            }
+        } catch (IOException closed) {
+            closeQuietly(listener);
+        }
+    }
+
+    /// Refuses connections to a node. That is how the others notice at once that its process has ended.
+    public synchronized void stopListening(int node) {
+        listeners.getOrDefault(node, List.of()).forEach(FaultProxy::closeQuietly);
+        listeners.remove(node);
+    }
+
+    public LinkQuality quality(int from, int to) {
+        return qualities.get(from * routes.size() + to);
+    }
+
+    /// Sets both directions between two nodes.
+    public void set(int one, int other, LinkQuality quality) {
+        qualities.set(one * routes.size() + other, quality);
+        qualities.set(other * routes.size() + one, quality);
+    }
+
+    /// Cuts or connects all links of a node.
+    public void isolate(int node, boolean isCut) {
+        for (int other = 0; other < routes.size(); other++) {
+            if (other != node) {
+                set(node, other, quality(node, other).cut(isCut));
+            }
+        }
+    }
+
+    /// Runs a task while a node receives nothing. What it sends still arrives.
+    public void whileDeaf(int node, Interruptible task) throws IOException, InterruptedException {
+        int size = routes.size();
+        List<LinkQuality> before =
+                IntStream.range(0, size).mapToObj(from -> quality(from, node)).toList();
+        IntStream.range(0, size)
+                .forEach(from ->
+                        qualities.set(from * size + node, before.get(from).cut(true)));
+        try {
+            task.run();
+        } finally {
+            IntStream.range(0, size).forEach(from -> qualities.set(from * size + node, before.get(from)));
+        }
+    }
+
+    /// A task that may block.
+    @FunctionalInterface
+    public interface Interruptible {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /// Reports each frame that is passed on. The observer runs on the threads of the proxy, and must not block.
+    public void observe(Consumer<Transit> newObserver) {
+        observer = newObserver;
+    }
+
+    @Override
+    public void close() {
+        IntStream.range(0, routes.size()).forEach(this::stopListening);
+        relays.forEach(Relay::close);
+    }
+
+    Callers callers() {
+        return callers;
+    }
+
+    void report(Transit transit) {
+        observer.accept(transit);
+    }
+
+    void forget(Relay relay) {
+        relays.remove(relay);
+    }
+
+    /// Uses a platform thread, so that busy clients in this process do not delay messages.
+    static void startThread(Runnable task) {
+        Thread.ofPlatform().name("murmur-proxy").daemon(true).start(task);
+    }
+
+    static void closeQuietly(Closeable socket) {
+        try {
+            socket.close();
+        } catch (IOException _) {
+            // The socket is closed even then.
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.murmur.lab.proxy;
+
+import io.murmur.wire.FrameOutline;
+import io.murmur.wire.FrameSerializer;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// The two kinds of connection between nodes, and how each divides its bytes into messages.
+enum Framing {
+    /// A direct link. Each message is a frame, or empty.
+    LINK(0, ByteOrder.BIG_ENDIAN),
+
+    /// Pekko's remoting. It begins with a magic number and a stream id, and each message is an envelope.
+    REMOTING(5, ByteOrder.LITTLE_ENDIAN);
+
+    private static final int MESSAGE_BYTES_MAX = 64 << 20;
+
+    // Positions in an envelope, counted from the length before it. See Pekko's EnvelopeBuffer.
+    private static final int PROCESS_AT = Integer.BYTES + 4;
+    private static final int SERIALIZER_AT = Integer.BYTES + 12;
+    private static final int MANIFEST_TAG_AT = Integer.BYTES + 24;
+
+    private final int greetingBytes;
+    private final boolean isBigEndian;
+
+    Framing(int greetingBytes, ByteOrder order) {
+        this.greetingBytes = greetingBytes;
+        this.isBigEndian = order.equals(ByteOrder.BIG_ENDIAN);
+    }
+
+    /// How many bytes the caller sends before its first message.
+    int greetingBytes() {
+        return greetingBytes;
+    }
+
+    /// Reads the next message, including its length.
+    byte[] read(DataInputStream in) throws IOException {
+        byte[] head = new byte[Integer.BYTES];
+        in.readFully(head);
+        int length = viewOf(head).getInt();
+        if (length < 0 || length > MESSAGE_BYTES_MAX) {
+            throw new IOException("a message cannot have " + length + " bytes");
+        }
+        byte[] message = Arrays.copyOf(head, Integer.BYTES + length);
+        in.readFully(message, Integer.BYTES, length);
+        return message;
+    }
+
+    private ByteBuffer viewOf(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(isBigEndian ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private boolean isEnvelope(byte[] message) {
+        return this == REMOTING && message.length >= MANIFEST_TAG_AT + Integer.BYTES;
+    }
+
+    /// The random number of the Pekko process that has sent a message; null on a link.
+    @Nullable
+    Long processOf(byte[] message) {
+        return isEnvelope(message) ? viewOf(message).getLong(PROCESS_AT) : null;
+    }
+
+    /// The frame in a message; null if it carries something else.
+    @Nullable
+    FrameOutline frameIn(byte[] message) {
+        int start = this == LINK ? Integer.BYTES : payloadAt(message);
+        return start < message.length ? FrameOutline.of(message, start, message.length - start) : null;
+    }
+
+    /// The payload follows the manifest, which nodes never compress. Returns the end if there is no frame.
+    private int payloadAt(byte[] message) {
+        ByteBuffer view = viewOf(message);
+        if (!isEnvelope(message) || view.getInt(SERIALIZER_AT) != FrameSerializer.IDENTIFIER) {
+            return message.length;
+        }
+        int manifestAt = view.getInt(MANIFEST_TAG_AT);
+        if (manifestAt < 0 || manifestAt > message.length - Integer.BYTES - Short.BYTES) {
+            return message.length;
+        }
+        int manifestBytes = Short.toUnsignedInt(view.getShort(Integer.BYTES + manifestAt));
+        return Integer.BYTES + manifestAt + Short.BYTES + manifestBytes;
+    }
+}

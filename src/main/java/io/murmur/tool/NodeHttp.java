@@ -1,0 +1,108 @@
+package io.murmur.tool;
+
+import io.murmur.tool.redis.RedisLogin;
+import io.murmur.tls.Certificates;
+import java.io.EOFException;
+import java.net.ProtocolException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Objects;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/// How commands talk to the HTTP servers of nodes: encrypted or not, and as which user.
+public final class NodeHttp {
+
+    static final int UNAUTHORIZED = 401;
+    static final int FORBIDDEN = 403;
+
+    /// A part of what the JDK says when a server answers without encryption.
+    private static final String NO_TLS = "SSL message";
+
+    private final @Nullable Certificates certificates;
+    private final @Nullable String authorization;
+    private final RedisLogin redisLogin;
+
+    private NodeHttp(@Nullable Certificates certificates, @Nullable String user, @Nullable String password) {
+        byte[] login = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+        this.certificates = certificates;
+        this.authorization =
+                password == null ? null : "Basic " + Base64.getEncoder().encodeToString(login);
+        this.redisLogin = new RedisLogin(certificates == null ? null : certificates.context(), user, password);
+    }
+
+    /// Without a user.
+    ///
+    /// @param certificates null for plain connections
+    public static NodeHttp anonymous(@Nullable Certificates certificates) {
+        return new NodeHttp(certificates, null, null);
+    }
+
+    public static NodeHttp of(@Nullable Certificates certificates, String user, String password) {
+        return new NodeHttp(certificates, user, password);
+    }
+
+    /// The same user and encryption for the Redis ports.
+    RedisLogin redisLogin() {
+        return redisLogin;
+    }
+
+    public HttpClient client(Duration connectTimeout) {
+        HttpClient.Builder client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(connectTimeout);
+        return (certificates == null ? client : client.sslContext(certificates.context())).build();
+    }
+
+    public URI uriOf(Address address, String path) {
+        return URI.create((certificates == null ? "http://" : "https://") + address + path);
+    }
+
+    public HttpRequest.Builder request(Address address, String path) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(uriOf(address, path));
+        return authorization == null ? request : request.header("Authorization", authorization);
+    }
+
+    /// Why a node that was reached did not answer, and what to do.
+    public String reason(Throwable failure) {
+        if (certificates == null && causeOf(failure, EOFException.class) != null) {
+            return "it ends plain connections; if it speaks TLS, add --authorities FILE";
+        }
+        if (causeOf(failure, ProtocolException.class) != null) {
+            return "it does not speak HTTP; " + Address.ADVICE;
+        }
+        CertificateException certificate = causeOf(failure, CertificateException.class);
+        SSLException encryption = causeOf(failure, SSLException.class);
+        if (certificate != null) {
+            return "its certificate is not accepted (" + certificate.getMessage()
+                    + "); --authorities needs those who signed it, and --address a host that it names";
+        } else if (encryption != null && String.valueOf(encryption.getMessage()).contains(NO_TLS)) {
+            return "it does not speak TLS; leave out --authorities, or give the --config of this very node";
+        }
+        return Objects.requireNonNullElse(
+                failure.getMessage(), failure.getClass().getSimpleName());
+    }
+
+    private static <T extends Throwable> @Nullable T causeOf(@Nullable Throwable failure, Class<T> kind) {
+        return failure == null || kind.isInstance(failure) ? kind.cast(failure) : causeOf(failure.getCause(), kind);
+    }
+
+    /// What to do when a node answers with this HTTP status, as a sentence; empty if that is unknown.
+    public String advice(int status) {
+        return switch (status) {
+            case UNAUTHORIZED ->
+                authorization == null
+                        ? "It asks for a user: add --user NAME, and the password in MURMUR_PASSWORD or --password-file"
+                                + " FILE."
+                        : "Check --user, and the password in MURMUR_PASSWORD or --password-file.";
+            case FORBIDDEN -> "This user may not ask for that: ask as another one with --user.";
+            default -> "";
+        };
+    }
+}

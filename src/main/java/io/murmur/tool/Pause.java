@@ -1,0 +1,24 @@
+package io.murmur.tool;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/// Lets the current thread wait for a point in time.
+public final class Pause {
+
+    private Pause() {}
+
+    /// Returns when [System#nanoTime] has reached `nanos`.
+    public static void until(long nanos) throws InterruptedException {
+        do {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            LockSupport.parkNanos(nanos - System.nanoTime());
+        } while (nanos - System.nanoTime() > 0);
+    }
+
+    public static void millis(long millis) throws InterruptedException {
+        until(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+}

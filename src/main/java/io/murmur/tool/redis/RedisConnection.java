@@ -1,0 +1,144 @@
+package io.murmur.tool.redis;
+
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/// A blocking connection to a Redis port. One thread may receive while others send.
+public final class RedisConnection implements Closeable {
+
+    /// Twice the time after which a node answers with an error.
+    private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final int BUFFER_BYTES = 64 << 10;
+    /// So much fits into the buffers of a socket, even if the server does not read.
+    private static final int UNBLOCKED_BYTES = 8 << 10;
+
+    private final Socket socket = new Socket();
+    private final RespReader in;
+    private final OutputStream out;
+
+    /// Connects to a port of this machine without a login.
+    public RedisConnection(int port) throws IOException {
+        this(InetAddress.getLoopbackAddress().getHostAddress(), port, RedisLogin.NONE, USUAL_TIMEOUT);
+    }
+
+    /// Connects and logs in.
+    ///
+    /// @param timeout for each read
+    /// @throws LoginRefused if the server refuses the user or the password
+    public RedisConnection(String host, int port, RedisLogin login, Duration timeout) throws IOException {
+        try {
+            socket.connect(new InetSocketAddress(host, port), (int) USUAL_TIMEOUT.toMillis());
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout((int) timeout.toMillis());
+            SSLContext tls = login.tls();
+            Socket outer = tls == null ? socket : encrypted(socket, tls, host);
+            in = new RespReader(outer.getInputStream());
+            out = new BufferedOutputStream(outer.getOutputStream(), BUFFER_BYTES);
+            logIn(login);
+        } catch (IOException failed) {
+            socket.close();
+            throw failed;
+        }
+    }
+
+    private static Socket encrypted(Socket plain, SSLContext tls, String host) throws IOException {
+        SSLSocket outer = (SSLSocket) tls.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+        SSLParameters parameters = outer.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        outer.setSSLParameters(parameters);
+        outer.startHandshake();
+        return outer;
+    }
+
+    private void logIn(RedisLogin login) throws IOException {
+        String user = login.user();
+        String password = login.password();
+        if (password != null
+                && (user == null ? ask("AUTH", password) : ask("AUTH", user, password))
+                        instanceof Reply.Failure refusal) {
+            throw new LoginRefused(refusal.text());
+        }
+    }
+
+    /// Sends a command, and reads its reply.
+    public Reply ask(String... words) throws IOException {
+        send(List.of(words));
+        return receive();
+    }
+
+    public void send(List<String> command) throws IOException {
+        write(List.of(Request.of(command.toArray(String[]::new))));
+    }
+
+    /// Sends commands as a pipeline, and passes on each reply when it arrives.
+    public void exchange(List<Request> requests, Consumer<Reply> replies) throws IOException {
+        if (requests.stream().mapToLong(Request::weight).sum() <= UNBLOCKED_BYTES) {
+            write(requests);
+        } else {
+            // A server stops reading while its replies are not read.
+            Thread.startVirtualThread(() -> writeOrLeave(requests));
+        }
+        for (int i = 0; i < requests.size(); i++) {
+            replies.accept(receive());
+        }
+    }
+
+    private void writeOrLeave(List<Request> requests) {
+        try {
+            write(requests);
+        } catch (IOException _) {
+            // The thread that reads the replies gets an error too.
+        }
+    }
+
+    private synchronized void write(List<Request> requests) throws IOException {
+        for (Request request : requests) {
+            writeLine('*', request.size());
+            for (int i = 0; i < request.size(); i++) {
+                writeLine('$', request.at(i).length);
+                out.write(request.at(i));
+                out.write('\r');
+                out.write('\n');
+            }
+        }
+        out.flush();
+    }
+
+    private void writeLine(char kind, int number) throws IOException {
+        out.write((kind + Integer.toString(number) + "\r\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /// Reads a reply in RESP2.
+    public Reply receive() throws IOException {
+        return in.reply();
+    }
+
+    /// The incoming bytes, for those that are no replies.
+    public RespReader input() {
+        return in;
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException _) {
+            // Nothing is left to do with this socket.
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.murmur.tool.redis;
+
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ProtocolException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Reads RESP2 from a stream, and counts the bytes that it has consumed. Not thread-safe.
+public final class RespReader {
+
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int LINE_BYTES_MAX = 128 << 10;
+    private static final int DEPTH_MAX = 32;
+
+    private final InputStream in;
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private int at;
+    private int end;
+    private long filled;
+
+    public RespReader(InputStream in) {
+        this.in = in;
+    }
+
+    /// How many bytes of the stream have been consumed.
+    public long position() {
+        return filled - (end - at);
+    }
+
+    /// Reads a reply, or a command in the form of an array.
+    public Reply reply() throws IOException {
+        return reply(0);
+    }
+
+    private Reply reply(int depth) throws IOException {
+        String text = line();
+        if (text.isEmpty() || depth > DEPTH_MAX) {
+            throw foreign();
+        }
+        String rest = text.substring(1);
+        return switch (text.charAt(0)) {
+            case '+' -> new Reply.Simple(rest);
+            case '-' -> failureOf(rest);
+            case ':' -> Reply.number(number(rest));
+            case '$' -> bulk(number(rest));
+            case '*' -> listing(number(rest), depth);
+            default -> throw foreign();
+        };
+    }
+
+    private static ProtocolException foreign() {
+        return new ProtocolException("the reply is not in the Redis protocol");
+    }
+
+    private static long number(String text) throws ProtocolException {
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException _) {
+            throw foreign();
+        }
+    }
+
+    private static Reply failureOf(String text) {
+        String[] parts = text.split(" ", 2);
+        return new Reply.Failure(parts[0], parts.length == 1 ? "" : parts[1]);
+    }
+
+    private Reply bulk(long length) throws IOException {
+        if (length < 0) {
+            return Replies.NULL;
+        } else if (length > Runtime.getRuntime().maxMemory() / 2 || length >= Integer.MAX_VALUE) {
+            throw new ProtocolException("a value of " + length + " bytes needs a larger MURMUR_HEAP_MAX");
+        }
+        byte[] bytes = new byte[(int) length];
+        for (int done = 0; done < bytes.length; ) {
+            done += read(bytes, done, bytes.length - done);
+        }
+        line();
+        return Reply.bulk(bytes);
+    }
+
+    private Reply listing(long size, int depth) throws IOException {
+        List<Reply> elements = new ArrayList<>();
+        for (long i = 0; i < size; i++) {
+            elements.add(reply(depth + 1));
+        }
+        return new Reply.Listing(elements);
+    }
+
+    /// Reads a line, which ends with LF or CR LF.
+    public String line() throws IOException {
+        line.reset();
+        while (line.size() < LINE_BYTES_MAX) {
+            fill();
+            int from = at;
+            while (at < end && buffer[at] != '\n') {
+                at++;
+            }
+            line.write(buffer, from, at - from);
+            if (at < end) {
+                at++;
+                String text = line.toString(StandardCharsets.UTF_8);
+                return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
+            }
+        }
+        throw foreign();
+    }
+
+    /// Reads from 1 to `length` bytes as they are, and returns how many.
+    public int read(byte[] into, int offset, int length) throws IOException {
+        fill();
+        int count = Math.min(length, end - at);
+        System.arraycopy(buffer, at, into, offset, count);
+        at += count;
+        return count;
+    }
+
+    private void fill() throws IOException {
+        if (at == end) {
+            int count = in.read(buffer);
+            if (count < 0) {
+                throw new EOFException("the server has closed the connection");
+            }
+            at = 0;
+            end = count;
+            filled += count;
+        }
+    }
+}

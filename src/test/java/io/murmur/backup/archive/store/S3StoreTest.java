@@ -1,0 +1,199 @@
+package io.murmur.backup.archive.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The server gives prepared replies. `load-tests/backup-s3` uses a real one.
+final class S3StoreTest {
+
+    private static final S3Credentials CREDENTIALS = new S3Credentials("id", "secret", null);
+
+    /// Status 0 closes the connection, and status 1 sends half of a reply and then nothing.
+    private record Prepared(int status, String body) {}
+
+    private final Queue<Prepared> replies = new ConcurrentLinkedQueue<>();
+    private final Queue<String> requests = new ConcurrentLinkedQueue<>();
+    private final Queue<Headers> headers = new ConcurrentLinkedQueue<>();
+    private volatile boolean isVersioned;
+    private final HttpServer server =
+            HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    private final S3Store store = store(Duration.ofSeconds(60), 3);
+
+    S3StoreTest() throws IOException {
+        server.createContext("/", this::reply);
+        server.start();
+    }
+
+    private S3Store store(Duration timeout, int attempts) {
+        S3Location location = S3Location.of(
+                "s3://bucket/a b", "http://127.0.0.1:" + server.getAddress().getPort(), false);
+        return new S3Store(
+                location, "us-east-1", CREDENTIALS, null, new S3Store.Retries(attempts, timeout, Duration.ZERO));
+    }
+
+    private void reply(HttpExchange exchange) throws IOException {
+        exchange.getRequestBody().readAllBytes();
+        requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+        headers.add(exchange.getRequestHeaders());
+        exchange.getResponseHeaders().add("x-amz-delete-marker", Boolean.toString(isVersioned));
+        Prepared reply = replies.remove();
+        byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
+        if (reply.status() == 1) {
+            exchange.sendResponseHeaders(200, 10);
+            exchange.getResponseBody().flush();
+            return;
+        } else if (reply.status() > 0) {
+            exchange.sendResponseHeaders(reply.status(), 0);
+            exchange.getResponseBody().write(body);
+        }
+        exchange.close();
+    }
+
+    @AfterEach
+    void stop() {
+        store.close();
+        server.stop(0);
+    }
+
+    private void prepareError(int status, String code) {
+        replies.add(new Prepared(status, "<Error><Code>" + code + "</Code></Error>"));
+    }
+
+    /// The example "Get Bucket (List Objects)" of Amazon's specification.
+    @Test
+    void signsAsSpecified() {
+        S3Credentials example = new S3Credentials("EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", null);
+        URI uri = URI.create("https://examplebucket.s3.amazonaws.com/?max-keys=2&prefix=J");
+        String header = new S3Signature(example, "us-east-1")
+                .headers("GET", uri, new byte[0], Instant.parse("2013-05-24T00:00:00Z"))
+                .getOrDefault("authorization", "");
+        assertTrue(header.endsWith("=34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7"), header);
+    }
+
+    @Test
+    void putsBucketIntoHostOrPath() {
+        assertEquals(
+                "https://b.s3.test/p/f",
+                S3Location.of("s3://b/p/", "https://s3.test:443/", false)
+                        .file("f")
+                        .toString());
+        assertEquals(
+                "https://s3.test/b/f",
+                S3Location.of("s3://b", "https://s3.test", true).file("f").toString());
+        assertThrows(IllegalArgumentException.class, () -> S3Location.of("s3://b/../c", "https://s3.test", true));
+        assertThrows(IllegalArgumentException.class, () -> S3Location.of("s3://b", "s3.test", true));
+    }
+
+    @Test
+    void retriesAfterServerErrorAndLostConnection() throws IOException {
+        prepareError(503, "SlowDown");
+        replies.add(new Prepared(0, ""));
+        replies.add(new Prepared(200, ""));
+        store.write("f", new byte[] {1});
+        assertEquals(Collections.nCopies(3, "PUT /bucket/a%20b/f"), List.copyOf(requests));
+    }
+
+    @Test
+    void signsTheChecksumThatObjectLockRequires() throws IOException {
+        replies.add(new Prepared(200, ""));
+        store.write("f", "abc".getBytes(StandardCharsets.UTF_8));
+        assertEquals("kAFQmDzST7DWlj99KOF/cg==", headers.element().getFirst("Content-MD5"));
+        assertTrue(headers.element().getFirst("Authorization").contains("SignedHeaders=content-md5;host;"));
+    }
+
+    @Test
+    void noticesThatABucketKeepsDeletedFiles() throws IOException {
+        for (boolean versioned : List.of(false, true)) {
+            isVersioned = versioned;
+            replies.add(new Prepared(200, ""));
+            store.delete("f");
+            assertEquals(versioned, store.keepsDeletedFiles());
+        }
+    }
+
+    @Test
+    void givesUpOnReplyThatStalls() {
+        replies.add(new Prepared(1, ""));
+        try (S3Store impatient = store(Duration.ofMillis(200), 1)) {
+            String message = String.valueOf(
+                    assertThrows(IOException.class, () -> impatient.read("f")).getMessage());
+            assertTrue(message.contains("no reply within"), message);
+        }
+    }
+
+    @Test
+    void tellsMissingFileFromErrors() throws IOException {
+        prepareError(404, "NoSuchKey");
+        assertNull(store.read("f"));
+        assertRefused(404, "NoSuchBucket", "the bucket does not exist");
+        assertRefused(403, "SignatureDoesNotMatch", "the credentials are wrong");
+        assertRefused(507, "XMinioStorageFull", "the target is full");
+    }
+
+    private void assertRefused(int status, String code, String cause) {
+        prepareError(status, code);
+        String message = String.valueOf(
+                assertThrows(IOException.class, () -> store.read("f")).getMessage());
+        assertTrue(message.contains("s3://bucket/a b/f: " + cause), message);
+    }
+
+    @Test
+    void listsAllPages() throws IOException {
+        String page = "<ListBucketResult><Contents><Key>a"
+            + " b/d/%s</Key><Size>1</Size><LastModified>2026-01-01T00:00:00.000Z</LastModified></Contents>%s</ListBucketResult>";
+        replies.add(new Prepared(
+                200,
+                page.formatted(
+                        "1", "<IsTruncated>true</IsTruncated><NextContinuationToken>x=</NextContinuationToken>")));
+        replies.add(new Prepared(200, page.formatted("2", "")));
+        List<String> names = new ArrayList<>();
+        store.list("d/", file -> names.add(file.name()));
+        assertEquals(List.of("d/1", "d/2"), names);
+        assertTrue(List.copyOf(requests).getLast().contains("?continuation-token=x%3D&"), requests::toString);
+
+        replies.add(new Prepared(200, "<html>a web page</html>"));
+        assertThrows(IOException.class, store::isEmpty);
+    }
+
+    @Test
+    void findsCredentialsInEnvironmentOrFile(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("credentials"), """
+            [default]
+            aws_access_key_id = id
+            aws_secret_access_key = secret
+            [other]
+            aws_access_key_id=other
+            aws_secret_access_key=a=b
+            """);
+        Map<String, String> variables =
+                Map.of("AWS_ACCESS_KEY_ID", "e", "AWS_SECRET_ACCESS_KEY", "s", "AWS_SESSION_TOKEN", "t");
+        assertEquals(new S3Credentials("e", "s", "t"), S3Credentials.find(null, variables));
+        assertEquals(CREDENTIALS, S3Credentials.find(file, variables));
+        assertEquals(new S3Credentials("other", "a=b", null), S3Credentials.find(file, Map.of("AWS_PROFILE", "other")));
+        assertThrows(IOException.class, () -> S3Credentials.find(null, Map.of()));
+    }
+}

@@ -1,0 +1,183 @@
+package io.murmur.backup.export;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetCommand;
+import io.murmur.backup.load.TargetNode;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.tool.redis.Words;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.server.redis.fixture.RealRedis;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Reads a node whose keys change, and whose cuts are lost, while they are read.
+@Execution(ExecutionMode.CONCURRENT)
+final class ClusterReaderTest {
+
+    /// More than one page of a cut, and of a listing.
+    private static final int KEYS = 1_300;
+
+    /// Passes keys on, and does something when the first one of the default namespace arrives.
+    private static final class Disturbing implements KeySink {
+        private final KeySink next;
+        private final Callable<?> disturbance;
+        private boolean isDisturbed;
+        private int rewinds;
+
+        Disturbing(KeySink next, Callable<?> disturbance) {
+            this.next = next;
+            this.disturbance = disturbance;
+        }
+
+        @Override
+        public void mark() throws IOException {
+            next.mark();
+        }
+
+        @Override
+        public void rewind() throws IOException {
+            rewinds++;
+            next.rewind();
+        }
+
+        @Override
+        public void beginPart(String namespace, int part) {}
+
+        @Override
+        public void add(DumpedKey key) throws IOException {
+            if (!isDisturbed) {
+                isDisturbed = true;
+                assertDoesNotThrow(disturbance::call);
+            }
+            next.add(key);
+        }
+
+        @Override
+        public void endPart() {}
+    }
+
+    private static final class Discarding implements KeySink {
+        @Override
+        public void mark() {}
+
+        @Override
+        public void rewind() {}
+
+        @Override
+        public void beginPart(String namespace, int part) {}
+
+        @Override
+        public void add(DumpedKey key) {}
+
+        @Override
+        public void endPart() {}
+    }
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void readsOneMomentOfAGroupAndBeginsAgainWhenItsCutIsLost() throws Exception {
+        try (TargetNode node = new TargetNode(folder)) {
+            TargetCluster cluster = node.cluster(node.plainPort());
+            try (TargetSession client = cluster.session()) {
+                setAll(client, "active:{one}", "old");
+                setAll(client, "paxos:{one}", "old");
+                setAll(client, "", "old");
+                client.require(0, "SCRIPT", "LOAD", "return 1");
+
+                export(cluster, "first", () -> setAll(client, "", "new"));
+                assertTrue(export(cluster, "second", () -> displaceCut(client)) > 0);
+            }
+            try (ClusterReader reader = readerOf(cluster)) {
+                assertEquals(List.of("return 1"), reader.scripts());
+            }
+        }
+        assertValues("first", "old");
+        assertValues("second", "new");
+    }
+
+    @Test
+    void hasTheTokenOfALockThatIsTakenAfterItsGroupWasFrozen() throws Exception {
+        try (TargetNode node = new TargetNode(folder);
+                TargetSession client = node.cluster(node.plainPort()).session();
+                ClusterReader reader = readerOf(node.cluster(node.plainPort()))) {
+            client.require(0, "SET", "key", "value");
+            Callable<Reply> fence = () -> client.require(
+                    0, "KV.FENCE", Words.text(client.require(0, "KV.LOCK", "lock", "me", 1000)), "GET", "spread:key");
+            reader.read(new Disturbing(new Discarding(), fence), new Discarding());
+            long token = Words.number(client.require(0, "KV.UNFENCE", "spread:key"), 0);
+            assertTrue(token > 0);
+            assertEquals(token, reader.fencingTokens().get("default"));
+        }
+    }
+
+    private static List<TargetSession.Answer> setAll(TargetSession client, String prefix, String value)
+            throws CommandFailed, InterruptedException {
+        return client.sendAll(IntStream.range(0, KEYS)
+                .mapToObj(key -> new TargetCommand(0, Words.request("SET", prefix + key, value.repeat(40))))
+                .toList());
+    }
+
+    /// A leader keeps four cuts.
+    private static Reply displaceCut(TargetSession client) throws CommandFailed, InterruptedException {
+        long group = Layout.of(client.require(0, "KV.BACKUP", "LAYOUT"))
+                .namespaces()
+                .getFirst()
+                .groups()
+                .getFirst();
+        for (int other = 0; other < 4; other++) {
+            client.require(0, "KV.BACKUP", "CUT", group, "HOLD", other);
+        }
+        Reply malformed = client.send(0, "KV.BACKUP", "CUT", group, "ROWS", "unknown", "x");
+        return assertInstanceOf(Reply.Failure.class, malformed);
+    }
+
+    private static ClusterReader readerOf(TargetCluster cluster) throws CommandFailed, InterruptedException {
+        return new ClusterReader(cluster, new Pace(0, new ProgressLine(new PrintWriter(new StringWriter()), false)));
+    }
+
+    /// Returns how often the file was rewound.
+    private int export(TargetCluster cluster, String name, Callable<?> disturbance) throws Exception {
+        Path path = Files.createDirectory(folder.resolve(name)).resolve("dump.rdb");
+        try (ClusterReader reader = readerOf(cluster);
+                FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            RdbFileSink rdb = new RdbFileSink(file, false);
+            Disturbing sink = new Disturbing(rdb, disturbance);
+            reader.read(sink);
+            assertEquals(new RdbFileSink.Counts(3 * KEYS, 0), rdb.finish());
+            return sink.rewinds;
+        }
+    }
+
+    private void assertValues(String name, String value) throws IOException {
+        try (RealRedis redis = new RealRedis(folder.resolve(name));
+                RawClient client = new RawClient(redis.port())) {
+            assertEquals(Integer.toString(3 * KEYS), client.ask("DBSIZE"));
+            for (int key = 0; key < KEYS; key++) {
+                assertEquals('"' + value.repeat(40) + '"', client.ask("GET", Integer.toString(key)));
+            }
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.murmur.backup.load;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Forwards connections to a port of this machine, and can end one in place of delivering replies.
+public final class CuttingRelay implements AutoCloseable {
+
+    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final AtomicInteger cuts = new AtomicInteger();
+    private final AtomicInteger readsLeft = new AtomicInteger();
+    private volatile int every;
+
+    public CuttingRelay(int port) throws IOException {
+        Thread.startVirtualThread(() -> accept(port));
+    }
+
+    public int port() {
+        return listener.getLocalPort();
+    }
+
+    /// Ends a connection at the next read of replies, and then after so many reads and one more each time.
+    public void cutEvery(int count) {
+        every = count;
+        readsLeft.set(1);
+    }
+
+    public int cuts() {
+        return cuts.get();
+    }
+
+    private void accept(int port) {
+        try {
+            while (!listener.isClosed()) {
+                Socket client = listener.accept();
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
+                Thread.startVirtualThread(() -> copy(client, server, false));
+                Thread.startVirtualThread(() -> copy(server, client, true));
+            }
+        } catch (IOException _) {
+            // The relay was closed.
+        }
+    }
+
+    private void copy(Socket from, Socket to, boolean mayCut) {
+        try (from;
+                to) {
+            byte[] buffer = new byte[1 << 16];
+            for (int count = from.getInputStream().read(buffer);
+                    count > 0;
+                    count = from.getInputStream().read(buffer)) {
+                // A session begins with PING, and losing its reply would test nothing.
+                boolean isPong = new String(buffer, 0, count, StandardCharsets.ISO_8859_1).equals("+PONG\r\n");
+                if (mayCut && !isPong && readsLeft.decrementAndGet() == 0) {
+                    readsLeft.set(every + cuts.getAndIncrement());
+                    return;
+                }
+                to.getOutputStream().write(buffer, 0, count);
+            }
+        } catch (IOException _) {
+            // The other direction has ended the connection.
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+    }
+}

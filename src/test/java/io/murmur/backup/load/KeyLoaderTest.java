@@ -1,0 +1,373 @@
+package io.murmur.backup.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.RedisLogin;
+import io.murmur.tool.redis.Words;
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpReader;
+import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.encoding.rdb.StreamContent.StreamId;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Loads keys into a real node.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+@Timeout(300)
+final class KeyLoaderTest {
+
+    private static final long FAR = 4_000_000_000_000L;
+    /// So many elements of 500 bytes exceed the limit of a value.
+    private static final int MANY = 2_500;
+
+    private TargetNode node;
+    private TargetCluster cluster;
+    private TargetSession session;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        node = new TargetNode(folder);
+        cluster = node.cluster(node.plainPort());
+        session = cluster.session();
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        session.close();
+        node.close();
+    }
+
+    private static DumpedKey key(int database, String name, long expiresAt, Content content) {
+        return new DumpedKey(
+                Key.in(database, name.getBytes(StandardCharsets.UTF_8)),
+                expiresAt,
+                Value.ofOwned(DumpWriter.write(content)));
+    }
+
+    private static Content text(String text) {
+        return new Content.Text(Value.of(text));
+    }
+
+    private static Value element(int number) {
+        return Value.of(number + "x".repeat(500));
+    }
+
+    private static Content.Elements many(KeyType type) {
+        SequencedMap<Value, Value> held = new LinkedHashMap<>();
+        for (int i = 0; i < MANY; i++) {
+            Value value = type == KeyType.HASH ? Value.of("v" + i) : DumpReader.score(i / 3.0);
+            held.put(element(i), type == KeyType.SET ? Value.EMPTY : value);
+        }
+        return new Content.Elements(type, held);
+    }
+
+    private static Content longList() {
+        return new Content.Items(
+                IntStream.range(0, MANY).mapToObj(KeyLoaderTest::element).toList());
+    }
+
+    private static LoadResult load(TargetCluster into, boolean replaces, List<DumpedKey> keys) throws Exception {
+        try (KeyLoader loader = new KeyLoader(into, replaces)) {
+            for (DumpedKey key : keys) {
+                loader.add(key);
+            }
+            return loader.finish();
+        }
+    }
+
+    private void assertHolds(DumpedKey key) throws Exception {
+        Reply found = session.send(TargetCommand.on(key.key(), "DUMP"));
+        assertTrue(
+                found instanceof Reply.Bulk bulk
+                        && Payloads.haveSameContent(bulk.bytes(), key.payload().bytes()),
+                key.key().toString());
+        assertEquals(
+                Reply.number(key.expiresAt() == DumpedKey.NEVER ? -1 : key.expiresAt()),
+                session.send(TargetCommand.on(key.key(), "PEXPIRETIME")));
+    }
+
+    @Test
+    void loadsIntoAllNamespacesAndDatabasesAndOverwritesOnlyWhenTold() throws Exception {
+        List<String> prefixes = List.of("", "spread:", "paxos:", "active:");
+        List<DumpedKey> keys = IntStream.range(0, 600)
+                .mapToObj(i -> key(i % 3, prefixes.get(i % 4) + i, i % 5 == 0 ? FAR : DumpedKey.NEVER, text("v" + i)))
+                .toList();
+        session.require(1, "SET", "spread:1", "old");
+        assertEquals(
+                List.of(keys.get(1).key()),
+                session.existing(keys.stream().map(DumpedKey::key).toList()));
+
+        LoadResult first = load(cluster, false, keys);
+        assertEquals(List.of(599L, 1L), List.of(first.loaded(), first.existed()));
+        assertEquals("old", Words.text(session.send(1, "GET", "spread:1")));
+
+        assertEquals(20, load(cluster, true, keys.subList(0, 20)).loaded());
+        for (DumpedKey key : keys) {
+            assertHolds(key);
+        }
+    }
+
+    @Test
+    void aStringThatExistsDoesNotKeepOutTheOthersOfItsGroup() throws Exception {
+        List<DumpedKey> keys = IntStream.range(0, 10)
+                .mapToObj(i -> key(0, "group-" + i, DumpedKey.NEVER, text("v" + i)))
+                .toList();
+        session.require(0, "SET", "group-0", "old", "PXAT", FAR);
+
+        LoadResult result = load(cluster, false, keys);
+        assertEquals(List.of(9L, 1L), List.of(result.loaded(), result.existed()));
+        assertEquals("old", Words.text(session.send(0, "GET", "group-0")));
+        assertHolds(keys.getLast());
+
+        assertEquals(10, load(cluster, true, keys).loaded());
+        assertHolds(keys.getFirst());
+    }
+
+    @Test
+    void aGroupWhoseReplyIsLostCountsAsLoaded() throws Exception {
+        List<DumpedKey> keys = IntStream.range(0, 10)
+                .mapToObj(i -> key(0, "lost-group-" + i, DumpedKey.NEVER, text("v" + i)))
+                .toList();
+        try (CuttingRelay relay = new CuttingRelay(node.plainPort())) {
+            TargetCluster behindRelay = node.cluster(relay.port());
+            relay.cutEvery(1000);
+            LoadResult result = load(behindRelay, false, keys);
+            assertEquals(List.of(10L, 0L), List.of(result.loaded(), result.existed()));
+            assertEquals(1, relay.cuts());
+        }
+    }
+
+    @Test
+    void countsExpiredAndRefusedKeys() throws Exception {
+        LoadResult result = load(
+                cluster,
+                false,
+                List.of(
+                        key(0, "gone", 1, text("v")),
+                        key(0, "active:list\u001b", DumpedKey.NEVER, new Content.Items(List.of(Value.of("a")))),
+                        key(0, "paxos:large", DumpedKey.NEVER, text("x".repeat(3 << 20)))));
+        assertEquals(List.of(0L, 1L, 2L), List.of(result.loaded(), result.expired(), result.refused()));
+        assertTrue(
+                result.refusals().stream()
+                        .anyMatch(one -> one.key().equals("active:list\u001b")
+                                && one.printable().startsWith("active:list?: NOTSUPPORTED")),
+                result.toString());
+        assertEquals(Reply.number(0), session.send(0, "EXISTS", "paxos:large"));
+    }
+
+    @Test
+    void loadsLargeValuesInPieces() throws Exception {
+        List<StreamContent.Entry> entries = IntStream.range(0, MANY)
+                .mapToObj(i -> new StreamContent.Entry(new StreamId(10 + i, 1), List.of(Value.of("f"), element(i))))
+                .toList();
+        var consumer = new StreamContent.Consumer(
+                Value.of("c"), 5, 5, List.of(new StreamContent.Pending(new StreamId(3, 0), 77, 2)));
+        var group = new StreamContent.Group(Value.of("g"), new StreamId(20, 1), 12, List.of(consumer));
+        var stream = new StreamContent(entries, new StreamId(90_000, 0), new StreamId(3, 0), MANY + 2, List.of(group));
+        List<DumpedKey> keys = List.of(
+                key(2, "large-list", FAR, longList()),
+                key(0, "large-hash", DumpedKey.NEVER, many(KeyType.HASH)),
+                key(0, "active:large-set", FAR, many(KeyType.SET)),
+                key(0, "spread:large-ranking", FAR, many(KeyType.SORTED_SET)),
+                key(0, "large-stream", DumpedKey.NEVER, stream),
+                key(
+                        0,
+                        "large-fields",
+                        DumpedKey.NEVER,
+                        new Content.ExpiringHash(many(KeyType.HASH).held(), Map.of(element(7), FAR))),
+                key(0, "active:largest-text", FAR, text("x".repeat(1 << 20))),
+                key(0, "large-text", FAR, text("0123456789".repeat(250_000))));
+        assertEquals(List.of(), load(cluster, false, keys).refusals());
+        for (DumpedKey key : keys) {
+            assertHolds(key);
+        }
+        LoadResult again = load(cluster, false, keys);
+        assertEquals(keys.size(), again.existed());
+
+        assertEquals(Set.of(ExistingKeys.State.EQUAL), Set.copyOf(new ExistingKeys(cluster, session).compare(keys)));
+
+        // The changes of clients are reported, and are not taken for an interrupted load.
+        session.require(2, "RPOP", "large-list");
+        session.require(0, "HSET", "large-hash", element(MANY - 1), "other");
+        session.require(0, "PERSIST", "active:large-set");
+        session.require(0, "ZINCRBY", "spread:large-ranking", 1, element(900));
+        session.require(0, "XSETID", "large-stream", "90000-0", "ENTRIESADDED", MANY);
+        session.require(0, "HPERSIST", "large-fields", "FIELDS", 1, element(7));
+        session.require(0, "SET", "active:largest-text", "y".repeat(1 << 20), "KEEPTTL");
+        session.require(0, "SETRANGE", "large-text", 2_400_000, "x");
+        Map<Key, ExistingKeys.State> skipped = new TreeMap<>();
+        try (KeyLoader loader = new KeyLoader(cluster, false, skipped::put)) {
+            for (DumpedKey key : keys) {
+                loader.add(key);
+            }
+            assertEquals(keys.size(), loader.finish().existed());
+        }
+        assertEquals(ExistingKeys.State.OTHER_EXPIRY, skipped.remove(Key.of("active:large-set")));
+        assertEquals(Set.of(ExistingKeys.State.OTHER_VALUE), Set.copyOf(skipped.values()), skipped::toString);
+        assertEquals(Reply.number(MANY - 1), session.send(2, "LLEN", "large-list"));
+    }
+
+    /// Loads a key as a user who may neither send one of the commands nor clean up, which ends the load there.
+    private void interruptAt(String command, DumpedKey key) throws Exception {
+        session.require(
+                0, "ACL", "SETUSER", "until-" + command, "on", ">secret", "allkeys", "+@all", "-del", "-" + command);
+        TargetCluster limited = TargetCluster.at(
+                new Address("127.0.0.1", node.plainPort()),
+                new RedisLogin(null, "until-" + command, "secret"),
+                Duration.ofSeconds(60),
+                Key.DATABASES);
+        assertThrows(CommandFailed.class, () -> load(limited, true, List.of(key)));
+        assertEquals(
+                List.of(ExistingKeys.State.UNFINISHED),
+                new ExistingKeys(cluster, session).compare(List.of(key)),
+                key.key() + " at " + command);
+    }
+
+    private void assertCompleted(DumpedKey key, String... interruptions) throws Exception {
+        for (String command : interruptions) {
+            interruptAt(command, key);
+            assertEquals(1, load(cluster, false, List.of(key)).loaded());
+            assertHolds(key);
+        }
+    }
+
+    @Test
+    void aSecondRunCompletesWhatTheFirstHasBegun() throws Exception {
+        List<StreamContent.Entry> entries = IntStream.range(1, 4)
+                .mapToObj(i -> new StreamContent.Entry(
+                        new StreamId(i, 1), List.of(Value.of("f"), Value.of("x".repeat(600_000)))))
+                .toList();
+        var stream = new StreamContent(entries, new StreamId(9, 0), new StreamId(0, 0), 7, List.of());
+        var fields = new Content.ExpiringHash(many(KeyType.HASH).held(), Map.of(element(7), FAR));
+        assertCompleted(key(2, "half-list", FAR, longList()), "rpush", "pexpireat");
+        assertCompleted(key(0, "half-stream", DumpedKey.NEVER, stream), "xadd", "xsetid");
+        assertCompleted(key(0, "half-fields", DumpedKey.NEVER, fields), "hpexpireat");
+        assertCompleted(key(0, "spread:half-ranking", DumpedKey.NEVER, many(KeyType.SORTED_SET)), "persist");
+        assertCompleted(key(0, "paxos:half-text", FAR, text("x".repeat(1_500_000))), "setrange", "pexpireat");
+        assertCompleted(key(0, "active:half-set", FAR, many(KeyType.SET)), "sadd", "pexpireat");
+        assertCompleted(key(0, "active:half-hash", DumpedKey.NEVER, many(KeyType.HASH)), "persist");
+        assertCompleted(key(0, "active:half-text", FAR, text("x".repeat(1 << 20))), "set", "pexpireat");
+
+        Value shown = key(0, "", FAR, text("shown")).payload();
+        List<Value> siblings = List.of(Value.of("a"), Value.of("b"));
+        assertCompleted(new DumpedKey(Key.of("active:half"), FAR, shown, siblings), "kv.set");
+        assertCompleted(new DumpedKey(Key.of("active:half"), DumpedKey.NEVER, shown, siblings), "kv.set", "persist");
+        assertEquals(
+                3,
+                Words.elements(Words.field(session.send(0, "KV.GET", "active:half"), "values"))
+                        .size());
+    }
+
+    @Test
+    void aSecondRunKeepsWhatAClientHasAddedToAnUnfinishedKey() throws Exception {
+        DumpedKey key = key(0, "half-queue", FAR, longList());
+        interruptAt("rpush", key);
+        session.require(0, "RPUSH", "half-queue", "new job");
+        assertEquals(
+                "half-queue",
+                load(cluster, false, List.of(key)).refusals().getFirst().key());
+        assertEquals("new job", Words.text(session.send(0, "LINDEX", "half-queue", -1)));
+    }
+
+    @Test
+    void aSecondRunRemovesAnUnfinishedKeyThatHasExpired() throws Exception {
+        interruptAt("rpush", key(0, "half-expired", FAR, longList()));
+        session.require(0, "SET", "not-expired", "v");
+        List<DumpedKey> keys = List.of(key(0, "half-expired", 1, longList()), key(0, "not-expired", 1, text("v")));
+        assertEquals(2, load(cluster, false, keys).expired());
+        assertEquals(
+                List.of(Key.of("not-expired")),
+                session.existing(keys.stream().map(DumpedKey::key).toList()));
+    }
+
+    @Test
+    void keepsSiblingsInLeaderlessNamespaces() throws Exception {
+        Value shown = key(0, "", FAR, text("shown")).payload();
+        List<Value> siblings = List.of(Value.of("a"), Value.of("b"));
+        LoadResult result = load(
+                cluster,
+                false,
+                List.of(
+                        new DumpedKey(Key.of("active:siblings"), FAR, shown, siblings),
+                        new DumpedKey(Key.of("siblings"), FAR, shown, siblings)));
+        assertEquals(List.of(2L, 1L), List.of(result.loaded(), result.withoutSiblings()));
+        assertEquals(
+                List.of("a", "b", "shown"),
+                Words.elements(Words.field(session.send(0, "KV.GET", "active:siblings"), "values")).stream()
+                        .map(Words::text)
+                        .sorted()
+                        .toList());
+        assertEquals("shown", Words.text(session.send(0, "GET", "active:siblings")));
+    }
+
+    @Test
+    void loadsEachKeyOnceAlthoughRepliesAreLost() throws Exception {
+        List<DumpedKey> keys = IntStream.range(0, 40)
+                .mapToObj(i -> key(0, "lost-" + i, FAR, i == 0 ? longList() : text("v" + i)))
+                .toList();
+        try (CuttingRelay relay = new CuttingRelay(node.plainPort())) {
+            TargetCluster behindRelay = node.cluster(relay.port());
+            relay.cutEvery(3);
+            LoadResult result = load(behindRelay, false, keys);
+            assertEquals(List.of(40L, 0L), List.of(result.loaded(), result.existed()));
+            assertTrue(relay.cuts() > 0);
+        }
+        for (DumpedKey key : keys) {
+            assertHolds(key);
+        }
+    }
+
+    @Test
+    void usesOnlyTheConnectionsThatItsUserMayHave() throws Exception {
+        TargetCluster limited = TargetCluster.at(
+                new Address("127.0.0.1", node.plainPort()),
+                new RedisLogin(null, "limited", "secret"),
+                Duration.ofSeconds(60),
+                1);
+        List<DumpedKey> keys = IntStream.range(0, 400)
+                .mapToObj(i -> key(0, "active:limited-" + i, FAR, text("v" + i)))
+                .toList();
+        assertEquals(400, load(limited, false, keys).loaded());
+        assertHolds(keys.getLast());
+    }
+
+    @Test
+    void namesAWrongPassword() {
+        CommandFailed failed = assertThrows(
+                CommandFailed.class,
+                () -> TargetCluster.at(
+                        new Address("127.0.0.1", node.plainPort()),
+                        new RedisLogin(null, "nobody", "wrong"),
+                        Duration.ofSeconds(60),
+                        1));
+        assertTrue(String.valueOf(failed.getMessage()).contains("WRONGPASS"), failed.getMessage());
+    }
+}

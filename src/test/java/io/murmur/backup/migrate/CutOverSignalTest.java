@@ -1,0 +1,27 @@
+package io.murmur.backup.migrate;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+/// The cut-over stops the writes of Redis, so it must not begin by accident.
+final class CutOverSignalTest {
+
+    @Test
+    void onlyALineAfterThePromptCounts() throws IOException {
+        try (PipedOutputStream keyboard = new PipedOutputStream();
+                PipedInputStream input = new PipedInputStream(keyboard, 1 << 16)) {
+            CutOverSignal signal = new CutOverSignal(new ImportSettings.CutOverSettings(false, null, false), input);
+            keyboard.write("early\n".repeat(5_000).getBytes(StandardCharsets.UTF_8));
+            assertTrue(signal.prompt().contains("press Enter"));
+            assertFalse(signal.isGiven());
+            keyboard.write('\n');
+            assertTrue(signal.isGiven());
+        }
+    }
+}

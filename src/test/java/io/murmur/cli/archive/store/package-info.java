@@ -1,5 +1,0 @@
-/// Tests of the S3 client against a stand-in on this machine.
-@NullMarked
-package io.murmur.cli.archive.store;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,74 @@
+package io.murmur.cli.backup;
+
+import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.ArchiveOpener;
+import io.murmur.backup.archive.Backups;
+import io.murmur.backup.archive.Manifest;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.backup.archive.store.DirectoryStore;
+import io.murmur.tool.CommandFailed;
+import io.murmur.cli.command.ErrorMessages;
+import io.murmur.tool.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/// `backup --list`, `--verify` and `--prune`.
+final class ArchiveCommandsTest {
+
+    @TempDir
+    Path directory;
+
+    private String backup(int exitCode, String action, String... more) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output, true);
+        CommandLine command = new CommandLine(new BackupCommand(Map.of(), false))
+                .setExecutionExceptionHandler(new ErrorMessages())
+                .setOut(writer)
+                .setErr(writer);
+        String[] arguments = Stream.concat(Stream.of(action, directory.toString()), Stream.of(more))
+                .toArray(String[]::new);
+        assertEquals(exitCode, command.execute(arguments), output::toString);
+        return output.toString();
+    }
+
+    @Test
+    void listsVerifiesAndPrunes() throws IOException {
+        Archive archive = Archive.open(new DirectoryStore(directory), null, true);
+        assertTrue(backup(ExitCode.REFUSED, "--verify").contains("has no complete backup"));
+        Manifest first = Backups.write(archive, Backups.keys(7, 10), 1);
+        Manifest second = Backups.write(archive, Backups.keys(8, 10), 1);
+        assertEquals(3, backup(ExitCode.OK, "--list").lines().count());
+        assertTrue(backup(ExitCode.OK, "--verify").contains(first.name() + " is intact: 7 keys"));
+
+        assertTrue(backup(ExitCode.OK, "--prune", "--keep", "1").contains("Deleted " + first.name()));
+        assertTrue(
+                backup(ExitCode.FAILURE, "--verify", "--backup", first.name()).contains("has no backup named"));
+
+        Files.delete(directory.resolve(second.files().findFirst().orElseThrow()));
+        assertTrue(backup(ExitCode.REFUSED, "--verify").contains("is missing"));
+        Files.writeString(directory.resolve(Archive.manifestFile(second.name())), "MURMUR");
+        assertTrue(backup(ExitCode.REFUSED, "--list").contains("is truncated"));
+    }
+
+    @Test
+    void refusesWrongArguments() {
+        backup(ExitCode.USAGE, "--prune");
+        assertTrue(backup(ExitCode.USAGE, "--list", "--s3-path-style").contains("s3://BUCKET"));
+        assertThrows(CommandFailed.class, () -> ArchiveOpener.directoryOf("me@host:/backups"));
+        backup(ExitCode.USAGE, "--prune", "--keep", "0");
+        backup(ExitCode.USAGE, "--list", "--keep", "1");
+        assertTrue(backup(ExitCode.FAILURE, "--list").contains("holds no online backups"));
+        assertTrue(backup(ExitCode.REFUSED, "--verify").contains("is no whole backup"));
+    }
+}

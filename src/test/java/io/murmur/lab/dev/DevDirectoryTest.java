@@ -1,0 +1,170 @@
+package io.murmur.lab.dev;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.murmur.lab.local.ChildNode;
+import io.murmur.lab.local.DevNode;
+import io.murmur.machine.Key;
+import io.murmur.node.settings.NodeSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The files that `murmur dev` writes for its nodes and reads from them.
+final class DevDirectoryTest {
+
+    @TempDir
+    private Path temporary = Path.of("");
+
+    private DevDirectory folder = new DevDirectory(temporary);
+
+    @BeforeEach
+    void useFolderNameThatNeedsQuoting() {
+        folder = new DevDirectory(temporary.resolve("a \"folder\" = 1"));
+    }
+
+    @Test
+    void writesConfigurationsOfOneCluster() throws Exception {
+        folder.write(nodes(3), null, Map.of(), false);
+        assertEquals(3, folder.size());
+        NodeSettings second = NodeSettings.load(nodes(3).get(1).config(), Map.of());
+        assertEquals("murmur-2=127.0.0.1:7202", second.place().address().toString());
+        assertEquals(7002, second.redis().port());
+        assertEquals(7102, second.http().port());
+        assertEquals(folder.root().resolve("murmur-2"), second.place().data());
+        assertEquals(3, second.cluster().terms().replicas());
+        assertEquals(
+                second.cluster(),
+                NodeSettings.load(nodes(3).getFirst().config(), Map.of()).cluster());
+    }
+
+    @Test
+    void usesAtMostThreeReplicas() throws Exception {
+        folder.write(nodes(1), null, Map.of(), false);
+        assertEquals(1, replicas());
+        folder.write(nodes(5), null, Map.of(), false);
+        assertEquals(3, replicas());
+        assertEquals(5, folder.size());
+    }
+
+    private int replicas() throws Exception {
+        return NodeSettings.load(nodes(1).getFirst().config(), Map.of())
+                .cluster()
+                .terms()
+                .replicas();
+    }
+
+    @Test
+    void appliesSharedSettingsToAllNodes() throws Exception {
+        Path shared = Files.writeString(temporary.resolve("shared.conf"), "murmur.storage.lanes = 2");
+        folder.write(nodes(2), shared, Map.of(), false);
+        assertEquals(2, NodeSettings.load(nodes(2).getLast().config(), Map.of()).lanes());
+    }
+
+    @Test
+    void givesNewClusterRaftByDefaultAndKeepsIt() throws Exception {
+        assertEquals("[RAFT, RAFT, ACTIVE]", protocols("murmur.storage.lanes = 2", Map.of()));
+        assertEquals("[RAFT, RAFT, ACTIVE]", protocols("murmur.storage.lanes = 1", Map.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "default.protocol = active",
+                "default.read-quorum = 1",
+                "carts.conflict = last-writer",
+                "carts {}"
+            })
+    void leavesDefaultActiveIfFileConfiguresNamespaces(String setting) throws Exception {
+        assertEquals("[ACTIVE, RAFT, ACTIVE]", protocols("murmur.namespaces." + setting, Map.of()));
+        assertEquals("[ACTIVE, RAFT, ACTIVE]", protocols("murmur.storage.lanes = 1", Map.of()));
+    }
+
+    @Test
+    void leavesDefaultActiveIfEnvironmentConfiguresNamespaces() throws Exception {
+        assertEquals(
+                "[ACTIVE, RAFT, ACTIVE]",
+                protocols("murmur.storage.lanes = 1", Map.of("MURMUR_NAMESPACES_DEFAULT_READ_QUORUM", "1")));
+    }
+
+    @Test
+    void addsNoNamespaceToClusterOfEarlierRelease() throws Exception {
+        Files.createDirectories(folder.root());
+        Files.writeString(nodes(1).getFirst().config(), "# Written by murmur dev at each start.\n");
+        assertEquals("[ACTIVE, ACTIVE, ACTIVE]", protocols("murmur.storage.lanes = 1", Map.of()));
+    }
+
+    /// The protocols of keys that begin with `carts:`, `raft:` and `active:` after a start with these settings.
+    private String protocols(String shared, Map<String, String> environment) throws Exception {
+        folder.write(nodes(3), Files.writeString(temporary.resolve("shared.conf"), shared), environment, false);
+        NodeSettings settings = NodeSettings.load(nodes(1).getFirst().config(), environment);
+        return Stream.of("carts:1", "raft:1", "active:1")
+                .map(key -> settings.namespaces().of(Key.of(key)).protocol())
+                .toList()
+                .toString();
+    }
+
+    @Test
+    void dropsSettingsOfSingleNodesFromEnvironment() {
+        Map<String, String> environment = new TreeMap<>(Map.of(
+                "MURMUR_NODE_NAME", "x",
+                "MURMUR_PORTS_REDIS", "1",
+                "MURMUR_CLUSTER_NODES", "x=y:1",
+                "MURMUR_LOG_LEVEL", "debug",
+                "PATH", "/bin"));
+        ChildNode.forgetPlaces(environment);
+        assertEquals(Map.of("MURMUR_LOG_LEVEL", "debug", "PATH", "/bin"), environment);
+    }
+
+    @Test
+    void readsLastLogLinesSinceStart() throws Exception {
+        Path log = Files.writeString(temporary.resolve("log"), "before\n");
+        long start = Files.size(log);
+        Files.writeString(log, "before\n" + "line\n\n".repeat(20) + "last\n");
+        List<String> lines = ChildNode.lastLines(log, start);
+        assertEquals(8, lines.size());
+        assertEquals("last", lines.getLast());
+        assertEquals(List.of(), ChildNode.lastLines(log, Files.size(log)));
+    }
+
+    @Test
+    void parsesHealthReports() {
+        ObservedNode sight = HealthProbe.read("{\"ready\":false,\"state\":\"forming\",\"detail\":\"waits for c\"}");
+        assertNotNull(sight);
+        assertEquals(
+                "murmur-1  redis 7001   http 7101   pid 42       forming    waits for c",
+                sight.lineOf(nodes(1).getFirst(), "42"));
+        assertNull(HealthProbe.read("<html>"));
+        assertNull(HealthProbe.read("{}"));
+    }
+
+    private List<DevNode> nodes(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> folder.node(number, DevNode.Ports.above(7000, number)))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void keepsTheNamespacesOfThePlaygroundAsTheClusterWasFormed(boolean wasWanted) throws Exception {
+        folder.write(nodes(3), null, Map.of(), wasWanted);
+        NodeSettings formed = NodeSettings.load(nodes(3).getFirst().config(), Map.of());
+        assertEquals(wasWanted, formed.cluster().terms().settings().contains("play-three-phase"));
+        assertEquals(wasWanted ? 16 : 256, formed.cluster().terms().partitions());
+        folder.write(nodes(3), null, Map.of(), folder.hasPlayground());
+        assertEquals(
+                formed.cluster(),
+                NodeSettings.load(nodes(3).getFirst().config(), Map.of()).cluster());
+    }
+}
