@@ -17,7 +17,8 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.InetSocketAddress;
 import javax.net.ssl.SSLException;
 
-/// Adds TLS to new connections of Redis clients. Everything behind it works as without TLS.
+/// Adds TLS to new connections of Redis clients. The handlers behind it in the Netty pipeline work the same with and
+/// without TLS.
 final class ClientEncryption {
 
     private static final int HANDSHAKE_RECORD = 0x16;
@@ -30,24 +31,25 @@ final class ClientEncryption {
         this.audit = audit;
     }
 
-    /// Whether a plain connection cannot be used.
+    /// Returns whether clients must use TLS.
     boolean isRequired() {
         return tls.mode() == TlsMode.REQUIRED;
     }
 
-    /// Adds the handlers to an empty pipeline.
+    /// Adds the TLS handlers to an empty pipeline.
     void addTo(ChannelPipeline pipeline) {
         pipeline.addLast(isRequired() ? handler() : new FirstByte());
         pipeline.addLast(new TlsEvents());
     }
 
-    /// Other threads calculate handshakes: when a thousand clients connect at once, the event loop must go on serving
-    /// those that are connected.
+    /// Creates the TLS handler. It computes handshakes on virtual threads, so that the event loop keeps serving the
+    /// connected clients even if a thousand new clients connect at once.
     private SslHandler handler() {
         return new SslHandler(tls.tlsEngine(), Thread::startVirtualThread);
     }
 
-    /// Decides by the first byte of a connection: no Redis command begins like a TLS handshake.
+    /// Detects from the first byte of a connection whether the client uses TLS. No Redis command starts with the same
+    /// byte as a TLS handshake.
     private final class FirstByte extends ChannelInboundHandlerAdapter {
 
         @Override
@@ -64,8 +66,8 @@ final class ClientEncryption {
         }
     }
 
-    /// Stands between TLS and the connection, which knows nothing of TLS: reports failed handshakes, and translates the
-    /// end of what a client sends.
+    /// Hides the events of the TLS handler from the connection, which knows nothing about TLS. It reports failed
+    /// handshakes, and translates the client's TLS close notification into an ordinary input shutdown.
     private final class TlsEvents extends ChannelInboundHandlerAdapter {
 
         @Override
@@ -73,7 +75,7 @@ final class ClientEncryption {
             switch (event) {
                 case SslHandshakeCompletionEvent done when done.isSuccess() -> {}
                 case SslHandshakeCompletionEvent failed -> report(context, failed.cause());
-                // The client sends nothing more, but may still read.
+                // The client will send nothing more, but may still read replies.
                 case SslCloseCompletionEvent _ -> context.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
                 default -> context.fireUserEventTriggered(event);
             }
@@ -86,7 +88,7 @@ final class ClientEncryption {
             }
         }
 
-        /// An error of TLS ends the connection, which the handler before this one sees to.
+        /// Drops TLS errors, because the TLS handler before this one already closes the connection for them.
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             if (!(cause instanceof DecoderException && cause.getCause() instanceof SSLException)) {

@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Accepts connections up to the limit for all ports together.
+/// Sets up newly accepted connections, and rejects them once the connection limit is reached. The limit applies to
+/// all ports together.
 final class ConnectionGate {
 
     private static final byte[] FULL = "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -28,7 +29,7 @@ final class ConnectionGate {
     private final AtomicInteger inside = new AtomicInteger();
     private final ChannelGroup channels;
 
-    /// @param encryption null without TLS
+    /// @param encryption null if the server does not use TLS
     ConnectionGate(
             int connectionsMax,
             ConnectionSupplies supplies,
@@ -40,9 +41,9 @@ final class ConnectionGate {
         this.channels = new DefaultChannelGroup(executor, true);
     }
 
-    /// The Netty handler for new connections of a port.
+    /// Returns the Netty handler that sets up the new connections of one port.
     ///
-    /// @param registry the commands of the port
+    /// @param registry the commands of that port
     ChannelHandler entrance(CommandRegistry registry) {
         return new Entrance(registry);
     }
@@ -63,6 +64,7 @@ final class ConnectionGate {
             if (inside.incrementAndGet() > connectionsMax) {
                 supplies.statistics().rejected().increment();
                 channel.config().setAutoRead(false);
+                // A TLS client could not read an unencrypted error, so it is only disconnected.
                 boolean isUnderstood = encryption == null || !encryption.isRequired();
                 var _ = channel.writeAndFlush(isUnderstood ? Unpooled.wrappedBuffer(FULL) : Unpooled.EMPTY_BUFFER)
                         .addListener(ChannelFutureListener.CLOSE);
@@ -75,7 +77,7 @@ final class ConnectionGate {
         }
     }
 
-    /// Waits until all connections are closed, at most `millis`.
+    /// Waits until all connections are closed, but no longer than `millis`.
     void awaitEnd(long millis) {
         channels.newCloseFuture().awaitUninterruptibly(millis, TimeUnit.MILLISECONDS);
     }

@@ -53,11 +53,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Listens for Redis clients on two ports: on one this node presents itself as a member of a Redis Cluster, on the
-/// other as a single Redis server.
+/// The server that Redis clients connect to. It listens on two ports. On the *cluster port*, this node presents
+/// itself as a member of a Redis Cluster. On the *plain port*, it presents itself as a single Redis server that has
+/// all keys.
 ///
-/// Both ports share connections, limits and statistics. Starting and stopping block the caller; everything else
-/// runs on the event loops of Netty.
+/// The node first calls [#bind], and calls [#open] when it is ready to serve. Both ports share their limits,
+/// statistics and list of connections. Starting and stopping block the calling thread. Everything else runs on Netty
+/// event loops.
 public final class RedisServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(RedisServer.class);
@@ -73,17 +75,19 @@ public final class RedisServer {
     private final Channel listener;
     private final @Nullable Channel single;
 
-    /// What the server works with.
+    /// The parts of the node that the server depends on.
     ///
-    /// @param operations where commands are submitted
-    /// @param cluster the topology that clients are shown; asked once before [#bind] returns
-    /// @param namespaces how values of a key are shown
-    /// @param users who may log in, and what they may do
-    /// @param broker passes messages to subscribers
-    /// @param tracking tells clients which keys have changed
-    /// @param statistics what the rest of the node counts for `INFO`
+    /// @param operations executes the operations of commands on leaderless keys
+    /// @param cluster the members and slots that clients are shown. It is read once before [#bind] returns
+    /// @param topology the view of the cluster for clients that choose nodes themselves, such as Sentinel clients
+    /// @param namespaces gives the namespace of a key, which determines how its values are shown
+    /// @param users the users that may log in, and their permissions
+    /// @param broker delivers published messages to subscribers
+    /// @param tracking notifies clients when keys that they have cached change
+    /// @param statistics the counters of the rest of the node, for `INFO`
+    /// @param backedUp called when a client reports that a backup is complete
     /// @param tls null if connections are not encrypted
-    /// @param raft null if there can be no `raft` namespaces
+    /// @param raft null if the node cannot have `raft` or `paxos` namespaces
     public record Services(
             ClientOperations operations,
             ClusterView cluster,
@@ -97,10 +101,10 @@ public final class RedisServer {
             @Nullable ServerTls tls,
             @Nullable RaftServices raft) {}
 
-    /// What commands on keys of `raft` namespaces need.
+    /// The dependencies of commands on keys of `raft` and `paxos` namespaces.
     ///
-    /// @param thread of the shard. Where one thread is enough for all connections it is this one, so that
-    ///     no command goes from thread to thread
+    /// @param thread the thread of the shard, which runs all groups. If the server is configured with one thread,
+    ///     this thread also serves the connections, so that commands need not be passed between threads
     public record RaftServices(
             Supplier<GroupPlan> plan, ClientCommands commands, CommandMeter meter, LinkThread thread) {}
 
@@ -159,16 +163,16 @@ public final class RedisServer {
         }
     }
 
-    /// Each thread starts with its first connection.
+    /// Creates a group of event loops. Each thread starts only when it gets its first connection.
     private EventLoopGroup loopsOf(String name) {
         return new MultiThreadIoEventLoopGroup(
                 settings.threads(), new DefaultThreadFactory(name), NioIoHandler.newFactory());
     }
 
-    /// Binds the ports. Clients can connect at once, but are served only after [#open].
+    /// Creates the server and binds its ports. Clients can connect at once, but are served only after [#open].
     ///
-    /// @param random generates the prefix of the operation ids of this start; must never repeat between starts
-    /// @throws IOException when the address cannot be bound
+    /// @param random generates the prefix of this run's operation ids. The prefix must differ at every start
+    /// @throws IOException if an address cannot be bound
     public static RedisServer bind(RedisServerSettings settings, Services services, RandomGenerator random)
             throws IOException {
         return new RedisServer(settings, services, random);
@@ -184,8 +188,8 @@ public final class RedisServer {
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
-                // Commands that a client sent before it closed its side of the connection are still to be read and
-                // carried out.
+                // If a client closes its side of the connection, the commands that it has already sent must still be
+                // read and executed.
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childOption(ChannelOption.AUTO_CLOSE, false)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
@@ -205,8 +209,8 @@ public final class RedisServer {
         return bound.channel();
     }
 
-    /// The default port for a single server may be in use. That must not keep the node from starting; only a
-    /// configured one must be free.
+    /// Binds the plain port. If the port is in use, startup fails only if the operator has configured it explicitly.
+    /// If it is merely the default, this method logs a warning and returns null.
     private @Nullable Channel listenAsOne(CommandRegistry registry) throws IOException {
         RedisServerSettings.SinglePort port = settings.single();
         try {
@@ -216,14 +220,14 @@ public final class RedisServer {
                 throw taken;
             }
             LOG.warn(
-                    "No port for clients that know no cluster: murmur.ports.single is not set, and its default is taken"
-                            + " ({})",
+                    "This node has no plain port for clients without cluster support: murmur.ports.single is"
+                    + " not set, and the default port is in use ({})",
                     taken.getMessage());
             return null;
         }
     }
 
-    /// Starts to serve clients.
+    /// Starts serving clients.
     public void open() {
         slots.open();
         listener.config().setAutoRead(true);
@@ -232,12 +236,12 @@ public final class RedisServer {
         }
     }
 
-    /// The port on which this node is a member of a cluster.
+    /// Returns the number of the cluster port.
     public int port() {
         return portOf(listener);
     }
 
-    /// The port on which this node is a single server; 0 if there is none.
+    /// Returns the number of the plain port, or 0 if the node has none.
     public int singlePort() {
         return single == null ? 0 : portOf(single);
     }
@@ -246,27 +250,28 @@ public final class RedisServer {
         return ((InetSocketAddress) channel.localAddress()).getPort();
     }
 
-    /// The sentinel of the plain port, which its owner has to tick.
+    /// Returns the sentinel of the plain port. The owner of the server must call [Sentinel#tick] regularly.
     public Sentinel sentinel() {
         return sentinel;
     }
 
-    /// Counters for metrics.
+    /// Returns the server's counters, for metrics.
     public ServerStatistics statistics() {
         return supplies.statistics();
     }
 
-    /// What clients have done recently. A call starts sampling, or keeps it running.
+    /// Returns a summary of recent client commands. Calling this method starts the sampling of commands, or keeps it
+    /// running.
     public Activity activity() {
         return supplies.sampler().read(System.nanoTime());
     }
 
-    /// Number of open connections.
+    /// Returns the number of open connections.
     public int connections() {
         return supplies.sessions().size();
     }
 
-    /// Calls `action` when the server stops listening or one of its threads ends, for whatever reason.
+    /// Registers an action that runs when the server stops listening or one of its threads ends, for any reason.
     public void whenBroken(Runnable action) {
         listener.closeFuture().addListener(_ -> action.run());
         if (single != null) {
@@ -277,8 +282,9 @@ public final class RedisServer {
         }
     }
 
-    /// Stops accepting connections and commands, waits at most `drainMillis` for the replies to commands received
-    /// before, then closes. A client that got no reply cannot know whether its command was executed.
+    /// Stops the server. It stops accepting connections and commands, waits up to `drainMillis` for the replies to
+    /// the commands already received, and then closes all connections. A client that got no reply cannot know whether
+    /// its command was executed.
     public void stop(long drainMillis) {
         listener.close().awaitUninterruptibly();
         if (single != null) {

@@ -5,26 +5,26 @@ import io.murmur.resp.RequestLimits;
 import io.murmur.server.redis.connection.ConnectionLimits;
 import java.util.List;
 
-/// Settings of the Redis server, `murmur.redis` in the configuration.
+/// The settings of the Redis server, from `murmur.redis` in the configuration.
 ///
-/// @param bindHost address to listen on
-/// @param port 0 for any free one
-/// @param single the port on which the node presents itself as a single server
-/// @param sentinelNames the names that `SENTINEL MASTERS` lists
-/// @param threads number of event loops, among which connections are distributed
-/// @param connectionsMax maximum number of connections
-/// @param backlog connections that the kernel queues until they are accepted
-/// @param keyBytesMax maximum length of a key
-/// @param value maximum length of a value or any other argument
-/// @param requestBytesMax maximum length of all arguments of a command
-/// @param arguments maximum number of arguments of a command
-/// @param pipeline limits of one connection
-/// @param totalBytesMax maximum memory of requests and replies of all connections
-/// @param commandTimeoutMillis timeout of an operation
-/// @param stallMillis how long a client may leave replies unread
-/// @param slowMillis commands that take longer are recorded in the slow log; 0 for all
-/// @param pubsub publish and subscribe
-/// @param trackingBytesMax memory of the keys that tracking clients have read
+/// @param bindHost the address to listen on
+/// @param port the cluster port, or 0 for any free port
+/// @param single the plain port, on which the node presents itself as a single Redis server
+/// @param sentinelNames the master names that `SENTINEL MASTERS` lists
+/// @param threads the number of event loops that serve connections
+/// @param connectionsMax the maximum number of connections
+/// @param backlog the number of connections that the kernel queues until they are accepted
+/// @param keyBytesMax the maximum length of a key
+/// @param value the maximum length of a value or any other argument
+/// @param requestBytesMax the maximum total length of the arguments of a command
+/// @param arguments the maximum number of arguments of a command
+/// @param pipeline the limits of one connection
+/// @param totalBytesMax the maximum memory for the requests and replies of all connections
+/// @param commandTimeoutMillis the timeout of an operation
+/// @param stallMillis how long a client may leave replies unread before it is disconnected
+/// @param slowMillis commands that take longer than this are recorded in the slow log; 0 records all commands
+/// @param pubsub the settings of publish and subscribe
+/// @param trackingBytesMax the maximum memory for remembering the keys that tracking clients have read
 public record RedisServerSettings(
         String bindHost,
         int port,
@@ -45,13 +45,13 @@ public record RedisServerSettings(
         BrokerSettings pubsub,
         long trackingBytesMax) {
 
-    /// The port for clients that do not support Redis Cluster.
+    /// The plain port, for clients that do not support Redis Cluster.
     ///
-    /// @param number 0 for any free one
-    /// @param isRequired whether the server must not start without it
+    /// @param number the port number, or 0 for any free port
+    /// @param isRequired whether startup fails if the port cannot be bound
     public record SinglePort(int number, boolean isRequired) {
 
-        /// Any free one.
+        /// Any free port.
         public static final SinglePort ANY = new SinglePort(0, true);
 
         public SinglePort {
@@ -59,19 +59,20 @@ public record RedisServerSettings(
         }
     }
 
-    /// How long a value may be.
+    /// The maximum length of a value.
     ///
-    /// @param isChosen whether somebody has set it; if not, the limit of the first release holds until all members
-    ///     take larger ones
+    /// @param isChosen whether the operator has configured the limit. If not, the smaller limit of the first release
+    ///     applies until all members accept larger values
     public record ValueLimit(int bytesMax, boolean isChosen) {
 
         private static final int BYTES_USUALLY = 16 << 20;
-        /// What the JVM tells of a heap of 192 MiB is less, since a part of it is never in use.
+        /// The default limit is the heap size divided by this number. The number allows for the JVM reporting less
+        /// than the configured size, such as 192 MiB, because part of the heap is never in use.
         private static final int HEAP_PER_BYTE = 45;
 
-        /// For whom nobody has set one: what a heap has room for, in whole MiB.
+        /// Returns the default limit for a heap size, rounded down to whole MiB.
         ///
-        /// @param roomBytes what else it must fit
+        /// @param roomBytes a further upper bound that other limits impose
         public static ValueLimit inHeapOf(long heapBytes, long roomBytes) {
             long bytes = Math.min(Math.min(heapBytes / HEAP_PER_BYTE, roomBytes), BYTES_USUALLY);
             return new ValueLimit((int) Math.max(bytes >> 20, 1) << 20, false);
@@ -82,17 +83,19 @@ public record RedisServerSettings(
         return value.bytesMax();
     }
 
-    /// How many arguments a command may have, including its name.
+    /// The maximum number of arguments of a command, including its name.
     ///
-    /// @param ofRaft for commands on keys of `raft` namespaces
-    /// @param ofOthers for all other commands; at most `ofRaft`
+    /// @param ofRaft the limit for commands on keys of `raft` and `paxos` namespaces
+    /// @param ofOthers the limit for all other commands; at most `ofRaft`
     public record ArgumentLimit(int ofRaft, int ofOthers) {
         private static final int MOST = 1 << 20;
 
-        /// A leaderless command makes one operation for each key. Many more could not finish within its timeout.
+        /// The default for `ofOthers`. A leaderless command needs one operation for each key, and many more
+        /// operations could not finish within the command's timeout.
         private static final int OF_OTHERS = 1 << 16;
 
-        /// The leader needs a few hundred bytes for each key or element that a command changes.
+        /// The bytes of heap that the default limit allows for each argument. The leader needs a few hundred bytes
+        /// for each key or element that a command changes.
         private static final int HEAP_PER_ARGUMENT = 720;
 
         public ArgumentLimit {
@@ -100,32 +103,32 @@ public record RedisServerSettings(
             require(ofOthers, 16, ofRaft, "arguments-max");
         }
 
-        /// One limit for all commands.
+        /// Returns a limit that is the same for all commands.
         public static ArgumentLimit of(int arguments) {
             return new ArgumentLimit(arguments, arguments);
         }
 
-        /// The default for a heap that may grow to this size.
+        /// Returns the default limit for a maximum heap size.
         public static ArgumentLimit inHeapOf(long heapBytes) {
             long arguments = heapBytes / HEAP_PER_ARGUMENT / OF_OTHERS * OF_OTHERS;
             return new ArgumentLimit(Math.clamp(arguments, OF_OTHERS, MOST), OF_OTHERS);
         }
     }
 
-    /// What requests and replies may take of a heap if nobody has said it: a third, and 64 MiB at least.
+    /// Returns the default for `totalBytesMax`: a third of the heap, but at least 64 MiB.
     public static long totalBytesInHeapOf(long heapBytes) {
         return Math.max(64L << 20, heapBytes / 3);
     }
 
-    /// Limits of one connection.
+    /// The limits of one connection.
     ///
-    /// @param unansweredMax number of unanswered commands at which reading pauses
-    /// @param operationsInFlightMax maximum number of running operations
-    /// @param bytesSoft memory of requests and replies at which reading pauses
-    /// @param bytesHard maximum memory of the outcomes of one command, and of all requests and replies unless
-    ///     `totalBytesMax` leaves room for more; beyond it, reads fail
-    /// @param outputLowBytes size of unsent replies at which a paused connection continues
-    /// @param outputHighBytes size of unsent replies at which it pauses
+    /// @param unansweredMax the number of commands without a reply at which the connection stops reading
+    /// @param operationsInFlightMax the maximum number of operations in flight
+    /// @param bytesSoft the memory of requests and replies at which the connection stops reading
+    /// @param bytesHard the maximum memory for the results of one command. It also limits all requests and replies of
+    ///     the connection, unless `totalBytesMax` has capacity for more. Reads beyond the limit fail
+    /// @param outputLowBytes the size of unsent replies at which a paused connection resumes
+    /// @param outputHighBytes the size of unsent replies at which the connection pauses
     public record Pipeline(
             int unansweredMax,
             int operationsInFlightMax,
@@ -164,7 +167,7 @@ public record RedisServerSettings(
         require(slowMillis, 0, 600_000, "slow-threshold");
     }
 
-    /// The defaults of the reference configuration, on any free port of the loopback address.
+    /// Returns the defaults of `reference.conf`, with free ports on the loopback address.
     public static RedisServerSettings loopback() {
         return new RedisServerSettings(
                 "127.0.0.1",
@@ -187,7 +190,7 @@ public record RedisServerSettings(
                 32L << 20);
     }
 
-    /// The same settings with another maximum number of connections.
+    /// Returns a copy with another maximum number of connections.
     public RedisServerSettings withConnectionsMax(int connections) {
         return new RedisServerSettings(
                 bindHost,

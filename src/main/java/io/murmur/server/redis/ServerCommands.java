@@ -33,7 +33,8 @@ import io.murmur.server.redis.sortedset.SortedSetCommands;
 import io.murmur.server.redis.trace.TraceCommands;
 import io.murmur.server.redis.users.UserCommands;
 
-/// Creates the commands of each port. The ports share most of their handlers, but present the server differently.
+/// Builds the [CommandRegistry] of each port by registering the handlers of all commands. The two ports have mostly
+/// the same handlers, but one presents the node as a cluster member and the other as a single server.
 final class ServerCommands {
 
     private final RedisServerSettings settings;
@@ -43,9 +44,7 @@ final class ServerCommands {
     private final AccessLog accessLog;
     private final Sentinel sentinel;
 
-    /// Commands for one start of the server.
-    ///
-    /// @param origin random for each start: the prefix of its operation ids
+    /// @param origin the prefix of this run's operation ids, chosen at random at each start
     ServerCommands(
             RedisServerSettings settings,
             RedisServer.Services services,
@@ -64,7 +63,7 @@ final class ServerCommands {
         this.accessLog = new AccessLog(services.users().audit(), connections.wallClock());
     }
 
-    /// The commands for the port that shows this cluster.
+    /// Builds the registry for the port whose clients see this view of the cluster.
     CommandRegistry of(ShownClusterCache cluster) {
         CommandTable table = services.users().commands();
         ServerMode mode = cluster.mode();

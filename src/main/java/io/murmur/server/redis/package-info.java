@@ -1,11 +1,17 @@
-/// The Redis server: clients of Redis and Redis Cluster read and write through it.
+/// The Redis server, through which clients of Redis and Redis Cluster read and write. The entry class is
+/// [io.murmur.server.redis.RedisServer].
 ///
-/// The way of a command: [io.murmur.server.redis.connection.Connection] decodes requests from socket reads. A command
-/// handler (package `data` for SET and GET) turns each request into an operation and submits it to a coordinator
-/// (`io.murmur.actor.coordinator`). Outcomes become replies, in the order of the commands. All replies that are ready
-/// are written together.
+/// A command takes this path:
 ///
-/// Entry: [io.murmur.server.redis.RedisServer]. Replication happens in `leaderless` and `consensus`.
+/// 1. [io.murmur.server.redis.connection.Connection] decodes the request from the socket.
+/// 2. [io.murmur.server.redis.command.CommandRegistry] finds the handler and checks the user's permissions.
+/// 3. For a key of a `raft` or `paxos` namespace, the package `group` sends the command to the key's consensus group.
+///    For a leaderless key, a handler (in `data` for `SET` and `GET`) turns the command into an operation and submits
+///    it to a coordinator (`io.murmur.actor.coordinator`).
+/// 4. The connection writes the replies in the order of the commands. All replies that are ready are written
+///    together.
+///
+/// This package does not replicate data. That happens in `leaderless` and `consensus`.
 @NullMarked
 package io.murmur.server.redis;
 

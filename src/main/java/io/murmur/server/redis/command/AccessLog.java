@@ -9,23 +9,24 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The most recent refusals, for `ACL LOG`, without those of clients that have not logged in. Equal ones within
-/// a minute are one entry, as in Redis. All of them go to the [Audit], too. Thread-safe.
+/// Keeps the most recent permission denials for `ACL LOG`. As in Redis, equal denials within a minute are merged into
+/// one entry. Commands that were denied because the client had not logged in are not kept. Every denial, including
+/// those, is also reported to the [Audit]. Thread-safe.
 public final class AccessLog {
 
     private static final int ENTRIES_MAX = 128;
     private static final long GROUPED_MILLIS = 60_000;
 
-    /// Who was refused what.
+    /// Describes a denial: the reason, the user, and what the user tried to access.
     ///
-    /// @param object the command or the key
+    /// @param object the command, key or channel that was denied
     /// @param isQueued whether the command was sent between `MULTI` and `EXEC`
     public record Subject(Audit.Reason reason, String user, String object, boolean isQueued) {}
 
-    /// Equal refusals of the last minute.
+    /// One entry of `ACL LOG`: equal denials that were at most a minute apart.
     ///
-    /// @param id counts from the start of the node
-    /// @param client as `CLIENT LIST` showed it
+    /// @param id the number of the entry, counted since the node started
+    /// @param client the client's line of `CLIENT LIST` at the time of the last denial
     public record Entry(long id, Subject subject, long count, long createdMillis, long updatedMillis, String client) {}
 
     private final Audit audit;
@@ -38,9 +39,9 @@ public final class AccessLog {
         this.clock = clock;
     }
 
-    /// Notes a refusal.
+    /// Records a denial.
     ///
-    /// @param user the name that the client gave
+    /// @param user the user name that the client gave
     public void refused(Audit.Reason reason, Session session, String user, String object) {
         audit.refused(reason, user, session.remote(), object);
         if (reason != Audit.Reason.LOGIN) {
@@ -79,7 +80,7 @@ public final class AccessLog {
         return null;
     }
 
-    /// The newest entries, at most `count`.
+    /// Returns up to `count` entries, newest first.
     public synchronized List<Entry> newest(long count) {
         return entries.stream().limit(count).toList();
     }

@@ -13,12 +13,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One command of one connection, as its handler sees it. Used on the connection's event loop only.
+/// One execution of a command, as its [CommandHandler] sees it. Through this interface the handler reads the request
+/// and the session, submits operations, and sets the reply. Used only on the connection's event loop.
 public interface Call {
 
     Request request();
 
-    /// What the leader of its keys gets, if they have one.
+    /// Returns the request to send to the Raft or Paxos group of the command's keys. It differs from [#request] if
+    /// the command is wrapped in `KV.ONCE` or `KV.FENCE`, because the group needs the wrapper too.
     default Request sent() {
         return request();
     }
@@ -29,7 +31,8 @@ public interface Call {
     /// replies in the order of their commands.
     void answer(Reply reply);
 
-    /// Ends a command whose answer is in the mailbox of the subscriber. As a part of another command it answers `OK`.
+    /// Ends a command whose reply is delivered as pushes through the subscriber's mailbox, like `SUBSCRIBE`. If the
+    /// command is wrapped in another command, its reply is `OK`.
     default void answerByPushes() {
         answer(Replies.OK);
     }
@@ -37,43 +40,49 @@ public interface Call {
     /// Sets the reply, and closes the connection after it is sent.
     void answerAndClose(Reply reply);
 
-    /// Closes the connection without a reply, after all earlier replies are sent: the client does not speak RESP.
+    /// Closes the connection without a reply, after all earlier replies are sent. Used for a client that does not
+    /// speak RESP.
     void hangUp();
 
-    /// Submits an operation. It starts after earlier operations of this connection on the same key that must
-    /// not run beside it.
+    /// Submits a leaderless operation. It waits for earlier operations of this connection on the same key, unless all
+    /// of them are reads.
     ///
     /// @param then receives the outcome on the event loop, never before this method returns
     void submit(ClientOperation operation, Consumer<Outcome> then);
 
-    /// Waits for work on another thread. An exception of it becomes the reply, as one that the handler throws.
+    /// Continues the command when work on another thread completes, without blocking. If the work fails, its
+    /// exception becomes the error reply, just like an exception from the handler.
     ///
     /// @param then receives the result on the event loop
     <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> then);
 
-    /// Tells where time went that was not spent on operations.
+    /// Records the latency of a request that did not go through [#submit], such as a request to a Raft group.
     ///
-    /// @param readNanos when the server had read the command, in monotonic time
-    /// @param leftNanos when it left the server, after earlier ones of its connection
-    /// @param path in order, from then on
+    /// @param readNanos the monotonic time at which the server had read the command
+    /// @param leftNanos the monotonic time at which the request left the server, after waiting for earlier commands
+    ///     of its connection
+    /// @param path the stages of the request after `leftNanos`, in order
     void spent(long readNanos, long leftNanos, List<Span> path);
 
-    /// Tells that the command holds only `bytes` of the outcomes received so far.
+    /// Reports that the command still holds only `bytes` of the outcomes received so far. The rest stops counting
+    /// towards the memory limits.
     void keepOnly(long bytes);
 
-    /// Restarts the timeout, for a command of many steps.
+    /// Restarts the timeout of a command that has many steps.
     ///
-    /// @return false if the command should stop, because the client has disconnected or the server stops
+    /// @return false if the command should stop, because the client has disconnected or the server is stopping
     boolean renew();
 
-    /// Records latencies in detail for all operations that are submitted from now on.
+    /// Turns on detailed latency recording for all operations that are submitted from now on.
     void wantDelays();
 
-    /// Latencies of finished operations, in the order in which they finished. Empty unless [#wantDelays] was
-    /// called.
+    /// Returns the latencies of the finished operations, in the order in which they finished. The list is empty
+    /// unless [#wantDelays] was called.
     List<OperationDelays> delays();
 
-    /// The latency of one operation, or of the way to a leader, measured from the arrival of the command or from
-    /// the end of the previous operation.
+    /// The latency of one operation, measured from the arrival of the command or from the end of the previous
+    /// operation.
+    ///
+    /// @param operation null for a request to a Raft or Paxos group
     record OperationDelays(@Nullable ClientOperation operation, LatencyBreakdown latency) {}
 }

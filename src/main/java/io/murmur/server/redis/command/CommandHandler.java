@@ -1,7 +1,7 @@
 package io.murmur.server.redis.command;
 
-/// Carries out one command. For invalid arguments it may throw [io.murmur.bytes.MalformedBytes], whose
-/// message becomes the error reply.
+/// Executes one command. For invalid arguments, a handler may throw [io.murmur.bytes.MalformedBytes], whose message
+/// becomes the error reply.
 @FunctionalInterface
 public interface CommandHandler {
 

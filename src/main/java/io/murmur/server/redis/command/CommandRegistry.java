@@ -21,18 +21,26 @@ import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Maps command names to handlers. Filled once when the server starts, then read by any thread.
+/// Finds the handler for each request, and checks its number of arguments and the user's permissions. Each connection
+/// calls [#entryOf(Request, Session)] for every request that it decodes.
+///
+/// A request is first offered to the [CommandRoute], which takes the commands on keys of `raft` and `paxos`
+/// namespaces. All other requests go to the handler that is registered under the command's name. An invalid or
+/// forbidden request gets a handler that replies with the error.
+///
+/// Each port has its own registry. It is filled once when the server starts, and may then be read by any thread.
 public final class CommandRegistry {
 
-    /// The shown name of a request that is no known command.
+    /// The name under which a request is shown if it is not a known command.
     public static final String UNKNOWN = "unknown";
 
-    /// Commands that change nothing by themselves, and whose errors the cluster client of phpredis does not read.
-    /// It takes the rest of one for the answer to its next command, and then returns the value of one key for
-    /// another. So no rules or limits of users concern them.
+    /// Commands that are exempt from a user's permissions and limits. They change nothing by themselves, and the
+    /// cluster client of phpredis does not read their errors to the end. It would take the rest of an error as the
+    /// reply to its next command, and then return the value of one key for another.
     private static final List<String> NEVER_REFUSED = List.of("MULTI", "EXEC", "DISCARD", "READONLY", "ASKING");
 
-    /// In RESP2 a client could not tell the answers of other commands from messages.
+    /// The only commands that a subscribed RESP2 connection may send. In RESP2, a client could not distinguish the
+    /// replies to other commands from published messages.
     private static final List<String> FOR_SUBSCRIBERS = List.of(
             "SUBSCRIBE",
             "PSUBSCRIBE",
@@ -44,8 +52,8 @@ public final class CommandRegistry {
             "QUIT",
             "RESET");
 
-    /// Commands without keys that a transaction can have. They change nothing that other clients rely on, so they
-    /// need not be atomic with the rest.
+    /// Matches the commands about the server or the connection that a transaction may contain. They change nothing
+    /// that other clients rely on, so they need not be atomic with the rest of the transaction.
     private static final Pattern ABOUT_NODE =
             Pattern.compile("INFO|ROLE|LOLWUT|CONFIG GET|MODULE LIST|(COMMAND|PUBSUB|SLOWLOG|LATENCY).*"
                     + "|CLIENT (ID|INFO|LIST|GETNAME|SETNAME|SETINFO|GETREDIR|TRACKINGINFO|NO-EVICT|NO-TOUCH)"
@@ -56,12 +64,15 @@ public final class CommandRegistry {
     private static final int QUOTED_MAX = 64;
     private static final int QUOTED_ARGUMENTS_MAX = 4;
 
-    /// How to handle a request.
+    /// Describes how a connection must handle a request.
     ///
-    /// @param facts about the command; null if there is nothing to carry out
-    /// @param shownName for `CLIENT LIST`
-    /// @param waitsForEarlier whether all earlier commands of the connection must be answered first
-    /// @param isQueued whether it is answered `QUEUED` in an open transaction, and is not executed before `EXEC`
+    /// @param facts the command's row of `commands.txt`; null if there is no command to execute, as for an invalid
+    ///     request
+    /// @param shownName the command name for `CLIENT LIST`
+    /// @param waitsForEarlier whether all earlier commands of the connection must have their replies before this one
+    ///     starts
+    /// @param isQueued whether, in an open transaction, the command gets the reply `QUEUED` and is not executed
+    ///     before `EXEC`
     public record Entry(
             @Nullable CommandFacts facts,
             String shownName,
@@ -69,14 +80,14 @@ public final class CommandRegistry {
             boolean waitsForEarlier,
             boolean isQueued) {
 
-        /// How to handle the request between `MULTI` and `EXEC`.
+        /// Returns the entry to use for this request between `MULTI` and `EXEC`.
         public Entry asQueued() {
             return isQueued ? new Entry(facts, shownName, this::queue, false, true) : this;
         }
 
         private void queue(Call call) {
             Transaction open = call.session().transaction();
-            // Only HELP has no facts.
+            // HELP is the only queued command without facts.
             if (open != null && (facts == null || isAboutNode(facts.name()))) {
                 open.addForNode(call.request());
                 call.answer(Replies.QUEUED);
@@ -88,6 +99,9 @@ public final class CommandRegistry {
 
     private static final Entry HANG_UP = new Entry(null, UNKNOWN, Call::hangUp, false, false);
 
+    /// A registered command.
+    ///
+    /// @param isContainer whether the command has subcommands, like `CLIENT`
     private record Served(CommandFacts facts, Entry entry, boolean isContainer) {}
 
     private final CommandTable table;
@@ -96,8 +110,8 @@ public final class CommandRegistry {
     private final NameTable<Served> served;
     private @Nullable CommandRoute route;
 
-    /// @param accessLog receives what users may not do
-    /// @param argumentsMax the limit for commands that no [CommandRoute] takes
+    /// @param accessLog records the commands that users were denied
+    /// @param argumentsMax the maximum number of arguments for commands that the [CommandRoute] does not take
     public CommandRegistry(CommandTable table, AccessLog accessLog, int argumentsMax) {
         this.argumentsMax = argumentsMax;
         this.table = table;
@@ -110,13 +124,13 @@ public final class CommandRegistry {
         return serve(name, handler, false, true);
     }
 
-    /// Registers a command that is carried out at once between `MULTI` and `EXEC`, not queued.
+    /// Registers a command that is executed at once even between `MULTI` and `EXEC`, instead of being queued.
     public CommandRegistry serveInTransaction(String name, CommandHandler handler) {
         return serve(name, handler, false, false);
     }
 
-    /// Registers a command of several steps. It starts when all earlier commands are answered, and later ones
-    /// wait until it is.
+    /// Registers a command that runs alone on its connection, typically because it has several steps. It starts when
+    /// all earlier commands have their replies, and later commands wait for its reply.
     public CommandRegistry serveAfterEarlier(String name, CommandHandler handler) {
         return serve(name, handler, true, true);
     }
@@ -124,25 +138,26 @@ public final class CommandRegistry {
     private CommandRegistry serve(String name, CommandHandler handler, boolean waitsForEarlier, boolean isQueued) {
         CommandFacts facts = table.find(name);
         if (facts == null || !facts.isServed()) {
-            throw new IllegalArgumentException("the facts do not say that " + name + " is served");
+            throw new IllegalArgumentException("commands.txt does not list " + name + " as served");
         }
         Entry entry = new Entry(facts, facts.shownName(), handler, waitsForEarlier, isQueued);
         served.put(name, new Served(facts, entry, !table.servedUnder(facts).isEmpty()));
         return this;
     }
 
-    /// Asks `elsewhere` first how to handle a command.
+    /// Sets the route that is offered each command before the registered handlers.
     public void route(CommandRoute elsewhere) {
         route = elsewhere;
     }
 
-    /// Throws if `commands.txt` calls a command served that has no handler.
+    /// Finishes the registration. Throws if `commands.txt` lists a command as served, but the command has no handler.
     ///
-    /// @param needsLeader the error for a command that only `raft` namespaces serve, on other keys
+    /// @param needsLeader builds the error for a command that needs a `raft` or `paxos` namespace, but was sent for
+    ///     other keys
     public CommandRegistry complete(BiFunction<CommandFacts, Call, Reply> needsLeader) {
         for (CommandFacts facts : table.all()) {
             if (facts.state() == CommandState.RAFT) {
-                // What other namespaces say to it.
+                // This handler runs only if the route does not take the command, so it always replies with the error.
                 serve(
                         facts.name(),
                         call -> call.answer(call.session().refuse(needsLeader.apply(facts, call))),
@@ -151,14 +166,14 @@ public final class CommandRegistry {
             } else if (facts.isServed()
                     && served.get(facts.name()) == null
                     && table.servedUnder(facts).isEmpty()) {
-                throw new IllegalStateException("nobody serves " + facts.name());
+                throw new IllegalStateException("no handler is registered for " + facts.name());
             }
         }
         return this;
     }
 
-    /// The handler for `request`, or one that answers with the error in it, or that the user of the session has
-    /// no permission.
+    /// Returns the entry that handles `request`. If the request is invalid or the session's user lacks permission,
+    /// the entry's handler replies with the error.
     public Entry entryOf(Request request, Session session) {
         Transaction open = session.transaction();
         boolean endsOnce = open != null && endsOnce(request);
@@ -169,8 +184,8 @@ public final class CommandRegistry {
                         || !open.nodeCommands().isEmpty()
                         || open.mayFlush())
                 && (endsOnce || request.is(0, "EXEC"))) {
-            // Later commands depend on what it does to the connection, such as selecting a database. A flush may be
-            // sent to its leader twice.
+            // This EXEC must run alone. Later commands depend on how it changes the connection, for example by
+            // selecting a database. Also, a transaction with a flush may be sent to its leader twice.
             entry = new Entry(entry.facts(), entry.shownName(), entry.handler(), true, false);
         }
         User user = session.checked();
@@ -178,7 +193,8 @@ public final class CommandRegistry {
         return session.isInSubscriberMode() ? forSubscriber(entry) : entry;
     }
 
-    /// Whether a request is `KV.ONCE id [SEQ n] EXEC` or `DISCARD`, which the handler of `EXEC` takes.
+    /// Returns whether a request is `KV.ONCE id [SEQ n] EXEC` or `KV.ONCE id [SEQ n] DISCARD`. The handler of `EXEC`
+    /// handles both.
     private static boolean endsOnce(Request request) {
         int last = request.size() - 1;
         return request.is(0, "KV.ONCE")
@@ -190,6 +206,7 @@ public final class CommandRegistry {
         return ABOUT_NODE.matcher(name).matches();
     }
 
+    /// Returns `entry` if a subscribed RESP2 connection may send the command, or else an entry that rejects it.
     private static Entry forSubscriber(Entry entry) {
         CommandFacts facts = entry.facts();
         return facts == null || FOR_SUBSCRIBERS.contains(facts.name())
@@ -201,11 +218,12 @@ public final class CommandRegistry {
                                 + " in this context"));
     }
 
-    /// Whether a command is `PUBLISH` or `SPUBLISH`.
+    /// Returns whether a command is `PUBLISH` or `SPUBLISH`.
     public static boolean publishes(@Nullable CommandFacts facts) {
         return facts != null && facts.name().endsWith("PUBLISH");
     }
 
+    /// Offers a request to the route. Returns null if the route does not take it.
     private @Nullable Entry routed(Request request, Session session) {
         CommandRoute elsewhere = route;
         boolean asks = elsewhere != null && (elsewhere.isOpen() || session.transaction() != null);
@@ -213,7 +231,8 @@ public final class CommandRegistry {
         if (elsewhere == null || facts == null || !facts.accepts(request.size())) {
             return null;
         }
-        // Shard channels stand where keys do, but no namespace has them. A transaction takes its messages along.
+        // The command table lists shard channels as keys, but they belong to no namespace. So pub/sub commands are
+        // not routed, except that a message in a transaction goes to the group with that transaction.
         if (facts.group().equals("pubsub") && !(publishes(facts) && session.transaction() != null)) {
             return null;
         }
@@ -224,12 +243,14 @@ public final class CommandRegistry {
         }
     }
 
-    /// Null for an unknown command or subcommand, and for a command that is not served.
+    /// Returns the facts about the command of a request. Returns null if the command or subcommand is unknown, or if
+    /// the command is not supported.
     public @Nullable CommandFacts factsOf(Request request) {
         Served known = served.get(request.at(0));
         return known == null || known.isContainer() ? table.findSubcommand(request) : known.facts();
     }
 
+    /// Returns `entry` if the user's permissions and limits allow the command, or else an entry that rejects it.
     private Entry guarded(Entry entry, Request request, Session session, User user) {
         CommandFacts facts = entry.facts();
         if (facts == null || facts.isForEveryone()) {
@@ -249,7 +270,8 @@ public final class CommandRegistry {
         return refusal == null ? entry : refusal(facts.shownName(), refusal);
     }
 
-    /// The error for a command that the user may not carry out; null if it may.
+    /// Checks that the client has logged in and that its user may execute a command. Returns the error, or null if
+    /// the command is allowed.
     public @Nullable Reply refusal(Session session, User user, CommandFacts command, Request request) {
         if (!session.hasLoggedIn()) {
             accessLog.refused(Audit.Reason.LOGIN, session, user.name(), command.shownName());
@@ -258,7 +280,7 @@ public final class CommandRegistry {
         return denial(session, user, user.refusal(command, request));
     }
 
-    /// Logs a refusal and returns its error; null if there is no refusal.
+    /// Records a denial in the access log and returns its `NOPERM` error. Returns null if `refusal` is null.
     public @Nullable Reply denial(Session session, User user, @Nullable Refusal refusal) {
         if (refusal == null) {
             return null;
@@ -272,8 +294,9 @@ public final class CommandRegistry {
         return new Reply.Failure("NOPERM", refusal.sentence());
     }
 
+    /// Looks up the registered handler by the command's name, and checks the number of arguments.
     private Entry entryOf(Request request) {
-        // These are limited by the command that they run.
+        // For KV.ONCE, KV.FENCE and KV.DELAYS, the limit is checked when the wrapped command is looked up.
         if (request.size() > argumentsMax
                 && !request.is(0, "KV.ONCE")
                 && !request.is(0, "KV.FENCE")
@@ -294,8 +317,9 @@ public final class CommandRegistry {
         return facts.isServed() ? subcommand(facts, request) : refusal(facts.shownName(), facts.refusal());
     }
 
-    /// A web page can make a browser send an HTTP request to a port of its user's machine. Its first line would
-    /// be an unknown command, but its body might contain valid ones, so such a connection is closed.
+    /// Returns whether a request looks like a line of HTTP. A web page can make a browser send an HTTP request to a
+    /// port on the user's machine. The first line would only be an unknown command, but the body might contain valid
+    /// commands. So such a connection is closed.
     private static boolean isHttp(Request request) {
         return request.is(0, "POST") || request.is(0, "Host:");
     }
@@ -326,7 +350,8 @@ public final class CommandRegistry {
         List<String> lines = new ArrayList<>();
         for (CommandFacts facts : table.servedUnder(container)) {
             lines.add(facts.name());
-            // For a command of raft namespaces, the meaning is what other namespaces answer when they refuse it.
+            // For a command that needs a raft or paxos namespace, meaning() is the text of its error and is not
+            // suitable as help.
             String details = facts.state() == CommandState.RAFT ? "Needs protocol = raft or paxos." : facts.meaning();
             lines.add("    " + (facts.summary() + " " + details).strip());
         }
@@ -346,7 +371,7 @@ public final class CommandRegistry {
         if (!shownName.equals("exec")) {
             return refusal(shownName, Reply.error(sentence));
         }
-        // As in Redis, a client that has sent EXEC is never left in its transaction.
+        // As in Redis, even an invalid EXEC ends the transaction.
         CommandHandler abort = call -> {
             call.session().endTransaction(false);
             call.session().watch(WatchedKeys.NONE);
@@ -355,7 +380,8 @@ public final class CommandRegistry {
         return new Entry(null, shownName, abort, false, false);
     }
 
-    /// The error begins as in Redis, because clients look for that text.
+    /// Returns the error for an unknown command. It begins with the same text as in Redis, because clients match on
+    /// that text.
     private static Reply unknown(Request request) {
         StringBuilder text = new StringBuilder("unknown command '")
                 .append(quoted(request, 0))
@@ -364,7 +390,7 @@ public final class CommandRegistry {
         for (int i = 1; i < Math.min(request.size(), 1 + QUOTED_ARGUMENTS_MAX); i++) {
             text.append('\'').append(quoted(request, i)).append("' ");
         }
-        return Reply.error(text.append("(nothing Murmur has heard of: COMMAND LIST names what is served)")
+        return Reply.error(text.append("(COMMAND LIST shows the commands that Murmur supports)")
                 .toString());
     }
 

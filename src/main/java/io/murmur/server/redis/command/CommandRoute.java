@@ -5,18 +5,21 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.session.Session;
 import org.jspecify.annotations.Nullable;
 
-/// Takes over commands whose keys are in namespaces of another kind.
+/// Takes over commands from the [CommandRegistry] depending on their keys. `GroupRouter` implements it for the keys
+/// of `raft` and `paxos` namespaces.
 @FunctionalInterface
 public interface CommandRoute {
 
-    /// Whether it may take over any command at the moment.
+    /// Returns whether this route can take any command at the moment. If not, the registry skips it outside of
+    /// transactions.
     default boolean isOpen() {
         return true;
     }
 
-    /// How to handle a command there; null if its keys are not there.
+    /// Returns the entry that handles a command, or null if the registry should use the handler that is registered
+    /// for it.
     ///
-    /// @param request has a valid number of arguments
-    /// @throws io.murmur.bytes.MalformedBytes when its keys are not valid
+    /// @param request a request with a valid number of arguments
+    /// @throws io.murmur.bytes.MalformedBytes if a key of the request is invalid
     CommandRegistry.@Nullable Entry entryOf(CommandFacts facts, Request request, Session session);
 }

@@ -12,11 +12,11 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A command that is carried out as part of another one, such as `KV.DELAYS`. Its reply, or its error, becomes a
-/// part of the outer reply.
+/// A command that is executed as part of another command, such as `KV.DELAYS`, `KV.ONCE` or `KV.FENCE`. The outer
+/// command's reply is built from the reply or error of this command.
 ///
-/// @param sent what the leader of its keys gets, if they have one
-/// @param shown creates the outer reply from the inner one
+/// @param sent the request to send to the Raft or Paxos group of the command's keys, if they have one
+/// @param shown builds the outer reply from the inner reply
 public record InnerCall(Call outer, Request request, Request sent, BiFunction<Reply, Call, Reply> shown)
         implements Call {
 

@@ -1,9 +1,11 @@
-/// Commands and their handlers, independent of what a command does.
+/// Dispatches commands to their handlers. This package does not know what any command does.
 ///
-/// [io.murmur.server.redis.command.CommandRegistry] connects the facts of `commands.txt` with the handlers, and answers
-/// invalid requests and those that the user of the connection may not send. The rules for that are in
-/// `io.murmur.access.rules`, the commands about users in `server.redis.users`. The handlers are in `server.redis.data`,
-/// `collection`, `sortedset`, `admin` and others beside them.
+/// [io.murmur.server.redis.command.CommandRegistry] connects the rows of `commands.txt` with the handlers. It rejects
+/// invalid requests, and requests that the connection's user may not send. A handler sees its command as a
+/// [io.murmur.server.redis.command.Call].
+///
+/// The handlers are in the neighbouring packages, such as `data`, `collection`, `sortedset` and `admin`. The
+/// permission rules are in `io.murmur.access.rules`, and the commands that manage users are in `server.redis.users`.
 @NullMarked
 package io.murmur.server.redis.command;
 

@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 
-/// Lets replies be written into pooled buffers.
+/// Adapts a pooled Netty buffer to [ByteSink], so that replies are encoded directly into it.
 final class ByteBufSink implements ByteSink {
 
     private ByteBuf target = Unpooled.EMPTY_BUFFER;

@@ -8,9 +8,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// A queue of finished operations of one connection. Any thread adds; the connection's event loop takes.
+/// The queue of finished operations of one connection. Any thread may add to it, and the connection's event loop
+/// takes from it.
 ///
-/// The event loop is woken once for all operations that finish before it looks at the queue, so that their replies are
+/// The event loop is woken only once for all operations that finish before it reads the queue, so their replies are
 /// written together.
 final class Completions {
 
@@ -21,20 +22,22 @@ final class Completions {
     private final MemoryBudget.Share share;
     private volatile boolean closed;
 
-    /// @param share memory budget of the connection; outcomes in this queue count towards it
+    /// @param work the task that runs on the event loop to take the finished operations
+    /// @param share the connection's part of the memory budget. Outcomes in this queue count towards it
     Completions(Executor loop, Runnable work, MemoryBudget.Share share) {
         this.loop = loop;
         this.work = work;
         this.share = share;
     }
 
-    /// The outcome itself, or a failure if the memory budget has no room for it.
+    /// Counts an operation as finished. Returns its outcome, or `OVERLOADED` if the outcome does not fit into the
+    /// memory budget.
     Outcome admitted(Outcome outcome) {
         share.end();
         return share.admits(weightOf(outcome)) ? outcome : new Outcome.Failed(Failure.OVERLOADED);
     }
 
-    /// A value that was read is held twice: as encoded bytes and as decoded values.
+    /// Estimates the memory of an outcome. A value that was read is held twice: as encoded bytes and in decoded form.
     private static long weightOf(Outcome outcome) {
         return 2 * OutcomeWeight.of(outcome);
     }
@@ -53,7 +56,7 @@ final class Completions {
         }
     }
 
-    /// The connection is gone. Outcomes that arrive from now on are dropped.
+    /// Drops all queued outcomes, and all that arrive later. Called when the connection is closed.
     void close() {
         closed = true;
         discard();
@@ -61,7 +64,7 @@ final class Completions {
 
     private void discard() {
         while (poll() != null) {
-            // The connection is closed, so nobody will take this outcome. Return its memory to the budget.
+            // The connection is closed, so the outcome is dropped. Polling returns its memory to the budget.
         }
     }
 

@@ -28,27 +28,33 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One client connection: reads commands, has them carried out, and writes the replies in the order of the
-/// commands. Runs on one event loop at a time.
+/// One client connection. It decodes commands, passes each one to its handler, and writes the replies in the order of
+/// the commands. [ConnectionHandler] passes it the events of the socket. It runs on one event loop at a time.
 ///
-/// Open -> Draining: the server stops, the client sent `QUIT` or invalid RESP, or it closed its side and all it
-/// had sent is read; no more commands are read. Open or Draining -> Closing: the last reply is written; the
-/// channel closes when it is flushed. Any -> Closed: the channel is gone; the outcomes of running operations
-/// are dropped.
+/// Start reading at [#advance], which drives all work. [#take] looks up a command in the [CommandRegistry] and calls
+/// its handler. The handler replies through a [PendingCommand], possibly much later, and [#writeAnswers] sends the
+/// reply.
 ///
-/// Reading pauses, so that the client's TCP window fills up, while the client does not read its replies, or while
-/// unanswered commands exceed the limits in number or memory.
+/// The connection applies backpressure. It stops reading from the socket while the client does not read its replies,
+/// or while the pending commands exceed their limit in number or memory. The client's TCP window then fills up.
 final class Connection implements Subscriber.Outlet {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    /// Memory of the messages that one publisher may have on their way.
+    /// The maximum memory of the `PUBLISH` commands that one connection may have in flight.
     private static final int PUBLISHING_BYTES_MAX = 128 << 10;
 
+    /// The life cycle of a connection. It moves through these phases in order, and may skip any of them.
     private enum Phase {
+        /// Commands are read and executed.
         OPEN,
+        /// No more commands are read, but pending commands still get their replies. This phase begins when the server
+        /// stops, when the client sends `QUIT` or invalid RESP, or when the client has closed its side and all its
+        /// input is read.
         DRAINING,
+        /// The last reply is written. The channel closes once that reply is flushed.
         CLOSING,
+        /// The channel is closed. The outcomes of operations that are still in flight are dropped.
         CLOSED
     }
 
@@ -65,17 +71,20 @@ final class Connection implements Subscriber.Outlet {
     private final Completions completions;
     private final Continuations continuations;
     private final KeyOrder<PendingOperation> order;
+    /// The commands whose replies have not been written yet, oldest first.
     private final ArrayDeque<PendingCommand> commands = new ArrayDeque<>();
-    /// A command that must finish before later ones are read.
+    /// The command that must finish before the next command is read; null if there is none.
     private @Nullable PendingCommand barrier;
-    /// The operation that is being submitted. If it starts before [#admit] returns, it did not wait in line.
+    /// The operation that [#admit] is submitting at the moment. If it starts before that method returns, it did not
+    /// have to wait.
     private @Nullable PendingOperation admitting;
     private Phase phase = Phase.OPEN;
     private boolean clientHasClosed;
     private boolean advancing;
     private boolean reading = true;
+    /// The memory of all pending commands, including their outcomes and replies.
     private long heldBytes;
-    /// Estimated memory of an outcome: the largest of the recent ones, with a slow decay.
+    /// The expected memory of the next outcome: the largest recent outcome, decaying slowly.
     private long expectedWeight;
 
     Connection(ConnectionSupplies supplies, CommandRegistry registry, Session session, ChannelHandlerContext context) {
@@ -116,12 +125,14 @@ final class Connection implements Subscriber.Outlet {
         advance();
     }
 
+    /// Called when the socket has accepted output that had to wait.
     private void sent() {
         reportMemory();
         pushes.sent();
     }
 
-    /// Processes finished operations, reads commands and writes replies until nothing more can be done.
+    /// Does all work that is possible now: processes finished operations, reads and starts commands, and writes
+    /// replies. Every event of the connection leads to a call of this method.
     void advance() {
         completions.beginTaking();
         if (advancing || phase == Phase.CLOSED) {
@@ -148,8 +159,11 @@ final class Connection implements Subscriber.Outlet {
         }
     }
 
-    /// An outcome that exceeds the memory limits is replaced by an error. The outcomes of one command may take
-    /// up the hard limit of a connection; beyond it, the budget of all connections must have room.
+    /// Passes the outcome of a leaderless operation to its command, and updates the statistics.
+    ///
+    /// An outcome that exceeds the memory limits is replaced by `OVERLOADED`. The outcomes of one command must stay
+    /// within the connection's hard limit. All commands together may exceed that limit only if the shared budget has
+    /// capacity.
     private void deliver(PendingOperation operation, Outcome outcome) {
         long weight = OutcomeWeight.of(outcome);
         expectedWeight = Math.max(weight, expectedWeight - expectedWeight / 16);
@@ -191,7 +205,8 @@ final class Connection implements Subscriber.Outlet {
         return (barrier == null || barrier.reply() != null) && input.hasNext(commands.isEmpty());
     }
 
-    /// Passes an answered command to the slow log and the sampler.
+    /// Reports the latency of a command to the slow log and the sampler. Does nothing if the command has no reply
+    /// yet.
     void noteLatency(PendingCommand command) {
         LatencyChain chain = command.chain();
         if (chain == null || command.reply() == null) {
@@ -222,6 +237,8 @@ final class Connection implements Subscriber.Outlet {
         reportMemory();
     }
 
+    /// Starts one command: finds its handler and calls it. A command that must wait for earlier commands is put back
+    /// into the input buffer instead.
     private void take(Request request) {
         CommandRegistry.Entry plain = registry.entryOf(request, session);
         CommandRegistry.Entry entry = session.transaction() == null ? plain : plain.asQueued();
@@ -250,14 +267,16 @@ final class Connection implements Subscriber.Outlet {
         }
     }
 
-    /// A message waits for earlier commands, whose effect it may announce. It need not wait for earlier messages, since
-    /// the broker keeps their order.
+    /// Returns whether a command is a `PUBLISH` that may start at once because it follows another `PUBLISH`. A
+    /// message must wait for other commands, since it may announce their effect. It need not wait for earlier
+    /// messages, since the broker keeps their order.
     private boolean continuesPublishing(CommandRegistry.Entry entry) {
         return CommandRegistry.publishes(entry.facts())
                 && commands.getLast().publishes()
                 && heldBytes < PUBLISHING_BYTES_MAX;
     }
 
+    /// Replies with an error to a request that the decoder has skipped, for example because it is too large.
     private void refuse(Reply reply) {
         PendingCommand command = newCommand(Request.of("refused"));
         command.settle(session.protocol(), session.replyMode() != ReplyMode.ON);
@@ -273,6 +292,7 @@ final class Connection implements Subscriber.Outlet {
         return command;
     }
 
+    /// Queues a leaderless operation of a command. [KeyOrder] decides when it starts.
     void admit(PendingCommand command, ClientOperation operation, Consumer<Outcome> then) {
         Reader reader = session.reader();
         if (reader != null && operation instanceof ClientOperation.Put put) {
@@ -284,14 +304,16 @@ final class Connection implements Subscriber.Outlet {
         admitting = null;
     }
 
-    /// Whether an operation may start. While much memory is used or too many operations run, only those of the
-    /// oldest command may: its reply is written first, and frees memory.
+    /// Returns whether the limits allow an operation to start. While memory is short or too many operations are in
+    /// flight, only the operations of the oldest command may start. The reply to that command is written first, which
+    /// frees memory.
     private boolean hasRoomFor(PendingOperation operation) {
         boolean hasRoom = heldBytes + order.inFlight() * expectedWeight < limits.memoryBytesSoft();
         return (hasRoom && !supplies.budget().isBusy()) || operation.command() == commands.peek();
     }
 
-    /// Submits an operation to the coordinators, unless its deadline passed while it waited in line.
+    /// Submits an operation to the coordinators. It fails instead if its deadline passed or the connection closed
+    /// while it was queued.
     private void start(PendingOperation operation) {
         share.begin();
         long leftMillis = (operation.command().deadlineNanos() - System.nanoTime()) / 1_000_000;
@@ -302,12 +324,12 @@ final class Connection implements Subscriber.Outlet {
                 operation.passesTheLine();
             }
             CausalSession causal = session.causal();
-            ClientOperation sent = causal == null ? operation.operation() : causal.bind(operation.operation());
-            supplies.operations().submit(sent, leftMillis, operation);
+            ClientOperation bound = causal == null ? operation.operation() : causal.bind(operation.operation());
+            supplies.operations().submit(bound, leftMillis, operation);
         }
     }
 
-    /// Runs `action` after the command timeout, when every operation that runs now has ended.
+    /// Runs `action` after the command timeout. By then, every operation that is in flight now has ended.
     void later(Runnable action) {
         var _ = loop.schedule(action, limits.commandTimeoutMillis());
     }
@@ -320,26 +342,26 @@ final class Connection implements Subscriber.Outlet {
         return supplies.self();
     }
 
-    /// Runs `action` on the event loop, then all that it made possible.
+    /// Runs `action` on the event loop, followed by [#advance]. May be called from any thread.
     void proceed(Runnable action) {
         continuations.add(action);
     }
 
     private void proceeded() {
         if (phase == Phase.CLOSED) {
-            // An action may have subscribed.
+            // An action may have subscribed after the connection was closed, so remove the subscriptions again.
             pushes.close();
         }
         advance();
     }
 
-    /// Whether commands of many steps should continue. They do after the client has closed its side, since it may
-    /// still read the replies.
+    /// Returns whether commands with many steps should continue. They continue after the client has closed its side,
+    /// because the client may still read the replies.
     boolean isOpen() {
         return phase == Phase.OPEN || (phase == Phase.DRAINING && clientHasClosed);
     }
 
-    /// Adds `bytes` (or subtracts, if negative) to the memory that a command holds.
+    /// Adds `bytes` to the memory that a command holds. A negative number releases memory.
     void hold(PendingCommand command, long bytes) {
         command.addHeldBytes(bytes);
         heldBytes += bytes;
@@ -358,6 +380,8 @@ final class Connection implements Subscriber.Outlet {
         return phase == Phase.OPEN || phase == Phase.DRAINING;
     }
 
+    /// Writes the replies that are ready, in command order, and flushes them. It stops at the first command that has
+    /// no reply yet.
     private void writeAnswers() {
         if (!isAnswering()) {
             return;
@@ -395,7 +419,8 @@ final class Connection implements Subscriber.Outlet {
         reportMemory();
     }
 
-    /// Reports the memory in use to the shared budget, which may close this connection or another one.
+    /// Reports the memory in use to the shared budget. The budget may react by closing this connection or another
+    /// one.
     private void reportMemory() {
         if (phase != Phase.CLOSED) {
             Transaction open = session.transaction();
@@ -408,13 +433,14 @@ final class Connection implements Subscriber.Outlet {
         }
     }
 
-    /// Closes this connection because it holds more memory than any other. Called from any thread.
+    /// Closes this connection because the shared budget is exhausted and it holds the most memory. May be called from
+    /// any thread.
     private void closeAsLargest() {
         try {
-            loop.run(() -> cut("all connections together held too much, and it held most: " + share.bytes()
-                    + " bytes of requests and answers"));
+            loop.run(() -> cut("the memory limit for all connections was reached, and this one used the most: "
+            + share.bytes() + " bytes of requests and replies"));
         } catch (RejectedExecutionException _) {
-            LOG.debug("The server is stopped, and the connection of {} with it", session.remote());
+            LOG.debug("The server has stopped and has already closed the connection of {}", session.remote());
         }
     }
 
@@ -424,20 +450,22 @@ final class Connection implements Subscriber.Outlet {
         LOG.warn("Closed the connection of {}: it sent {}, perhaps for a web page", session.remote(), word);
     }
 
-    /// Closes the connection at once, because it uses too many resources.
+    /// Closes the connection at once because it uses too many resources.
     @Override
     public void cut(String reason) {
         if (phase != Phase.CLOSED) {
             supplies.statistics().cut().increment();
             LOG.info("Closed the connection of {}: {}", session.remote(), reason);
             closed();
-            // Past TLS, which would hold what is unsent until the client reads.
+            // Bypass the TLS handler, which would keep the unsent data until the client reads it.
             var _ = context.pipeline().firstContext().close();
         }
     }
 
+    /// Pauses or resumes reading from the socket.
     private void settleReading() {
-        // The end of the stream comes behind the commands that wait, so it is seen only by reading ahead.
+        // A blocked command must notice when the client disconnects. The end of the stream comes after any commands
+        // that wait, so the connection has to keep reading to see it.
         boolean readsAhead = session.hasLeavingHook() && input.heldBytes() < limits.memoryBytesSoft();
         boolean wanted = !clientHasClosed && (readsAhead || (mayTakeRequests() && input.isEmpty()));
         if (wanted != reading && phase != Phase.CLOSED) {
@@ -446,7 +474,7 @@ final class Connection implements Subscriber.Outlet {
         }
     }
 
-    /// Reads no more commands, and closes when all are answered.
+    /// Stops reading commands, and closes the connection once all pending commands have their replies.
     void drain() {
         if (isAnswering()) {
             phase = Phase.DRAINING;
@@ -455,14 +483,15 @@ final class Connection implements Subscriber.Outlet {
         }
     }
 
-    /// The client has closed its side. Commands received before are still carried out and answered.
+    /// Called when the client has closed its side. The commands already received are still executed and get their
+    /// replies.
     void ended() {
         clientHasClosed = true;
         session.leave();
         advance();
     }
 
-    /// The channel is gone.
+    /// Releases all resources. Called when the channel is closed.
     void closed() {
         if (phase != Phase.CLOSED) {
             phase = Phase.CLOSED;

@@ -21,25 +21,30 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The Netty handler of a [Connection]: passes on received bytes, changes of writability, and the end of the channel.
+/// The Netty handler of one client connection. It creates the [Connection], and passes it the received bytes and the
+/// events of the channel. It also disconnects a client that stops reading its replies.
 public final class ConnectionHandler extends ChannelInboundHandlerAdapter implements SessionLink {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
 
+    /// The interval at which a client that does not read its replies is checked.
     private static final long MOMENT_MILLIS = 100;
 
-    /// The kernel would keep up to 4 MiB for each subscriber that does not read. In mailboxes they share one copy.
+    /// The size of a subscriber's socket send buffer. By default, the kernel would buffer up to 4 MiB for each
+    /// subscriber that does not read. Messages are cheaper in the mailboxes, where all subscribers share one copy.
     private static final int SUBSCRIBER_SEND_BYTES = 128 << 10;
 
     private final ConnectionSupplies supplies;
     private final CommandRegistry registry;
     private @Nullable ChannelHandlerContext context;
     private @Nullable Connection connection;
+    /// Whether a check for a stalled client is scheduled.
     private boolean watching;
-    /// Set by another thread, whose client may be answered before this one closes the channel.
+    /// Whether another thread has asked to close this connection, as `CLIENT KILL` does. That thread's client may get
+    /// its reply before the channel is closed, so input is ignored from then on.
     private volatile boolean isKilled;
 
-    /// @param registry the commands of the port
+    /// @param registry the commands of the port that accepted the connection
     public ConnectionHandler(ConnectionSupplies supplies, CommandRegistry registry) {
         this.supplies = supplies;
         this.registry = registry;
@@ -86,13 +91,18 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         }
     }
 
-    /// Checks after a while whether the client has read anything since. If not, the connection is closed.
+    /// Schedules a check of whether the client has read any more of its replies.
+    ///
+    /// @param sentBytes the number of bytes sent so far
+    /// @param idleMillis how long the client has already read nothing
     private void watch(ChannelHandlerContext active, Connection current, long sentBytes, long idleMillis) {
         long moment = Math.min(MOMENT_MILLIS, supplies.limits().stallMillis() - idleMillis);
         Runnable look = () -> look(active, current, sentBytes, idleMillis + moment);
         var _ = new ConnectionLoop(active.channel()).schedule(look, moment);
     }
 
+    /// Closes the connection if the client has read nothing for the stall timeout. Before that, it allows more unread
+    /// replies, because the client may still be sending a long pipeline.
     private void look(ChannelHandlerContext active, Connection current, long sentBytes, long idleMillis) {
         ReplyWriter writer = current.writer();
         watching = active.channel().isActive() && !writer.isRead();
@@ -103,7 +113,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         if (writer.sentBytes() > sentBytes) {
             watch(active, current, writer.sentBytes(), 0);
         } else if (idleMillis >= limits.stallMillis()) {
-            current.cut("it left its answers unread");
+            current.cut("the client stopped reading its replies");
         } else {
             if (writer.makeRoom(limits.memoryBytesHard(), supplies.budget())) {
                 current.advance();
@@ -112,7 +122,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         }
     }
 
-    /// The client has closed one direction of the connection. The other direction can still be used.
+    /// Handles the shutdown of one direction of the connection. The other direction can still be used.
     @Override
     public void userEventTriggered(ChannelHandlerContext active, Object event) {
         Connection current = connection;
@@ -132,8 +142,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         }
     }
 
-    /// An I/O error means that the client disconnected; [#userEventTriggered] handles that. Any other exception is a
-    /// defect.
+    /// Logs an exception. An I/O error only means that the client has disconnected, which [#userEventTriggered]
+    /// handles. Any other exception is a bug, and closes the connection.
     @Override
     public void exceptionCaught(ChannelHandlerContext active, Throwable cause) {
         if (cause instanceof IOException) {
@@ -173,7 +183,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
                 new ConnectionLoop(current.channel()).execute(woken::advance);
             }
         } catch (RejectedExecutionException _) {
-            // The server has stopped, and has closed the connection.
+            // The server has stopped and has already closed the connection.
         }
     }
 

@@ -2,16 +2,16 @@ package io.murmur.server.redis.connection;
 
 import io.murmur.resp.RequestLimits;
 
-/// Limits of one connection. Validated with the settings of the server.
+/// The limits of one connection. `RedisServerSettings` validates the values.
 ///
-/// @param request sizes of requests
-/// @param unansweredMax number of unanswered commands at which the connection stops reading
-/// @param operationsInFlightMax operations that may run at the same time
-/// @param memoryBytesSoft memory of requests and replies at which the connection stops reading
-/// @param memoryBytesHard maximum memory of the outcomes of one command, and of all requests and replies unless the
-///     shared budget has room for more; beyond it, reads fail
+/// @param request the size limits of a request
+/// @param unansweredMax the number of commands without a reply at which the connection stops reading
+/// @param operationsInFlightMax the maximum number of operations in flight
+/// @param memoryBytesSoft the memory of requests and replies at which the connection stops reading
+/// @param memoryBytesHard the maximum memory for the outcomes of one command. It also limits all requests and replies
+///     of the connection, unless the shared [MemoryBudget] has capacity for more. Reads beyond the limit fail
 /// @param stallMillis how long a client may leave replies unread before its connection is closed
-/// @param commandTimeoutMillis timeout of an operation
+/// @param commandTimeoutMillis the timeout of an operation
 public record ConnectionLimits(
         RequestLimits request,
         int unansweredMax,

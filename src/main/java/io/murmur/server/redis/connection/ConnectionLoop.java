@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/// The event loop of a connection, which may change. Tasks that wait at the former one follow the connection.
-/// Thread-safe.
+/// Runs tasks on the current event loop of a connection. A connection moves to another loop when it first subscribes.
+/// Tasks that are still queued on the old loop are then forwarded to the new one. Thread-safe.
 record ConnectionLoop(Channel channel) implements Executor {
 
     @Override
@@ -17,7 +17,7 @@ record ConnectionLoop(Channel channel) implements Executor {
         channel.eventLoop().execute(() -> run(task));
     }
 
-    /// Runs `task` at once if this is the thread of the connection.
+    /// Runs `task` at once if the current thread is the connection's event loop, and queues it otherwise.
     void run(Runnable task) {
         if (channel.eventLoop().inEventLoop()) {
             task.run();
@@ -30,17 +30,18 @@ record ConnectionLoop(Channel channel) implements Executor {
         return channel.eventLoop().schedule(() -> run(task), millis, TimeUnit.MILLISECONDS);
     }
 
-    /// Completes when the connection is served by `other`, or is closed.
+    /// Moves the connection to the event loop `other`. The result completes when the move is done or the connection
+    /// is closed.
     CompletionStage<?> moveTo(EventLoop other) {
         CompletableFuture<Boolean> moved = new CompletableFuture<>();
         channel.deregister().addListener(_ -> {
             if (channel.isOpen()) {
                 other.register(channel).addListener(registered -> {
                     if (!registered.isSuccess()) {
-                        // Netty does not tell of a channel that was closed while it had no loop.
+                        // Netty fires no event for a channel that was closed while it had no event loop.
                         channel.pipeline().fireChannelInactive();
                     }
-                    // The former loop may have waited for room in the socket.
+                    // The old loop may have been waiting for the socket to become writable.
                     channel.flush();
                     moved.complete(true);
                 });

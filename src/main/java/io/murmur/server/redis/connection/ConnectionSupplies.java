@@ -13,10 +13,10 @@ import io.murmur.tracking.Tracking;
 import io.netty.channel.EventLoopGroup;
 import java.time.InstantSource;
 
-/// What all connections share.
+/// The dependencies that all connections share.
 ///
-/// @param self this node
-/// @param subscriberLoops serve connections from their first subscription on
+/// @param self the id of this node
+/// @param subscriberLoops the event loops that take over a connection when it first subscribes
 public record ConnectionSupplies(
         NodeId self,
         ConnectionLimits limits,

@@ -6,19 +6,19 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// What the commands of one connection do next, after work on other threads. Any thread adds; the connection's event
-/// loop runs them.
+/// The queue of callbacks that continue the commands of one connection after work on another thread. Any thread may
+/// add a callback, and the connection's event loop runs it.
 ///
-/// The event loop is woken once for all that are added before it looks, so the replies of a pipeline are written
-/// together.
+/// The event loop is woken only once for all callbacks that are added before it reads the queue, so the replies of a
+/// pipeline are written together.
 final class Continuations {
 
     private final Executor loop;
     private final Runnable afterwards;
-    /// Null while the event loop has nothing to run. Guarded by `this`.
+    /// The queued callbacks; null if there are none. Guarded by `this`.
     private @Nullable List<Runnable> waiting;
 
-    /// @param afterwards runs after each group of them
+    /// @param afterwards runs on the event loop after each batch of callbacks
     Continuations(Executor loop, Runnable afterwards) {
         this.loop = loop;
         this.afterwards = afterwards;

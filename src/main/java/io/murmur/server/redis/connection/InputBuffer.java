@@ -11,16 +11,20 @@ import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Received chunks that are not decoded yet. Runs on the event loop only.
+/// Buffers the chunks of bytes that a connection has received, and decodes them into requests. Used only on the
+/// connection's event loop.
 ///
-/// The chunks are not copied here; the decoder makes the only copy when it creates keys and values. After
-/// reading is switched off, a few chunks may still arrive.
+/// The chunks are normally not copied here. The decoder makes the only copy when it creates keys and values. A few
+/// chunks may still arrive after the connection has paused reading.
+///
+/// Before a large argument is decoded, this class reserves memory for it in [LargeArguments]. Decoding pauses until
+/// the reservation is granted or times out.
 final class InputBuffer {
 
     private static final Reply.Failure BUSY = new Reply.Failure(
-            "OVERLOADED", "other large values are on their way; not executed, try again a little later");
+            "OVERLOADED", "the node is busy with other large values; not executed, try again a little later");
     private static final Reply.Failure SLOW = new Reply.Failure(
-            "OVERLOADED", "this large value came too slowly, and others wait for its room; not executed");
+            "OVERLOADED", "this large value arrived too slowly while other clients were waiting; not executed");
 
     private final ArrayDeque<ByteBuf> chunks = new ArrayDeque<>(2);
     private final RequestDecoder decoder;
@@ -29,19 +33,19 @@ final class InputBuffer {
     private final ConnectionLoop loop;
     private final Runnable advance;
     private @Nullable ByteBuffer view;
-    /// A decoded request that has to wait until all earlier ones are answered.
+    /// A decoded request that must wait until all earlier commands have their replies; null if there is none.
     private @Nullable Request postponed;
     private long waitingBytes;
-    /// The room of the request that is being read; null if it has no large argument.
+    /// The memory reservation of the request that is being decoded; null if it has no large argument.
     private LargeArguments.@Nullable Place reading;
-    /// The room of the request that was read last, until its command takes it.
+    /// The memory reservation of the last complete request, until its command takes it over.
     private LargeArguments.@Nullable Place complete;
-    /// Ends the time in which a large argument waits for room; null if none does.
+    /// The timer that limits how long a large argument waits for memory; null if no argument is waiting.
     private @Nullable ScheduledFuture<?> patience;
 
     /// @param isStranger whether the client still has to log in
-    /// @param loop of the connection
-    /// @param advance goes on with the connection when a large argument has waited long enough
+    /// @param loop the event loop of the connection
+    /// @param advance resumes the connection when a large argument has got its memory or has timed out
     InputBuffer(
             ConnectionLimits limits,
             BooleanSupplier isStranger,
@@ -55,10 +59,10 @@ final class InputBuffer {
         this.advance = advance;
     }
 
-    /// Adds a chunk, and takes over its reference count.
+    /// Adds a received chunk. This buffer becomes responsible for releasing it.
     void add(ByteBuf chunk) {
         if (chunks.size() > 1 && chunks.getLast().writableBytes() >= chunk.readableBytes()) {
-            // Many small chunks that wait would take far more memory than their bytes.
+            // Append to the last chunk, because many small chunks would use far more memory than their content.
             waitingBytes += chunk.readableBytes();
             chunks.getLast().writeBytes(chunk);
             chunk.release();
@@ -70,7 +74,7 @@ final class InputBuffer {
         }
     }
 
-    /// Returns a request to the buffer: [#next] gives it again when all earlier ones are answered.
+    /// Puts a request back. [#next] returns it again once all earlier commands have their replies.
     void postpone(Request request) {
         postponed = request;
     }
@@ -79,14 +83,14 @@ final class InputBuffer {
         return postponed == null && patience == null && chunks.isEmpty();
     }
 
-    /// Whether [#next] may be called.
+    /// Returns whether [#next] may be called.
     ///
-    /// @param isIdle whether all requests so far are answered
+    /// @param isIdle whether all earlier commands have their replies
     boolean hasNext(boolean isIdle) {
         return postponed == null ? patience == null && !chunks.isEmpty() : isIdle;
     }
 
-    /// Decodes the next request. If it returns `Incomplete` while [#hasNext] is true, call it again.
+    /// Decodes the next request. If the result is `Incomplete` and [#hasNext] is still true, call this method again.
     Decoded next() {
         Request waited = postponed;
         if (waited != null) {
@@ -120,6 +124,7 @@ final class InputBuffer {
         return decoded;
     }
 
+    /// Reserves memory for a large argument whose length the decoder has just read.
     private void announced(int length) {
         if (!large.areTaken()) {
             decoder.refuse(RequestDecoder.tooLarge(length, RequestDecoder.LARGE_BYTES));
@@ -139,8 +144,9 @@ final class InputBuffer {
         var _ = loop.schedule(() -> checkPace(place), limits.stallMillis());
     }
 
-    /// Makes way for others when a client does not send what it has announced.
-    @SuppressWarnings("ReferenceEquality") // Each request has a place of its own.
+    /// Rejects a large argument that is still incomplete after the stall timeout, if other connections are waiting
+    /// for memory. Otherwise checks again a second later.
+    @SuppressWarnings("ReferenceEquality") // Each request has its own reservation.
     private void checkPace(LargeArguments.Place place) {
         if (place != reading || patience != null) {
             return;
@@ -153,10 +159,11 @@ final class InputBuffer {
         }
     }
 
+    /// Resumes decoding after the reservation has been granted.
     private void enter() {
         ScheduledFuture<?> waited = patience;
         LargeArguments.Place place = reading;
-        // It may have given up just before.
+        // The wait may have timed out just before this call.
         if (waited != null && place != null && place.isTaken()) {
             waited.cancel(false);
             patience = null;
@@ -180,8 +187,8 @@ final class InputBuffer {
         }
     }
 
-    /// The room that the last request has for its large arguments; whoever takes it gives it back. Null if it
-    /// has none.
+    /// Hands over the memory reservation of the last complete request, or returns null if it has none. The caller
+    /// must release the reservation.
     LargeArguments.@Nullable Place takeReservation() {
         LargeArguments.Place place = complete;
         complete = null;

@@ -8,18 +8,21 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which operations of one connection may run at the same time. Not thread-safe.
+/// Decides which leaderless operations of one connection may run at the same time. Not thread-safe.
 ///
-/// Operations on different keys run concurrently. Operations on one key start in the order of their commands: reads
-/// run beside each other, a write runs alone. Without this rule, a pipelined `SET k 1`, `SET k 2`, `GET k` would be
-/// three concurrent operations, with two siblings and a read of either as their result. A limit bounds the number of
-/// running operations.
+/// Operations on different keys run concurrently. Operations on the same key start in the order of their commands:
+/// reads may overlap, but a write runs alone. Without this rule, a pipeline of `SET k 1`, `SET k 2` and `GET k` would
+/// be three concurrent operations. The key would get two concurrent values (siblings), and the read could return
+/// either of them.
+///
+/// This class also limits the number of operations in flight.
 final class KeyOrder<T extends KeyOrder.Member> {
 
-    /// An operation to be ordered.
+    /// An operation that this class schedules.
     interface Member {
 
-        /// The key of the operation; null if it has none, so that only the limit applies to it.
+        /// Returns the key of the operation, or null if it has none. An operation without a key is subject only to
+        /// the limits.
         @Nullable
         Key key();
 
@@ -27,6 +30,7 @@ final class KeyOrder<T extends KeyOrder.Member> {
     }
 
     private final LookupTable<Key, Line<T>> lines = new LookupTable<>();
+    /// The operations that do not conflict with earlier ones, and wait only for the limits.
     private final ArrayDeque<T> ready = new ArrayDeque<>();
     private final int inFlightMax;
     private final Predicate<T> hasRoom;
@@ -34,17 +38,15 @@ final class KeyOrder<T extends KeyOrder.Member> {
     private int inFlight;
     private boolean starting;
 
-    /// An empty order.
-    ///
-    /// @param hasRoom whether there is memory for the outcome of an operation
-    /// @param start starts an operation, which may finish before `start` returns
+    /// @param hasRoom tests whether there is enough memory for the outcome of an operation
+    /// @param start starts an operation. The operation may finish before `start` returns
     KeyOrder(int inFlightMax, Predicate<T> hasRoom, Consumer<T> start) {
         this.hasRoom = hasRoom;
         this.inFlightMax = inFlightMax;
         this.start = start;
     }
 
-    /// The operations on one key.
+    /// The state of one key. It works like a read-write lock with a queue of waiting operations.
     private static final class Line<T extends Member> {
         private final ArrayDeque<T> waiting = new ArrayDeque<>(2);
         private int reading;
@@ -75,6 +77,7 @@ final class KeyOrder<T extends KeyOrder.Member> {
         }
     }
 
+    /// Adds an operation, and starts it at once if possible.
     void admit(T operation) {
         Key key = operation.key();
         if (key != null) {
@@ -93,7 +96,7 @@ final class KeyOrder<T extends KeyOrder.Member> {
         startReady();
     }
 
-    /// Removes a finished operation. Call [#startReady] afterwards to start those that waited for it.
+    /// Removes a finished operation. Call [#startReady] afterwards to start the operations that waited for it.
     void finished(T operation) {
         inFlight--;
         Key key = operation.key();
@@ -105,7 +108,7 @@ final class KeyOrder<T extends KeyOrder.Member> {
     private void leave(T operation, Key key) {
         Line<T> line = lines.get(key);
         if (line == null) {
-            return; // Everything that waited was discarded.
+            return; // discardWaiting has removed the queue.
         }
         line.leave(operation);
         T next = line.waiting.peek();
@@ -120,8 +123,8 @@ final class KeyOrder<T extends KeyOrder.Member> {
         }
     }
 
-    /// Starts every operation that may start now. One without room for its outcome is skipped, not waited for: a later
-    /// one may be the one whose reply frees memory.
+    /// Starts every operation that may start now. An operation without enough memory for its outcome is skipped and
+    /// does not block the others, because the reply to one of those may free the memory.
     void startReady() {
         if (starting) {
             return;
@@ -157,7 +160,7 @@ final class KeyOrder<T extends KeyOrder.Member> {
         lines.clear();
     }
 
-    /// Number of running operations.
+    /// Returns the number of operations in flight.
     int inFlight() {
         return inFlight;
     }

@@ -3,13 +3,18 @@ package io.murmur.server.redis.connection;
 import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 
-/// Room for the large arguments of all connections. A large value is in memory several times until it is written, so
-/// whoever announces one waits before it is read, until those before it are answered. Thread-safe.
+/// Limits the memory that the large arguments of all connections use together. Thread-safe.
+///
+/// A large value is held in memory several times until it is written. So a connection must reserve memory before it
+/// reads such a value. If the limit is reached, the connection waits in a queue until earlier commands have their
+/// replies.
 public final class LargeArguments {
 
-    /// Values take up to so many times their size at each node, and all nodes may write at once.
+    /// The limit is the heap size divided by this number. A value uses several times its size on each node, and all
+    /// nodes may write at once.
     private static final int HEAP_PER_BYTE = 24;
-    /// However large the heap is: more at once is not faster, and keeps small writes waiting.
+    /// The upper bound of the limit, regardless of the heap size. Accepting more at once is not faster, and delays
+    /// small writes.
     private static final long BYTES_MAX = 8 << 20;
 
     private final long bytesMax;
@@ -17,16 +22,16 @@ public final class LargeArguments {
     private final ArrayDeque<Place> waiting = new ArrayDeque<>();
     private long taken;
 
-    /// @param bytesMax for all that is taken at once; a single one may be larger
-    /// @param areTaken whether the cluster takes large arguments; asked by any thread
+    /// @param bytesMax the limit for all reservations together. A single reservation may be larger
+    /// @param areTaken whether the cluster accepts large arguments. May be called from any thread
     LargeArguments(long bytesMax, BooleanSupplier areTaken) {
         this.bytesMax = bytesMax;
         this.areTaken = areTaken;
     }
 
-    /// Takes as much at once as a heap has room for.
+    /// Creates an instance with the limit that suits a heap size.
     ///
-    /// @param heapBytes what the JVM's heap may grow to
+    /// @param heapBytes the maximum size of the JVM's heap
     public static LargeArguments inHeapOf(long heapBytes, BooleanSupplier areTaken) {
         return new LargeArguments(Math.min(heapBytes / HEAP_PER_BYTE, BYTES_MAX), areTaken);
     }
@@ -35,7 +40,7 @@ public final class LargeArguments {
         return areTaken.getAsBoolean();
     }
 
-    /// The place of one connection.
+    /// The memory that one request has reserved or is waiting for.
     final class Place {
 
         private final Runnable enter;
@@ -46,9 +51,10 @@ public final class LargeArguments {
             this.enter = enter;
         }
 
-        /// Asks for room. Who has some already gets more at once: waiting for each other, two would wait for ever.
+        /// Reserves `more` bytes. A request that already holds memory gets more at once, even beyond the limit.
+        /// Otherwise two requests could wait for each other forever.
         ///
-        /// @return whether there is room now; else the connection is told when there is
+        /// @return whether the memory was granted at once. If not, the callback runs when it is granted
         boolean ask(long more) {
             synchronized (LargeArguments.this) {
                 boolean isFirst = waiting.isEmpty() && hasRoomFor(more);
@@ -62,7 +68,7 @@ public final class LargeArguments {
             }
         }
 
-        /// Gives back what it has, and does not wait any more.
+        /// Releases the reserved memory, and stops waiting for memory.
         void leave() {
             synchronized (LargeArguments.this) {
                 waiting.remove(this);
@@ -84,7 +90,9 @@ public final class LargeArguments {
         }
     }
 
-    /// @param enter called by any thread when there is room that was asked for in vain; must not block
+    /// Creates an empty reservation.
+    ///
+    /// @param enter called when memory is granted after a wait. May be called from any thread, and must not block
     Place place(Runnable enter) {
         return new Place(enter);
     }

@@ -7,22 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Latencies of the operations that one command carried out one after the other, as a linked list. Immutable.
-/// Appending is cheap, since most lists are never read.
+/// The latencies of the operations that one command executed one after another, as an immutable linked list. A linked
+/// list makes appending cheap, which matters because most lists are never read.
 ///
-/// @param before the operations before this one; null if it was the first
-/// @param operation null for a way to a leader
-/// @param pathBackward spans of this operation, the last one first
-/// @param untilNanos when its outcome was delivered, in monotonic time
+/// @param before the earlier operations; null if this is the first
+/// @param operation the leaderless operation; null for a request to a Raft or Paxos group
+/// @param pathBackward the spans of this operation, in reverse order
+/// @param untilNanos the monotonic time at which the outcome was delivered
 record LatencyChain(
         @Nullable LatencyChain before, @Nullable PendingOperation operation, List<Span> pathBackward, long untilNanos) {
 
-    /// The latency breakdown of this operation.
+    /// Returns the latency breakdown of this operation alone.
     LatencyBreakdown own() {
         return new LatencyBreakdown(pathBackward.reversed(), hops());
     }
 
-    /// The latency breakdown of all operations together.
+    /// Returns the latency breakdown of this operation and all earlier ones.
     LatencyBreakdown whole() {
         List<Span> path = new ArrayList<>();
         List<RemoteCallReport> hops = new ArrayList<>();

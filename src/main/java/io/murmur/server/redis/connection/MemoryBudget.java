@@ -7,20 +7,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Limits the memory and the running operations of all connections together. Thread-safe.
+/// Limits the memory and the operations in flight of all connections together. Thread-safe.
 ///
-/// When the memory is used up, the connection that holds most is closed, not the one that asks for more. So a few
-/// greedy clients cannot push out many modest ones.
+/// When the memory is exhausted, the budget closes the connection that holds the most, rather than the connection
+/// that asks for more. A few clients with heavy use therefore cannot displace many clients with light use.
 public final class MemoryBudget {
 
-    /// Outcomes up to this size are always accepted: clients that read small values are not affected by those that
-    /// read large ones.
+    /// Outcomes up to this size are always accepted, so clients that read large values do not affect clients that
+    /// read small ones.
     private static final int SMALL_BYTES = 4 * 1024;
-    /// A connection is closed in favour of another one only if it holds more than this many times the memory of the
-    /// other.
+    /// A connection is closed in favour of another only if it holds more than this multiple of the other's memory.
     private static final int GREED = 2;
-    /// Maximum number of running operations of all connections, apart from those of the oldest command of each. More
-    /// would only queue up at the coordinators, and delay clients that send one command at a time.
+    /// The maximum number of operations in flight for all connections. The oldest command of each connection is
+    /// exempt. More operations would only queue up at the coordinators, and delay clients that send one command at a
+    /// time.
     private static final int OPERATIONS_MAX = 1024;
 
     private final AtomicInteger operations = new AtomicInteger();
@@ -32,7 +32,7 @@ public final class MemoryBudget {
         this.bytesMax = bytesMax;
     }
 
-    /// The memory and the operations of one connection.
+    /// One connection's part of the budget.
     final class Share {
 
         private final Runnable end;
@@ -42,7 +42,7 @@ public final class MemoryBudget {
             this.end = end;
         }
 
-        /// Sets the memory that the connection holds. Called on its event loop only.
+        /// Sets the memory that the connection holds. Called only on the connection's event loop.
         void hold(long now) {
             long more = now - bytes;
             if (more != 0) {
@@ -57,8 +57,9 @@ public final class MemoryBudget {
             return bytes;
         }
 
-        /// Whether the connection may hold an outcome of `size` bytes. If there is no room, a connection that holds
-        /// much more is closed to make room. If there is none, the outcome is refused.
+        /// Returns whether the connection may hold an outcome of `size` bytes. If the budget is exhausted, this
+        /// method closes a connection that holds much more memory, and returns true. If there is no such connection,
+        /// it returns false.
         boolean admits(long size) {
             if (size <= SMALL_BYTES || hasRoomFor(size)) {
                 return true;
@@ -68,31 +69,31 @@ public final class MemoryBudget {
             return greatest.isPresent();
         }
 
-        /// An operation has started.
+        /// Records that an operation has started.
         void begin() {
             operations.incrementAndGet();
         }
 
-        /// An operation has finished.
+        /// Records that an operation has finished.
         void end() {
             operations.decrementAndGet();
         }
 
-        /// Adds an outcome that waits for the event loop, or removes it if `size` is negative.
+        /// Counts the memory of an outcome that is queued for the event loop. A negative `size` releases that memory.
         void pass(long size) {
             used.addAndGet(size);
         }
 
-        /// The connection is closed.
+        /// Releases the share when its connection is closed.
         void giveBack() {
             hold(0);
             shares.remove(this);
         }
     }
 
-    /// Adds a connection.
+    /// Creates the share of a new connection.
     ///
-    /// @param end closes the connection; called from any thread, possibly more than once
+    /// @param end closes the connection. May be called from any thread, and more than once
     Share open(Runnable end) {
         Share share = new Share(end);
         shares.add(share);
@@ -107,12 +108,13 @@ public final class MemoryBudget {
         return shares.stream().max(Comparator.comparingLong(Share::bytes));
     }
 
-    /// Whether so many operations are running that only those of the oldest command of a connection may start.
+    /// Returns whether the limit of operations in flight is reached. Then only the oldest command of each connection
+    /// may start operations.
     boolean isBusy() {
         return operations.get() >= OPERATIONS_MAX;
     }
 
-    /// Whether `bytes` more fit into the budget.
+    /// Returns whether `bytes` more fit into the budget.
     boolean hasRoomFor(long bytes) {
         return used.get() + bytes <= bytesMax;
     }

@@ -4,7 +4,7 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.machine.Key;
 
-/// Estimates the memory that outcomes hold.
+/// Estimates the memory, in bytes, that the outcome of an operation holds.
 final class OutcomeWeight {
 
     private static final int SMALL = 32;

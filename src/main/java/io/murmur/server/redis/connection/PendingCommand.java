@@ -32,40 +32,46 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A command that is not answered yet, or whose reply waits for those of earlier commands. Runs on the event loop
-/// only.
+/// One command of a [Connection], from its arrival until its reply is written. The command's handler receives this
+/// object as its [Call]. The reply is kept here until the replies to all earlier commands are written.
+///
+/// Used only on the connection's event loop.
 final class PendingCommand implements Call {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingCommand.class);
     private static final Reply INTERNAL_ERROR = Reply.error(
-            "internal error: the log of the node says more. Whether the command was carried out is unknown");
+            "internal error, see the log of the node. The command may or may not have been executed");
 
-    /// So long a client waits that would repeat its request at once.
+    /// Delays the empty page from [UnreadErrors], because the client will retry its request at once.
     private static final Executor PAUSE = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
-    /// Estimated memory of a command and its operation, without request and reply.
+    /// The estimated memory of a command and its operation in bytes, without the request and the reply.
     private static final int WEIGHT = 500;
 
+    /// Commands that execute other commands.
     private static final List<String> RUNNING_OTHERS =
             List.of("EXEC", "EVAL", "EVALSHA", "KV.ONCE", "KV.FENCE", "KV.DELAYS");
 
     private final Connection connection;
     private final Request request;
     private final long arrivedNanos;
+    /// The monotonic time at which the current timeout began. [#renew] moves it forward.
     private long takenNanos;
     private long deadlineNanos;
-    /// Latencies of all operations of this command; null unless the handler asked for them.
+    /// The latencies of all operations of this command; null unless the handler has asked for them.
     private @Nullable List<OperationDelays> delays;
     private @Nullable LatencyChain chain;
     private RespVersion protocol = RespVersion.RESP2;
+    /// Whether the client has switched off the reply with `CLIENT REPLY`.
     private boolean isSilent;
+    /// Whether the command itself has no ordinary reply, like `SUBSCRIBE`.
     private boolean isMute;
     private boolean closes;
     private final int database;
     private long heldBytes;
-    /// What the user takes up, this command included; null if it has no limits.
+    /// The resource usage of the user, including this command; null if the user has no limits.
     private @Nullable UserUsage usage;
-    /// The keys of its first and its last write; null before the first.
+    /// The keys of the command's first and last write; null until it has submitted a write.
     private @Nullable Key firstWritten;
     private @Nullable Key lastWritten;
     private @Nullable Reply reply;
@@ -88,14 +94,14 @@ final class PendingCommand implements Call {
         }
     }
 
-    /// Sets how the reply will be written. `HELLO` and `CLIENT REPLY` change this for later commands, not for
-    /// earlier ones whose replies are still to be written.
+    /// Fixes the protocol version of the reply, and whether it is suppressed. `HELLO` and `CLIENT REPLY` change these
+    /// settings for later commands, but must not affect earlier commands whose replies are still unwritten.
     void settle(RespVersion in, boolean silently) {
         protocol = in;
         isSilent = silently;
     }
 
-    /// Keeps the room of large arguments until the command is answered.
+    /// Holds the memory reservation for large arguments until the reply is written.
     void keep(LargeArguments.@Nullable Place taken) {
         place = taken;
     }
@@ -104,7 +110,7 @@ final class PendingCommand implements Call {
         tracked = read;
     }
 
-    /// The reply was written, or never will be.
+    /// Ends the tracked read, if there is one. Called when the reply has been written or never will be.
     void endTracking() {
         if (tracked != null) {
             tracked.end();
@@ -116,12 +122,13 @@ final class PendingCommand implements Call {
         shownName = name;
     }
 
-    /// Whether the command may wait as long as its client likes. Such a command is not slow, however long it takes.
+    /// Returns whether the command may block for as long as its client wants. Such a command never counts as slow.
     boolean isBlocking() {
         return facts != null && facts.flags().contains("blocking");
     }
 
-    /// Adds this command as a sample, unless its client has chosen how long it takes.
+    /// Adds this command to the sampler. Blocking commands are left out, because their duration is the client's
+    /// choice.
     void addTo(CommandSampler sampler, LatencyBreakdown latency, int weight) {
         if (facts != null && !isBlocking()) {
             sampler.add(facts, request, database, reply instanceof Reply.Failure, latency, weight);
@@ -132,7 +139,8 @@ final class PendingCommand implements Call {
         return CommandRegistry.publishes(facts);
     }
 
-    /// Whether it may publish a message or cause a keyspace event, and ends within the command timeout.
+    /// Returns whether the command may publish a message or cause a keyspace event. Returns false for a blocking
+    /// command, which need not end within the command timeout.
     boolean mayCausePushes() {
         if (facts == null || isBlocking()) {
             return false;
@@ -156,7 +164,8 @@ final class PendingCommand implements Call {
         }
     }
 
-    /// The client is gone, and what it asked for may still be under way.
+    /// Releases the command's resources after the client has disconnected. The memory reservation is held for one
+    /// more command timeout, because the command may still be in flight.
     void leavePlaceLater() {
         leaveUser();
         if (place != null) {
@@ -164,7 +173,8 @@ final class PendingCommand implements Call {
         }
     }
 
-    /// Does a part of the command. An error becomes its reply; other commands are not affected.
+    /// Runs one step of the command. An exception becomes the command's error reply, and does not affect other
+    /// commands.
     void run(Runnable part) {
         try {
             part.run();
@@ -173,7 +183,7 @@ final class PendingCommand implements Call {
         } catch (RejectedExecutionException full) {
             answerFault(new Reply.Failure("OVERLOADED", String.valueOf(full.getMessage())));
         } catch (RuntimeException fault) {
-            LOG.error("Could not carry out a {}", request.text(0), fault);
+            LOG.error("Could not execute the command {}", request.text(0), fault);
             answerFault(INTERNAL_ERROR);
         }
     }
@@ -226,17 +236,17 @@ final class PendingCommand implements Call {
         if (shownName.equals(CommandRegistry.UNKNOWN)) {
             return;
         }
-        // A transaction may answer QUEUED to a command that it refuses, and keep the error for EXEC.
+        // In a transaction, a rejected command may get the reply QUEUED, and its error is reported at EXEC.
         if (facts == null && (hasFailed || given.equals(Replies.QUEUED))) {
             statistics.byCommand().rejected(shownName);
         } else {
-            // How long a client has chosen to wait says nothing about the server.
+            // The time that a command was blocked is the client's choice, so it does not count as latency.
             long nanos = session().unblock() ? 0 : System.nanoTime() - arrivedNanos;
             statistics.byCommand().executed(shownName, nanos, hasFailed);
         }
     }
 
-    /// Publishes the keyspace events of one of its writes. Called on any thread.
+    /// Publishes the keyspace events for one write of this command. May be called from any thread.
     void announce(ClientOperation.Put put, Outcome.Written outcome) {
         connection.keyEvents().written(request, put, outcome);
     }
@@ -296,7 +306,8 @@ final class PendingCommand implements Call {
         connection.hold(this, WEIGHT + request.weight() + bytes - heldBytes);
     }
 
-    /// Also drops the latencies recorded so far, since they would grow with every step of a long command.
+    /// Restarts the timeout once half of it has passed. That also drops the latencies recorded so far, because they
+    /// would grow with every step of a long command.
     @Override
     public boolean renew() {
         long now = System.nanoTime();
@@ -342,7 +353,7 @@ final class PendingCommand implements Call {
         }
         Span.add(backward, Stage.DOOR_RETURN, self, now - leftNanos - passed);
         backward.addAll(path.reversed());
-        // Requests that ran beside this one have ended earlier, so they are not on the critical path.
+        // Drop requests that overlapped with this one. They ended earlier, so they are not on the critical path.
         while (chain != null && chain.untilNanos() - leftNanos > 0) {
             chain = chain.before();
         }
@@ -357,19 +368,20 @@ final class PendingCommand implements Call {
         }
     }
 
-    /// Latencies of the operations so far; null if none has finished.
+    /// Returns the latencies of the finished operations, or null if none has finished.
     @Nullable
     LatencyChain chain() {
         return chain;
     }
 
-    /// When the last outcome was delivered, or the command was received; in monotonic time.
+    /// Returns the monotonic time at which the last outcome was delivered. Before the first outcome, returns the time
+    /// at which the command was received.
     long untilNanos() {
         LatencyChain last = chain;
         return last == null ? takenNanos : last.untilNanos();
     }
 
-    /// Time from the command's arrival to its last outcome.
+    /// Returns the time from the command's arrival to its last outcome.
     long takenSoFarNanos() {
         return untilNanos() - takenNanos;
     }
@@ -395,7 +407,7 @@ final class PendingCommand implements Call {
         return deadlineNanos;
     }
 
-    /// Memory that this command holds: its request, the outcomes of its operations, and its reply.
+    /// Returns the memory that this command holds: its request, the outcomes of its operations, and its reply.
     long heldBytes() {
         return heldBytes;
     }

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One operation of a command, from its submission to the delivery of its outcome.
+/// One leaderless operation of a command, from its submission until its outcome is delivered. The coordinator reports
+/// the outcome on another thread, and [Completions] passes this object back to the connection's event loop.
 final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
 
     private static final int PATH_USUALLY = 16;
@@ -23,11 +24,12 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
     private final ClientOperation operation;
     private final Consumer<Outcome> then;
     private final Completions completions;
-    /// When the command was received or its previous operation was done; the previous operations are in `before`.
+    /// The monotonic time at which the command was received or its previous operation finished.
     private final long fromNanos;
+    /// The latencies of the command's earlier operations; null if there are none.
     private final @Nullable LatencyChain before;
     private boolean isInLine = true;
-    /// Written by the thread that completes the operation, before it adds this object to [Completions].
+    /// The outcome. The thread that completes the operation writes it before adding this object to [Completions].
     private @Nullable Outcome outcome;
 
     private @Nullable OperationTrace trace;
@@ -42,7 +44,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
         this.before = command.chain();
     }
 
-    /// The operation started at once, without waiting in line.
+    /// Records that the operation started at once, without waiting in [KeyOrder].
     void passesTheLine() {
         isInLine = false;
     }
@@ -65,11 +67,11 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
         return operation instanceof ClientOperation.Put;
     }
 
-    /// Takes the outcome. Called on any thread.
+    /// Receives the outcome and queues it for the event loop. May be called from any thread.
     @Override
     public void answered(Outcome reached, @Nullable OperationTrace way) {
         if (operation instanceof ClientOperation.Put put && reached instanceof Outcome.Written written) {
-            // Here and not on the event loop, which drops the outcomes of a client that has left.
+            // Publish here rather than on the event loop, which drops the outcomes of a client that has disconnected.
             command.announce(put, written);
         }
         outcome = completions.admitted(reached);
@@ -77,7 +79,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
         completions.add(this);
     }
 
-    /// The outcome, after this object was taken from [Completions].
+    /// Returns the outcome. May be called only after this object was taken from [Completions].
     Outcome outcome() {
         Outcome reached = outcome;
         if (reached == null) {
@@ -91,8 +93,8 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
         return command.wantsDetail();
     }
 
-    /// The spans of this operation until now, the last one first: in the server, at the coordinator and the replicas,
-    /// and in the server again.
+    /// Returns the latency spans of this operation in reverse order. They cover the time in the server, at the
+    /// coordinator and the replicas, and in the server again.
     List<Span> pathBackward(NodeId self, long nowNanos) {
         Stage atTheServer = isInLine ? Stage.DOOR_LINE : Stage.DOOR;
         List<Span> path = new ArrayList<>(PATH_USUALLY);
@@ -107,20 +109,20 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
         return path;
     }
 
-    /// One report for each node that was asked.
+    /// Returns one report for each node that the coordinator sent a request to.
     List<RemoteCallReport> hops() {
         OperationTrace way = trace;
         return way == null ? List.of() : way.hops();
     }
 
-    /// The operations of the same command before this one.
+    /// Returns the latencies of the command's earlier operations, or null if there are none.
     @Nullable
     LatencyChain before() {
         return before;
     }
 
-    /// Passes the outcome to the command. This object forgets it first: the command may keep a reference to this
-    /// object until it is answered, and the outcome may be large.
+    /// Passes the outcome to the command. The field is cleared first, because the outcome may be large and the
+    /// command may keep a reference to this object until it replies.
     void deliver(Outcome reached) {
         outcome = null;
         then.accept(reached);

@@ -9,14 +9,18 @@ import io.murmur.server.redis.session.Session;
 import io.murmur.tracking.Invalidations;
 import java.util.ArrayDeque;
 
-/// Writes the pushes of a subscriber between the replies of its connection. Runs on the event loop only.
+/// Writes pushes between the replies of a connection. A push is data that the client did not request: a published
+/// message, or the invalidation of a cached key. Used only on the connection's event loop.
 ///
-/// A reply follows the pushes that were there when it was ready. The exception is a command that may cause pushes
-/// itself: as in Redis, its reply comes before all pushes that arrive after the command began.
+/// The order follows these rules:
 ///
-/// Pushes are copied only while the socket takes them: in the mailbox all subscribers share one copy.
+/// - A reply is written after the messages that were in the subscriber's mailbox when the reply became ready.
+/// - A command that may itself cause messages is an exception. As in Redis, its reply is written before all messages
+///   that arrive after the command started.
+/// - Invalidations never wait for a reply, because a slow command must not keep a cache stale.
 ///
-/// Invalidations wait for no reply, since a slow command must not keep a cache stale.
+/// Messages are copied to the socket only as fast as it accepts them. While they stay in the mailbox, all subscribers
+/// share one copy.
 final class PushWriter {
 
     private static final Reply INVALIDATE = Reply.bulk("invalidate");
@@ -24,7 +28,7 @@ final class PushWriter {
     private static final Reply MESSAGE = Reply.bulk("message");
     private static final Reply CHANNEL = Reply.bulk("__redis__:invalidate");
 
-    /// Written at a time, so that other connections have their turn.
+    /// The number of bytes that are written in one turn, so that other connections get their turn too.
     private static final int PORTION_BYTES = 32 << 10;
     private static final byte[] PUSH_OF_TWO = {'>', '2', '\r', '\n'};
 
@@ -32,15 +36,18 @@ final class PushWriter {
 
     private final Session session;
     private final ReplyWriter writer;
-    /// That of the last reply. The session may have another one already, by a `HELLO` or `RESET` whose reply waits.
+    /// The protocol version of the last reply written. The session may already have another version, set by a `HELLO`
+    /// or `RESET` whose reply is still unwritten.
     private RespVersion protocol = RespVersion.RESP2;
-    /// The position in the mailbox at which the next reply is due.
+    /// The mailbox position at which the next reply must be written; [#NO_REPLY] if no reply is ready.
     private long replyAt = NO_REPLY;
 
-    /// The unanswered commands that later pushes wait for, in order.
+    /// The pending commands whose replies must come before later messages, oldest first.
     private final ArrayDeque<Hold> holds = new ArrayDeque<>(1);
 
-    /// @param position in the mailbox when the command began
+    /// A command that holds back messages until its reply is written.
+    ///
+    /// @param position the end of the mailbox when the command started
     private record Hold(PendingCommand command, long position) {}
 
     PushWriter(Session session, ReplyWriter writer) {
@@ -48,7 +55,7 @@ final class PushWriter {
         this.writer = writer;
     }
 
-    /// A command is about to run.
+    /// Holds back later messages if the command may cause messages itself. Called before the command runs.
     void begin(PendingCommand command) {
         Subscriber subscriber = session.subscriber();
         if (subscriber != null && command.mayCausePushes()) {
@@ -56,7 +63,7 @@ final class PushWriter {
         }
     }
 
-    /// Writes a portion of the pushes that come before the next reply.
+    /// Writes one portion of the pushes that belong before the next reply.
     void write() {
         Subscriber subscriber = session.subscriber();
         if (subscriber != null && isDue(subscriber.mailbox())) {
@@ -68,7 +75,7 @@ final class PushWriter {
         writeInvalidations();
     }
 
-    /// Writes the waiting invalidations, as far as the client reads them.
+    /// Writes the pending invalidations, as long as the client keeps up with reading.
     void writeInvalidations() {
         Invalidations waiting = session.invalidations();
         if (waiting == null) {
@@ -88,7 +95,7 @@ final class PushWriter {
         }
     }
 
-    /// As in Redis, a RESP2 connection gets invalidations only while it is a subscriber.
+    /// Writes one invalidation. As in Redis, a RESP2 connection gets invalidations only while it is subscribed.
     private void invalidate(Reply keys) {
         if (protocol == RespVersion.RESP2 && session.isSubscribed()) {
             writer.write(Reply.listing(MESSAGE, CHANNEL, keys), protocol);
@@ -109,6 +116,7 @@ final class PushWriter {
         return mailbox.written() < limitOf(mailbox) && writer.unsentBytes() == 0;
     }
 
+    /// Returns the mailbox position up to which messages may be written now.
     private long limitOf(Mailbox mailbox) {
         if (replyAt != NO_REPLY) {
             return replyAt;
@@ -116,7 +124,7 @@ final class PushWriter {
         return holds.isEmpty() ? mailbox.end() : holds.getFirst().position();
     }
 
-    /// Whether the next reply, which is ready, may be written now.
+    /// Returns whether the next reply may be written now. Must be called only when that reply is ready.
     boolean admitsReply() {
         Subscriber subscriber = session.subscriber();
         if (subscriber == null) {
@@ -134,7 +142,8 @@ final class PushWriter {
         replyAt = NO_REPLY;
     }
 
-    /// Asks for another turn if pushes wait: at once if the socket has room, or else when it has.
+    /// Schedules another turn if messages are pending: at once if the socket accepts data, or else as soon as it
+    /// does.
     void proceed() {
         Subscriber subscriber = session.subscriber();
         if (subscriber == null) {
@@ -147,7 +156,7 @@ final class PushWriter {
         }
     }
 
-    /// The socket has taken what it had no room for.
+    /// Resumes writing messages. Called when the socket has accepted output that had to wait.
     void sent() {
         Subscriber subscriber = session.subscriber();
         if (subscriber != null) {
@@ -155,7 +164,7 @@ final class PushWriter {
         }
     }
 
-    /// The number of pushes that wait.
+    /// Returns the number of messages that wait in the mailbox.
     long waiting() {
         Subscriber subscriber = session.subscriber();
         return subscriber == null

@@ -12,7 +12,8 @@ import io.netty.channel.ChannelOutboundBuffer;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/// Encodes replies into pooled buffers and flushes them once per batch. Runs on the event loop only.
+/// Encodes the replies of one connection into pooled buffers, and flushes them once per batch. Used only on the
+/// connection's event loop.
 final class ReplyWriter {
 
     private static final int FIRST_BYTES = 512;
@@ -24,13 +25,15 @@ final class ReplyWriter {
     private final Runnable sent;
     private final ByteBufSink sink = new ByteBufSink();
     private @Nullable ByteBuf batch;
+    /// The total number of bytes that were passed to Netty.
     private long forwarded;
-    /// Additional room for replies, for a client that sends all commands before it reads any reply.
+    /// The number of unsent bytes that are allowed while the channel is not writable. It is raised for a client that
+    /// sends all its commands before it reads any reply.
     private long extraBytes;
     private boolean written;
     private boolean watching;
 
-    /// @param sent called when the client reads again after it had stopped
+    /// @param sent called when the socket has accepted output that had to wait
     ReplyWriter(ChannelHandlerContext context, LongAdder bytesOut, Runnable sent) {
         this.context = context;
         this.loop = new ConnectionLoop(context.channel());
@@ -38,37 +41,39 @@ final class ReplyWriter {
         this.sent = sent;
     }
 
-    /// Bytes that the client has not read yet.
+    /// Returns the number of bytes that Netty could not yet write to the socket.
     long unsentBytes() {
         ChannelOutboundBuffer waiting = context.channel().unsafe().outboundBuffer();
         return waiting == null ? 0 : waiting.totalPendingWriteBytes();
     }
 
-    /// Whether replies still reach the client. If not, they are dropped.
+    /// Returns whether replies can still reach the client. If not, they are dropped.
     boolean isHeard() {
         return context.channel().unsafe().outboundBuffer() != null;
     }
 
-    /// Bytes that were sent to the client.
+    /// Returns the total number of bytes that were written to the socket.
     long sentBytes() {
         return forwarded - unsentBytes();
     }
 
-    /// Whether another reply may be written: the client reads fast enough, or has additional room.
+    /// Returns whether another reply may be written. That is the case if the client keeps up with reading, or if the
+    /// limit for unsent replies was raised.
     boolean hasRoom() {
         return isRead() || unsentBytes() < extraBytes;
     }
 
-    /// Whether the client reads fast enough, or has disconnected.
+    /// Returns whether the client keeps up with reading its replies. Also returns true if the client has
+    /// disconnected.
     boolean isRead() {
         return context.channel().isWritable() || !isHeard();
     }
 
-    /// Doubles the room for unread replies. A client may send all of its commands before it reads the first reply, and
-    /// would otherwise wait for ever.
+    /// Raises the limit for unsent replies to twice their current size. A client may send all its commands before it
+    /// reads the first reply. Without a higher limit, the client and the server would wait for each other forever.
     ///
-    /// @param bytesMax maximum size of unread replies
-    /// @return whether there is room now
+    /// @param bytesMax the maximum size of unsent replies
+    /// @return whether the limit was raised
     boolean makeRoom(long bytesMax, MemoryBudget budget) {
         long waiting = unsentBytes();
         if (2 * waiting > bytesMax || !budget.hasRoomFor(waiting)) {
@@ -78,12 +83,12 @@ final class ReplyWriter {
         return true;
     }
 
-    /// Takes the additional room back, because the client reads again.
+    /// Restores the normal limit for unsent replies. Called when the client reads again.
     void endExtraRoom() {
         extraBytes = 0;
     }
 
-    /// Takes bytes for the next flush.
+    /// Returns a sink for bytes that the next flush will send.
     ByteSink sink() {
         ByteBuf into = batch;
         if (into == null) {
@@ -114,9 +119,9 @@ final class ReplyWriter {
         written = true;
     }
 
-    /// Sends the replies written so far.
+    /// Sends the replies that were written so far.
     ///
-    /// @param closes whether the channel closes after them
+    /// @param closes whether to close the channel afterwards
     void flush(boolean closes) {
         ByteBuf rest = batch;
         if (rest != null) {
@@ -132,7 +137,7 @@ final class ReplyWriter {
         }
     }
 
-    /// Reports when the socket has taken the bytes that wait now.
+    /// Arranges for the callback to run once the socket has accepted all bytes that are unsent now.
     void watch() {
         if (!watching && unsentBytes() > 0) {
             watching = true;

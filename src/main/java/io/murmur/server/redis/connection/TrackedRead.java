@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The keys that one command of a tracking connection reads, from its start until its reply is written.
+/// The keys that one command reads on a connection with `CLIENT TRACKING`. This object exists from the start of the
+/// command until its reply is written.
 record TrackedRead(Reader reader, List<Watch> watches) {
 
-    /// Call it before the command runs. Returns null if the command reads no tracked key.
+    /// Starts tracking the keys of a command. Must be called before the command runs. Returns null if the command
+    /// reads no tracked key.
     static @Nullable TrackedRead begin(Session session, @Nullable CommandFacts facts, Request request) {
         Reader reader = session.reader();
         if (reader == null) {
@@ -28,7 +30,7 @@ record TrackedRead(Reader reader, List<Watch> watches) {
         };
         String name = facts == null ? "" : facts.name();
         Transaction open = session.transaction();
-        // CLIENT CACHING applies to the next command that is no CLIENT command, or to a whole transaction.
+        // CLIENT CACHING applies to the next command other than CLIENT, or to a whole transaction.
         if (open == null
                 ? name.startsWith("CLIENT ") || name.equals("MULTI")
                 : !name.equals("EXEC") && !name.equals("DISCARD")) {
@@ -44,13 +46,14 @@ record TrackedRead(Reader reader, List<Watch> watches) {
         return names.isEmpty() ? null : new TrackedRead(reader, reader.beginRead(names));
     }
 
-    /// Only the leader knows which keys a script reads, so all declared ones count.
+    /// Adds the keys that a command reads. Only the leader knows which keys a script really reads, so all declared
+    /// keys of a script count.
     private static void addKeys(CommandFacts facts, Request request, List<Value> names) {
         if (facts.flags().contains("readonly") || facts.group().equals("scripting")) {
             try {
                 facts.keys().in(request).forEach(at -> names.add(Value.ofOwned(request.at(at))));
             } catch (MalformedBytes _) {
-                // The command will be refused for the same reason.
+                // The command will be rejected for the same reason.
             }
         }
     }

@@ -7,25 +7,28 @@ import io.murmur.server.redis.session.Session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Errors that a client may leave unread in its connection.
+/// Replaces temporary errors of `SCAN`, `HSCAN`, `SSCAN` and `ZSCAN` with an empty page, for clients that cannot
+/// handle such errors.
 ///
-/// phpredis up to version 5.3 does not read errors of `SCAN` and its like. It takes the rest of one for the answer to
-/// its next command, and from then on returns the value of one key for another. In Redis a page never fails because of
-/// an outage or too much load, so few have noticed. Instead of such an error the client gets an empty page and the
-/// cursor that it sent, after a pause: nothing was found yet, and it may go on. Closing the connection would not do:
-/// phpredis would connect again and forget which database it had selected.
+/// phpredis up to version 5.3 does not read an error reply to these commands to its end. It takes the rest of the
+/// error as the reply to its next command, and from then on returns the value of one key for another. The bug is
+/// little known, because in Redis a scan never fails due to an outage or overload.
 ///
-/// Clients that have introduced themselves with `HELLO` or `CLIENT SETINFO`, as newer ones do, get the error.
+/// Instead of the error, the client gets an empty page with the cursor that it sent, after a short pause. To the
+/// client this means that nothing was found yet and the scan continues. Closing the connection would not work,
+/// because phpredis would reconnect and forget which database it had selected.
+///
+/// Newer clients identify themselves with `HELLO` or `CLIENT SETINFO`. They get the real error.
 final class UnreadErrors {
 
     private static final List<String> PAGES_OF_ELEMENTS = List.of("HSCAN", "SSCAN", "ZSCAN");
     private static final List<String> PASSING = List.of("OVERLOADED", "TRYAGAIN", "CLUSTERDOWN");
-    /// The beginning, in a form that does not mean the end.
+    /// A cursor for the beginning of a scan. The reply cannot use "0", because in a reply that means the end.
     private static final String BEGINNING = "1";
 
     private UnreadErrors() {}
 
-    /// The page that takes the place of `reply`; null if the client can have the reply itself.
+    /// Returns the empty page that replaces `reply`, or null if the client can be sent `reply` itself.
     static @Nullable Reply pageInsteadOf(Reply reply, Request request, Session session) {
         if (session.isIntroduced() || !(reply instanceof Reply.Failure(var code, _)) || !PASSING.contains(code)) {
             return null;

@@ -4,49 +4,53 @@ import io.murmur.server.redis.cluster.Topology;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which node this one names as master, when it announces that, and when it disconnects its own clients. It has
-/// no clock of its own. Not thread-safe.
+/// Makes the decisions of [Sentinel]: which node to name as the master, when to announce a change, and when to
+/// disconnect this node's clients. The caller passes in the time. Not thread-safe.
 ///
-/// A master that is no longer eligible is replaced at once. An eligible one is replaced only by a node that has been
-/// the preferred one for a while, so a leader that keeps failing does not make clients reconnect again and again.
+/// A master that stops being eligible is replaced at once. An eligible master is replaced only by a node that has
+/// been the preferred node for a while. This keeps a leader that fails repeatedly from making clients reconnect again
+/// and again.
 final class MasterChoice {
 
+    /// How long a node must have been the preferred node before it replaces an eligible master.
     static final long SETTLE_MILLIS = 10_000;
 
-    /// A node that is being cut off loses the others one by one, and may choose itself in between. That choice must not
-    /// reach subscribers, so an announcement waits for three heartbeats.
+    /// The delay of an announcement, which equals three heartbeats. A node that is being cut off loses the other
+    /// nodes one by one, and may briefly choose itself. Subscribers must not be notified of that choice.
     static final long ANNOUNCE_MILLIS = 750;
 
-    /// By then the other nodes have stopped naming this one, so its clients do not come straight back.
+    /// How long a node that is cut off waits before it disconnects its clients. By then the other nodes have stopped
+    /// naming it as the master, so the clients do not come straight back.
     static final long DISCONNECT_AFTER_MILLIS = 1_000;
 
     static final long DISCONNECT_EVERY_MILLIS = 5_000;
 
-    /// Clients of `from` should use `to`.
+    /// A change of the master: clients of `from` should move to `to`.
     record Switch(Topology.Member from, Topology.Member to) {}
 
     private List<Topology.Member> eligible = List.of();
     private Topology.@Nullable Member master;
     private long preferredSinceMillis;
 
-    /// The node that clients have to leave, until that is announced.
+    /// The node that clients must leave; null if there is no change to announce.
     private Topology.@Nullable Member left;
 
     private long announceAtMillis;
     private boolean isCutOff;
     private long disconnectAtMillis;
 
-    /// Takes the current state of the cluster.
+    /// Updates the choice with the current state of the cluster.
     ///
-    /// @param members the preferred one first
-    /// @param nowMillis monotonic
+    /// @param members all members, starting with the preferred one
+    /// @param nowMillis the current monotonic time
     void look(List<Topology.Member> members, boolean isCutOffNow, long nowMillis) {
         List<Topology.Member> before = eligible;
         eligible = members.stream().filter(Topology.Member::isEligible).toList();
         if (!eligible.isEmpty() && (before.isEmpty() || !before.getFirst().isAt(eligible.getFirst()))) {
             preferredSinceMillis = nowMillis;
         }
-        // Another sentinel may have named any of them, and some clients ask again only after an announcement.
+        // Announce every node that stops being eligible. Another sentinel may have named it as the master, and some
+        // clients ask again only after an announcement.
         for (Topology.Member member : before) {
             if (eligible.stream().noneMatch(member::isAt)) {
                 noteLeft(member, nowMillis);
@@ -80,12 +84,12 @@ final class MasterChoice {
         announceAtMillis = nowMillis + ANNOUNCE_MILLIS;
     }
 
-    /// Null if no node is eligible.
+    /// Returns the master, or null if no node is eligible.
     Topology.@Nullable Member master() {
         return master;
     }
 
-    /// The change to announce now; null if there is none. Each is returned once.
+    /// Returns the change that must be announced now, or null if there is none. Each change is returned only once.
     @Nullable
     Switch takeSwitch(long nowMillis) {
         Topology.Member from = left;
@@ -96,7 +100,8 @@ final class MasterChoice {
         return new Switch(from, master);
     }
 
-    /// Whether this node should disconnect its clients now. It repeats that for clients that connect later.
+    /// Returns whether this node should disconnect its clients now. While the node is cut off, this becomes true at
+    /// regular intervals, to catch clients that have connected since.
     boolean takeDisconnect(long nowMillis) {
         if (!isCutOff || nowMillis < disconnectAtMillis) {
             return false;

@@ -15,22 +15,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This node in its role as a sentinel. Thread-safe.
+/// Makes this node act as a Redis Sentinel. It announces changes of the master, and disconnects clients while this
+/// node is cut off from the cluster. [MasterChoice] makes the decisions. Thread-safe.
 ///
-/// It does nothing until the cluster has a Sentinel client, so other programs on the plain port never notice it.
+/// It does nothing until the cluster has a Sentinel client, so it does not affect clusters whose programs use the
+/// plain port directly.
 public final class Sentinel {
 
-    /// How often the node should call [#tick].
+    /// The interval at which the node should call [#tick].
     public static final Duration TICK = Duration.ofMillis(250);
 
     private static final Logger LOG = LoggerFactory.getLogger(Sentinel.class);
     private static final int OTHER_NAMES_MAX = 64;
     private static final int NAME_LENGTH_MAX = 256;
 
-    /// What this node knows at one moment.
+    /// The master and the members as this node sees them at one moment.
     ///
     /// @param master null if no node is eligible
-    /// @param members those with a plain port
+    /// @param members the members that have a plain port
     record Sight(Topology.@Nullable Member master, List<Topology.Member> members) {}
 
     private final List<String> names;
@@ -39,12 +41,13 @@ public final class Sentinel {
     private final SessionDirectory sessions;
     private final MasterChoice choice = new MasterChoice();
 
-    /// The configured names and those that clients have asked for. Clients ignore announcements for other names.
+    /// The master names for which changes are announced: the configured names, and the names that clients have asked
+    /// for. A client ignores announcements for names other than its own.
     private final Set<String> announced;
 
     private int guesses;
 
-    /// @param names of the master in `SENTINEL MASTERS`
+    /// @param names the master names that `SENTINEL MASTERS` lists
     public Sentinel(List<String> names, TopologyView view, Broker broker, SessionDirectory sessions) {
         this.names = names;
         this.view = view;
@@ -57,7 +60,7 @@ public final class Sentinel {
         return names;
     }
 
-    /// Notes that a client uses the master of this name.
+    /// Records that a client uses this master name.
     synchronized void noteClientOf(String name) {
         view.noteSentinelClient();
         if (name.length() <= NAME_LENGTH_MAX && announced.size() < names.size() + OTHER_NAMES_MAX) {
@@ -65,6 +68,7 @@ public final class Sentinel {
         }
     }
 
+    /// Updates the choice of the master, and returns the current state.
     synchronized Sight look() {
         List<Topology.Member> members = view.membersByPreference().stream()
                 .filter(member -> member.plainPort() > 0)
@@ -73,10 +77,11 @@ public final class Sentinel {
         return new Sight(choice.master(), members);
     }
 
-    /// The master, or else a guess; null if there is neither.
+    /// Returns the master. If there is none and this node is cut off, returns a guess. Returns null if there is
+    /// neither.
     ///
-    /// A node that is cut off names the nodes in turn that were serving when it lost them, because the majority is
-    /// among those. Without an address, Lettuce and node-redis would keep asking the same sentinel.
+    /// The guess rotates through the nodes that were serving when this node lost contact, because the majority is
+    /// among them. If they got no address, Lettuce and node-redis would keep asking the same sentinel.
     synchronized Topology.@Nullable Member masterOrGuess(Sight sight) {
         if (sight.master() != null || !view.isCutOff()) {
             return sight.master();
@@ -101,7 +106,8 @@ public final class Sentinel {
         }
     }
 
-    /// node-redis does not listen to `+switch-master`, but asks again after `+sdown`.
+    /// Publishes a change of the master. It also publishes `+sdown`, because node-redis ignores `+switch-master` and
+    /// asks again only after `+sdown`.
     private void announce(MasterChoice.Switch change) {
         for (String name : announced) {
             String from = name + " " + addressOf(change.from());
@@ -118,8 +124,9 @@ public final class Sentinel {
         broker.deliverHere(channel.getBytes(StandardCharsets.UTF_8), message.getBytes(StandardCharsets.UTF_8), false);
     }
 
-    /// Most clients ask for the master only when they connect. Their connections look like any others, so all are
-    /// closed, except those that were used to find nodes.
+    /// Closes the connections of the plain port, because most clients ask for the master only when they connect. The
+    /// connections of Sentinel clients look like any others, so all are closed, except those that were used to
+    /// discover nodes.
     private void disconnectClients(Topology.Member self) {
         String port = Integer.toString(self.plainPort());
         List<Session> clients = sessions.all().stream()
@@ -128,8 +135,8 @@ public final class Sentinel {
         clients.forEach(session -> session.link().drain());
         if (!clients.isEmpty()) {
             LOG.warn(
-                    "This node is cut off: it closes {} connections of the plain port, so that Sentinel clients move"
-                            + " on",
+                    "This node is cut off from the cluster. It is closing {} connections of the plain port,"
+                    + " so that Sentinel clients switch to another node",
                     clients.size());
         }
     }

@@ -17,12 +17,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// `SENTINEL` and `ROLE`. All nodes but the master are shown as its replicas, and all but this one as other sentinels.
+/// Handles `SENTINEL` and `ROLE`. Every node except the master is shown as a replica of the master. Every node except
+/// this one is also shown as another sentinel.
 public final class SentinelCommands {
 
     private static final Reply WRONG_PORT =
             Reply.error("SENTINEL is served on the plain port (murmur.ports.single), not on the cluster port");
-    private static final Reply NO_MASTER = Reply.error("this node knows no node that is ready; ask another sentinel");
+    private static final Reply NO_MASTER = Reply.error("this sentinel knows of no node that is ready; ask another sentinel");
     private static final Reply MASTER_ROLE = Reply.listing(Reply.bulk("master"), Replies.ZERO, Replies.EMPTY);
     private static final Reply NOT_FOR_PROBES = Reply.error("StackExchange.Redis must use Murmur without serviceName");
     private static final int NAME_AT = 2;
@@ -35,7 +36,7 @@ public final class SentinelCommands {
         this.cluster = cluster;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands.
     public void writeInto(CommandRegistry registry) {
         registry.serve("ROLE", call -> call.answer(isPlainPort() ? role() : MASTER_ROLE))
                 .serve("SENTINEL GET-MASTER-ADDR-BY-NAME", handler(this::address))
@@ -53,6 +54,8 @@ public final class SentinelCommands {
         return cluster.mode() == ServerMode.STANDALONE;
     }
 
+    /// Creates the handler of a `SENTINEL` subcommand. It marks the connection as one that discovers nodes, and
+    /// rejects the command on the cluster port.
     private CommandHandler handler(Function<Request, Reply> reply) {
         return call -> {
             call.session().noteFindsNodes();
@@ -60,8 +63,8 @@ public final class SentinelCommands {
         };
     }
 
-    /// StackExchange.Redis sends this on every connection, and takes a server that answers for a sentinel without
-    /// data.
+    /// Handles `SENTINEL MASTERS`, but rejects it for StackExchange.Redis. That library sends the command on every
+    /// connection. If the command succeeds, the library treats the server as a sentinel that holds no data.
     private void mastersUnlessProbe(Call call) {
         if (call.session().isNamedLike("SE.Redis")) {
             call.answer(NOT_FOR_PROBES);
@@ -70,7 +73,8 @@ public final class SentinelCommands {
         }
     }
 
-    /// Any eligible node calls itself master, since another sentinel may have named it.
+    /// Returns the reply to `ROLE`. Every eligible node reports itself as a master, because another sentinel may have
+    /// named it.
     private Reply role() {
         Sentinel.Sight sight = sentinel.look();
         if (sight.members().stream().anyMatch(member -> member.node().self() && member.isEligible())) {
@@ -101,7 +105,8 @@ public final class SentinelCommands {
         return master == null ? NO_MASTER : masterEntry(name, master, true, sight);
     }
 
-    /// Without a master, it shows this node as one that is down. redis-py then asks the next sentinel.
+    /// Returns the reply to `SENTINEL MASTERS`. If there is no master, it shows this node as a master that is down.
+    /// redis-py then asks the next sentinel.
     private Reply masters() {
         sentinel.names().forEach(sentinel::noteClientOf);
         Sentinel.Sight sight = sentinel.look();
@@ -165,7 +170,7 @@ public final class SentinelCommands {
         return isUp ? role : "s_down," + role + ",disconnected";
     }
 
-    /// As in Redis, all values are strings.
+    /// Builds the description of one node. As in Redis, all values are strings.
     private static Reply entry(String name, Topology.Member member, String flags, Map<String, Object> more) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", name);

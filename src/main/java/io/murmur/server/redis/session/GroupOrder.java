@@ -4,26 +4,32 @@ import io.murmur.consensus.group.GroupId;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the order in which the commands of a connection take effect, though their groups have several leaders.
-/// For the event loop of the connection.
+/// Makes the commands of one connection take effect in order, even if they go to different Raft or Paxos groups. Used
+/// only on the connection's event loop.
 ///
-/// A Raft group keeps the order of what it is sent. So a command for another one waits until those before it are
-/// answered, unless all of them only read. A Paxos group keeps no order, nor does a transaction across groups, so
-/// only reads overlap there.
+/// A command may be sent while earlier commands are still in flight in two cases:
+///
+/// - All of them go to the same Raft group, which executes commands in the order in which they were sent.
+/// - All of them only read.
+///
+/// Otherwise the command waits for the replies to the earlier commands. Paxos groups and transactions across groups
+/// do not preserve the order, so only reads overlap there.
 public final class GroupOrder {
 
     private record Waiting(GroupId group, boolean isRead, boolean keepsOrder, Runnable start) {}
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-    /// How many commands are sent and not answered.
+    /// The number of commands that were sent and have no reply yet.
     private int open;
-    /// Where they are, or null if in several groups or in one that keeps no order.
+    /// The group of the commands in flight; null if they are in several groups, or in a group that does not preserve
+    /// the order.
     private @Nullable GroupId group;
+    /// Whether all commands in flight only read.
     private boolean areReads;
     private boolean hasWritten;
 
-    /// Runs `start` when it is the turn of the command, perhaps at once. [#ended] says that the command is
-    /// answered.
+    /// Runs `start` as soon as the command may be sent, possibly at once. The caller must call [#ended] when the
+    /// command has its reply.
     ///
     /// @param keepsOrder whether the group executes commands in the order in which they are sent
     public void submit(GroupId wanted, boolean isRead, boolean keepsOrder, Runnable start) {
@@ -47,6 +53,7 @@ public final class GroupOrder {
         one.start().run();
     }
 
+    /// Records that a command has its reply, and starts the waiting commands that may be sent now.
     public void ended() {
         open--;
         for (Waiting next = waiting.peek(); next != null && mayStart(next); next = waiting.peek()) {
@@ -55,7 +62,7 @@ public final class GroupOrder {
         }
     }
 
-    /// Whether a leader was ever sent more than reads.
+    /// Returns whether this connection has ever submitted a write to a group.
     public boolean hasWritten() {
         return hasWritten;
     }

@@ -8,25 +8,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Programs that selected a numbered database of a cluster that has only database 0. Most client libraries ignore the
-/// error and go on in database 0, beside all others. Thread-safe.
+/// Records the programs that tried to select a numbered database while the cluster has only database 0. Most client
+/// libraries ignore the error and continue in database 0, where their keys mix with those of all other programs.
+/// Thread-safe.
 public final class RefusedSelects {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusedSelects.class);
     private static final int PROGRAMS_MAX = 100;
 
-    /// Who asked for which database. Connections of one program are alike.
+    /// Identifies a program and the database that it asked for. All connections of one program have equal values.
     ///
-    /// @param host from which it is connected
-    /// @param client name of the connection, or else of the client library; empty if it has told neither
+    /// @param host the address that the program connects from
+    /// @param client the name of the connection, or else of the client library; empty if the client has sent neither
     public record Program(String host, String user, String client, int database) {}
 
-    /// A program, and how often and when it last asked.
+    /// A program, with the number of its rejected `SELECT` commands and the time of the last one.
     public record Refused(Program program, long times, long lastMillis) {}
 
     private final Map<Program, Refused> byProgram = new ConcurrentHashMap<>();
 
-    /// A `SELECT` was refused.
+    /// Records a rejected `SELECT`, and logs a warning the first time for each program.
     public void add(Session session, int database, long nowMillis) {
         Program program = new Program(session.remoteHost(), session.user().name(), session.clientName(), database);
         if (byProgram.size() >= PROGRAMS_MAX && !byProgram.containsKey(program)) {
@@ -38,8 +39,8 @@ public final class RefusedSelects {
                 (before, _) -> new Refused(program, before.times() + 1, nowMillis));
         if (now.times() == 1) {
             LOG.warn(
-                    "A program at {} (user {}{}) has selected database {}, which is not switched on, and probably works"
-                            + " in database 0 now. \"murmur databases\" says what to do",
+                    "A program at {} (user {}{}) has selected database {}, which is not enabled. The program"
+                    + " is probably using database 0 instead. Run \"murmur databases\" for advice",
                     program.host(),
                     program.user(),
                     program.client().isEmpty() ? "" : ", " + program.client(),
@@ -47,7 +48,7 @@ public final class RefusedSelects {
         }
     }
 
-    /// All of them, the latest first.
+    /// Returns all recorded programs, the most recently rejected first.
     public List<Refused> all() {
         List<Refused> all = new ArrayList<>(byProgram.values());
         all.sort(Comparator.comparingLong(Refused::lastMillis).reversed());

@@ -1,6 +1,6 @@
 package io.murmur.server.redis.session;
 
-/// Which replies a client wants (`CLIENT REPLY`).
+/// The setting of `CLIENT REPLY`, which determines whether a client is sent replies.
 public enum ReplyMode {
     ON,
     OFF,

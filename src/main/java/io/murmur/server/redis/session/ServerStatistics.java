@@ -5,7 +5,7 @@ import io.murmur.server.redis.statistics.ErrorStatistics;
 import io.murmur.server.redis.statistics.Rate;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counters since the server started. Thread-safe.
+/// The counters of the Redis server since it started, for `INFO` and metrics. Thread-safe.
 public final class ServerStatistics {
 
     private final LongAdder commands = new LongAdder();
@@ -23,9 +23,9 @@ public final class ServerStatistics {
     private final Rate inputRate = new Rate(bytesIn::sum);
     private final Rate outputRate = new Rate(bytesOut::sum);
 
-    /// Updates the rates. To be called once a second.
+    /// Updates the rates. Must be called once a second.
     ///
-    /// @param nowNanos monotonic time
+    /// @param nowNanos the current monotonic time
     public void sample(long nowNanos) {
         commandRate.sample(nowNanos);
         inputRate.sample(nowNanos);
@@ -52,37 +52,38 @@ public final class ServerStatistics {
         return byError;
     }
 
-    /// Commands received.
+    /// Returns the counter of received commands.
     public LongAdder commands() {
         return commands;
     }
 
-    /// Commands answered with an error.
+    /// Returns the counter of commands that got an error reply.
     public LongAdder errors() {
         return errors;
     }
 
-    /// Connections accepted.
+    /// Returns the counter of accepted connections.
     public LongAdder accepted() {
         return accepted;
     }
 
-    /// Connections refused because there were too many.
+    /// Returns the counter of connections that were rejected because the connection limit was reached.
     public LongAdder rejected() {
         return rejected;
     }
 
-    /// Connections closed because they did not speak RESP.
+    /// Returns the counter of connections that were closed because the client did not send valid RESP.
     public LongAdder garbage() {
         return garbage;
     }
 
-    /// Connections closed because the client did not read its replies, or held too much memory.
+    /// Returns the counter of connections that were closed because the client did not read its replies or used too
+    /// much memory.
     public LongAdder cut() {
         return cut;
     }
 
-    /// Programs that wanted a database that is not switched on.
+    /// Returns the programs that tried to select a database that is not enabled.
     public RefusedSelects refusedSelects() {
         return refusedSelects;
     }

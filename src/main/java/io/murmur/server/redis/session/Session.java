@@ -19,12 +19,14 @@ import io.murmur.tracking.TrackingOptions;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The state of a connection that its client can see or set: name, library, protocol version, transaction.
-/// Written by the connection's event loop only, read by any thread; the user also changes when somebody changes
-/// it.
+/// The state of one connection that its client can see or set, such as the user, the name, the protocol version, the
+/// selected database and the open transaction. Command handlers get it from their `Call`.
+///
+/// Only the connection's event loop writes the state, but any thread may read it. The user is an exception: another
+/// thread updates it when the user's definition changes.
 public final class Session {
 
-    /// Stands for the user of a connection that has not logged in. No other user has such a hash.
+    /// The placeholder user of a connection that has not logged in. No real user can have this password hash.
     private static final User NOBODY = User.of(User.DEFAULT, "off #nobody");
 
     private final long id;
@@ -64,11 +66,9 @@ public final class Session {
     private volatile boolean isBlocked;
     private String unwatchable = "";
 
-    /// A new session.
-    ///
     /// @param remote the client's address as `host:port`
-    /// @param local the server's address
-    /// @param nowMillis wall milliseconds, for `CLIENT LIST` only
+    /// @param local the server's address as `host:port`
+    /// @param nowMillis the wall clock time, used only for `CLIENT LIST`
     Session(long id, String remote, String local, long nowMillis, SessionLink link) {
         this.id = id;
         this.remote = remote;
@@ -79,7 +79,8 @@ public final class Session {
         this.mapReader = new MapReader(remote.substring(0, Math.max(0, remote.lastIndexOf(':'))), System.nanoTime());
     }
 
-    /// Resets all settings (`RESET`). The connection has the default user again if that needs no password.
+    /// Resets all settings, for `RESET`. The connection is logged in as the default user afterwards if that user
+    /// needs no password.
     public void reset(SessionDirectory directory) {
         become(NOBODY, null);
         refresh(directory);
@@ -97,34 +98,37 @@ public final class Session {
         }
     }
 
-    /// Whether the connection has a user, be it the default one that needs no password.
+    /// Returns whether the connection is logged in. That includes the automatic login as a default user without a
+    /// password.
     public boolean hasLoggedIn() {
         return !user.equals(NOBODY);
     }
 
-    /// The user; one called default that may do nothing before the connection has logged in.
+    /// Returns the user. Before login, this is a placeholder that is named `default` and has no permissions.
     public User user() {
         return user;
     }
 
-    /// The user whose permissions each command needs; null for one that may do everything.
+    /// Returns the user whose permissions must be checked for each command, or null if the user has no restrictions.
     public @Nullable User checked() {
         return checked;
     }
 
-    /// What the user takes up on this node; null if it has no limits.
+    /// Returns the resources that the user occupies on this node, or null if the user has no limits.
     public @Nullable UserUsage usage() {
         return usage;
     }
 
-    /// Makes `known` the user of this connection, unless that has as many connections as it may.
+    /// Logs the connection in as `known`. Returns false if that user has reached its connection limit.
     public boolean logIn(User known, SessionDirectory directory) {
         boolean hasRoom = become(known, directory.usageOf(known.name()));
-        // A change since the password was checked is not lost.
+        // The user may have been changed since the password was checked.
         refresh(directory);
         return hasRoom;
     }
 
+    /// Switches to another user or to a new version of the same user. Returns false if the connection cannot be
+    /// counted for that user, because the user's connection limit is reached or the connection is closed.
     private synchronized boolean become(User now, @Nullable UserUsage itsUsage) {
         if (itsUsage != usage) {
             if (isClosed || (itsUsage != null && !itsUsage.enter())) {
@@ -140,7 +144,8 @@ public final class Session {
         return true;
     }
 
-    /// Takes over what was changed of the user. Closes the connection if the user was deleted.
+    /// Applies the current definition of the user. Closes the connection if the user was deleted, or has lost access
+    /// to a channel that the connection subscribes to.
     synchronized void refresh(SessionDirectory directory) {
         User now = directory.users().find(user.name());
         if (now == null) {
@@ -157,7 +162,7 @@ public final class Session {
         }
     }
 
-    /// The connection is closed, and no longer one of its user.
+    /// Releases the session when its connection is closed. The connection stops counting towards its user's limit.
     synchronized void close() {
         become(NOBODY, null);
         isClosed = true;
@@ -169,10 +174,11 @@ public final class Session {
         }
     }
 
-    /// Sets what runs, once, when the client closes its side, or the connection is cut or drained. If that has
-    /// happened already, it runs at once. Called and run on the event loop of the connection.
+    /// Sets a hook that runs once when the client closes its side, or when the server closes or drains the
+    /// connection. If that has already happened, the hook runs at once. This method is called on the connection's
+    /// event loop, and the hook runs there too.
     ///
-    /// @param hook replaces the one that was set before; null for none
+    /// @param hook replaces the previous hook; null removes it
     public void whenLeaving(@Nullable Runnable hook) {
         leavingHook = hook;
         if (isLeaving) {
@@ -180,12 +186,13 @@ public final class Session {
         }
     }
 
-    /// Whether something waits for the client to leave.
+    /// Returns whether a hook is waiting for the client to disconnect.
     public boolean hasLeavingHook() {
         return leavingHook != null;
     }
 
-    /// The client has closed its side, or the connection is cut or drained.
+    /// Runs the hook of [#whenLeaving]. Called when the client has closed its side, or when the server closes or
+    /// drains the connection.
     public void leave() {
         isLeaving = true;
         Runnable hook = leavingHook;
@@ -203,17 +210,17 @@ public final class Session {
         return remote;
     }
 
-    /// The client's address without its port.
+    /// Returns the client's address without the port.
     String remoteHost() {
         return remote.substring(0, remote.lastIndexOf(':'));
     }
 
-    /// Whether the name of the connection or of its library contains `part`.
+    /// Returns whether the name of the connection or of its client library contains `part`.
     public boolean isNamedLike(String part) {
         return name.contains(part) || libraryName.contains(part);
     }
 
-    /// The name of the connection, or else of the client library; empty if neither is known.
+    /// Returns the name of the connection, or else of the client library. The result is empty if neither is known.
     String clientName() {
         return name.isEmpty() ? (libraryName + " " + libraryVersion).strip() : name;
     }
@@ -222,7 +229,7 @@ public final class Session {
         return local;
     }
 
-    /// The port to which the client is connected.
+    /// Returns the port to which the client is connected.
     public String localPort() {
         return local.substring(local.lastIndexOf(':') + 1);
     }
@@ -239,12 +246,12 @@ public final class Session {
         name = to;
     }
 
-    /// Whether the client has sent `HELLO` or `CLIENT SETINFO`, as most do that are maintained.
+    /// Returns whether the client has sent `HELLO` or `CLIENT SETINFO`, as most maintained client libraries do.
     public boolean isIntroduced() {
         return isIntroduced;
     }
 
-    /// Whether the client has asked on this connection which nodes to use, with `SENTINEL` or `KV.TOPOLOGY`.
+    /// Returns whether the client has used this connection to discover nodes, with `SENTINEL` or `KV.TOPOLOGY`.
     public boolean findsNodes() {
         return findsNodes;
     }
@@ -266,7 +273,7 @@ public final class Session {
         return protocol;
     }
 
-    /// The client has sent `HELLO`.
+    /// Sets the protocol version, for `HELLO`.
     public void speak(RespVersion in) {
         isIntroduced = true;
         protocol = in;
@@ -280,7 +287,7 @@ public final class Session {
         replyMode = mode;
     }
 
-    /// The number of the database that holds the keys of this connection's commands.
+    /// Returns the number of the selected database.
     public int database() {
         return database;
     }
@@ -289,7 +296,7 @@ public final class Session {
         database = chosen;
     }
 
-    /// The open transaction; null if there is none.
+    /// Returns the open transaction, or null if there is none.
     public @Nullable Transaction transaction() {
         return transaction;
     }
@@ -300,18 +307,19 @@ public final class Session {
 
     /// Ends the open transaction, if there is one.
     ///
-    /// @param atExec whether `EXEC` refused it
+    /// @param atExec whether the transaction ends because `EXEC` rejected it
     public void endTransaction(boolean atExec) {
         transaction = null;
         isRefusedAtExec = atExec;
     }
 
-    /// Whether the last transaction ended with a refused `EXEC`.
+    /// Returns whether the last transaction was rejected by `EXEC`.
     public boolean wasRefusedAtExec() {
         return isRefusedAtExec;
     }
 
-    /// Adds a command to the open transaction, which `EXEC` will refuse for it.
+    /// Counts a command that cannot be part of a transaction, and returns `QUEUED`. `EXEC` will reject the open
+    /// transaction because of this command.
     public Reply queue(@Nullable CommandFacts facts) {
         Transaction open = transaction;
         if (open != null && facts != null && !facts.keys().hasAny()) {
@@ -322,9 +330,9 @@ public final class Session {
         return Replies.QUEUED;
     }
 
-    /// Adds a command to the open transaction, to be carried out at `EXEC`.
+    /// Adds a command to the open transaction, to be executed at `EXEC`, and returns `QUEUED`.
     ///
-    /// @param group of its keys; null if it has none
+    /// @param group the group of the command's keys; null if it has no keys
     public Reply queue(Transaction.Queued command, @Nullable GroupId group) {
         Transaction open = transaction;
         if (open != null) {
@@ -333,7 +341,8 @@ public final class Session {
         return Replies.QUEUED;
     }
 
-    /// What to answer to a command that is refused with `error`. An open transaction keeps the error for `EXEC`.
+    /// Returns the reply for a command that is rejected with `error`. An open transaction stores the error for
+    /// `EXEC`, and the reply may then be `QUEUED` (see [Transaction]).
     public Reply refuse(Reply error) {
         Transaction open = transaction;
         if (open == null || !(error instanceof Reply.Failure failure)) {
@@ -343,24 +352,25 @@ public final class Session {
         return Transaction.isToldAtOnce(failure) ? failure : Replies.QUEUED;
     }
 
-    /// What is known about the slot map of the client.
+    /// Returns what this node knows about the client's slot map.
     public MapReader mapReader() {
         return mapReader;
     }
 
-    /// How many commands the connection has begun.
+    /// Returns the number of commands that the connection has started.
     public long commands() {
         return commands;
     }
 
-    /// The order of commands on keys of `raft` namespaces.
+    /// Returns the object that orders this connection's commands on keys of `raft` and `paxos` namespaces.
     public GroupOrder order() {
         return order;
     }
 
-    /// Notes that a key of `WATCH`, or of the open transaction, has no leader.
+    /// Records that `WATCH` or the open transaction uses a key without a leader, so that `EXEC` can name the key's
+    /// namespace in its error.
     ///
-    /// @param sentence names its namespace
+    /// @param sentence the text that names the namespace
     public void noteLeaderless(String sentence) {
         Transaction open = transaction;
         if (open != null) {
@@ -370,12 +380,13 @@ public final class Session {
         }
     }
 
-    /// The end of an error about the last watched key without a leader.
+    /// Returns the text that names the namespace of the last watched key without a leader. It is appended to error
+    /// messages.
     public String unwatchable() {
         return unwatchable;
     }
 
-    /// The keys that must not change before `EXEC`.
+    /// Returns the watched keys, which must not change before `EXEC`.
     public WatchedKeys watched() {
         return watched;
     }
@@ -384,27 +395,28 @@ public final class Session {
         watched = keys;
     }
 
-    /// The events that this client has seen; null unless it asked for a causal session.
+    /// Returns the causal session, which holds the events that this client has seen. Returns null unless the client
+    /// has started one.
     public @Nullable CausalSession causal() {
         return causal;
     }
 
-    /// Begins a causal session, or ends it if `session` is null.
+    /// Starts a causal session, or ends it if `session` is null.
     public void follow(@Nullable CausalSession session) {
         causal = session;
     }
 
-    /// What this connection has written, for `WAIT`.
+    /// Returns the record of this connection's leaderless writes, for `WAIT`.
     public ConnectionWrites writes() {
         return writes;
     }
 
-    /// The subscriptions of this connection; null if it never had any.
+    /// Returns the subscriptions of this connection, or null if it has never had any.
     public @Nullable Subscriber subscriber() {
         return subscriber;
     }
 
-    /// The subscriptions of this connection, which `broker` keeps from the first call on.
+    /// Returns the subscriptions of this connection. The first call registers the connection with `broker`.
     public Subscriber subscriberAt(Broker broker) {
         Subscriber known = subscriber;
         if (known == null) {
@@ -414,14 +426,14 @@ public final class Session {
         return known;
     }
 
-    /// The state of `CLIENT TRACKING`; null while it is off.
+    /// Returns the state of `CLIENT TRACKING`, or null while tracking is off.
     public @Nullable Reader reader() {
         return reader;
     }
 
     /// Turns tracking on, or changes its options.
     ///
-    /// @param target gets the invalidations
+    /// @param target the session that receives the invalidations
     public void track(Tracking tracking, TrackingOptions options, Session target) {
         var outlet = new Reader.Outlet(
                 invalidationsAt(tracking),
@@ -442,7 +454,7 @@ public final class Session {
         }
     }
 
-    /// Whether `CLIENT CACHING` applies to the next command.
+    /// Returns whether `CLIENT CACHING` applies to the next command.
     public boolean isCachingMarked() {
         return isCachingMarked;
     }
@@ -451,7 +463,8 @@ public final class Session {
         isCachingMarked = isMarked;
     }
 
-    /// What waits to be written to this connection; null if no tracking connection has ever named it.
+    /// Returns the invalidations that wait to be written to this connection. Returns null if the connection has never
+    /// used tracking and has never been the target of a redirect.
     public @Nullable Invalidations invalidations() {
         return invalidations;
     }
@@ -468,7 +481,8 @@ public final class Session {
         return known;
     }
 
-    /// The id of the connection that gets its invalidations; 0 for itself, and -1 if it does not track.
+    /// Returns the id of the connection that receives this connection's invalidations. The result is 0 without a
+    /// redirect, and -1 if tracking is off.
     public long redirect() {
         Reader known = reader;
         return known == null ? -1 : known.options().redirect();
@@ -487,7 +501,7 @@ public final class Session {
         return known != null && known.isSubscribed();
     }
 
-    /// Whether the connection takes only the commands of subscribers.
+    /// Returns whether the connection accepts only the commands for subscribers.
     public boolean isInSubscriberMode() {
         return isSubscribed() && protocol == RespVersion.RESP2;
     }
@@ -506,15 +520,16 @@ public final class Session {
         lastMillis = nowMillis;
     }
 
-    /// The current command waits for something that may never happen, like `BLPOP` on an empty list. It is the only
-    /// open command of the connection. Called on any thread, before the command is answered.
+    /// Marks the connection as blocked: its command waits for something that may never happen, like `BLPOP` on an
+    /// empty list. A blocked command is the only pending command of its connection. May be called from any thread,
+    /// before the command gets its reply.
     public void block() {
         isBlocked = true;
     }
 
-    /// A command was answered.
+    /// Clears the blocked state. Called whenever a command gets its reply.
     ///
-    /// @return whether it had been blocked
+    /// @return whether the command had been blocked
     public boolean unblock() {
         boolean wasBlocked = isBlocked;
         if (wasBlocked) {
@@ -531,7 +546,8 @@ public final class Session {
         return buffers;
     }
 
-    /// The line of `CLIENT LIST`, without its line end. Java does not reveal file descriptors, so `fd` is -1.
+    /// Returns this connection's line of `CLIENT LIST`, without the line ending. Java does not expose file
+    /// descriptors, so `fd` is -1.
     public String describe(long nowMillis) {
         Transaction open = transaction;
         String flags =
@@ -548,8 +564,10 @@ public final class Session {
                 + " lib-ver=" + libraryVersion;
     }
 
-    /// Why `text` is not a valid name of a connection or library; null if it is. An invalid one would break the
-    /// lines of `CLIENT LIST`.
+    /// Checks the name of a connection or client library. Returns the error message, or null if the name is valid. An
+    /// invalid name would break the format of `CLIENT LIST`.
+    ///
+    /// @param what the subject of the error message
     public static @Nullable String faultOfName(String text, String what) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < '!' || text.charAt(i) > '~') {

@@ -2,8 +2,8 @@ package io.murmur.server.redis.session;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/// The memory that a connection holds, for `CLIENT LIST` and `INFO`. Its event loop writes it several times for each
-/// command, so the writes are opaque, which costs no memory fence. Any thread reads it.
+/// The memory usage of one connection, for `CLIENT LIST` and `INFO`. Any thread may read it. The event loop updates
+/// it several times per command, and therefore uses opaque writes, which need no memory barrier.
 public final class SessionBuffers {
 
     private static final int INPUT = 0;
@@ -14,21 +14,21 @@ public final class SessionBuffers {
 
     private final AtomicLongArray figures = new AtomicLongArray(PUSHES + 1);
 
-    /// Sets the bytes of requests.
+    /// Sets the memory that requests use.
     ///
-    /// @param input received, and not started yet
-    /// @param commands of commands under way, with replies that wait for their turn
-    /// @param transaction queued since `MULTI`
+    /// @param input the bytes that were received but not yet started as commands
+    /// @param commands the bytes of pending commands, including replies that wait for earlier replies
+    /// @param transaction the bytes of the commands queued since `MULTI`
     public void noteRequests(long input, long commands, long transaction) {
         figures.setOpaque(INPUT, input);
         figures.setOpaque(COMMANDS, commands);
         figures.setOpaque(TRANSACTION, transaction);
     }
 
-    /// Sets what the client has not read yet.
+    /// Sets the amount of output that the client has not read yet.
     ///
-    /// @param bytes of replies and pushes
-    /// @param pushes the number of messages that wait for a subscriber
+    /// @param bytes the size of the unsent replies and pushes
+    /// @param pushes the number of messages that wait in the subscriber's mailbox
     public void noteOutput(long bytes, long pushes) {
         figures.setOpaque(OUTPUT, bytes);
         figures.setOpaque(PUSHES, pushes);
@@ -38,8 +38,8 @@ public final class SessionBuffers {
         return figures.get(INPUT) + figures.get(COMMANDS) + figures.get(TRANSACTION) + figures.get(OUTPUT);
     }
 
-    /// The fields of `CLIENT LIST`. A connection has no preallocated buffers, so their sizes are 0. Client libraries
-    /// fail if those fields are missing.
+    /// Returns the memory fields of `CLIENT LIST`. A connection has no preallocated buffers, so their sizes are shown
+    /// as 0. Client libraries fail if those fields are missing.
     String describe() {
         long output = figures.get(OUTPUT);
         return "qbuf=" + figures.get(INPUT) + " qbuf-free=0 argv-mem=" + figures.get(COMMANDS) + " multi-mem="

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// All open sessions of this server. Thread-safe.
+/// The registry of all open sessions of this server. Thread-safe.
 public final class SessionDirectory {
 
     private final ConcurrentHashMap<Long, Session> sessions = new ConcurrentHashMap<>();
@@ -18,13 +18,13 @@ public final class SessionDirectory {
     private final ConcurrentHashMap<String, UserUsage> usages = new ConcurrentHashMap<>();
     private final Users users;
 
-    /// @param users whose changes reach all open sessions at once
+    /// @param users the users of the cluster. A change to a user is applied to all open sessions at once
     public SessionDirectory(Users users) {
         this.users = users;
         users.whenChanged(() -> sessions.values().forEach(session -> session.refresh(this)));
     }
 
-    /// Opens a session under the next number.
+    /// Opens a session with the next id.
     public Session open(String remote, String local, long nowMillis, SessionLink link) {
         Session session = new Session(lastId.incrementAndGet(), remote, local, nowMillis, link);
         sessions.put(session.id(), session);
@@ -41,7 +41,7 @@ public final class SessionDirectory {
         return users;
     }
 
-    /// What a user takes up on this node; null if it has no limits.
+    /// Returns the resources that a user occupies on this node, or null if the user has no limits.
     @Nullable
     UserUsage usageOf(String user) {
         UserLimits limits = users.limitsOf(user);
@@ -50,7 +50,7 @@ public final class SessionDirectory {
                 : usages.computeIfAbsent(user, name -> new UserUsage(name, limits));
     }
 
-    /// The open session with this id; null if there is none.
+    /// Returns the open session with this id, or null if there is none.
     public @Nullable Session find(long id) {
         return sessions.get(id);
     }
@@ -59,12 +59,12 @@ public final class SessionDirectory {
         return sessions.size();
     }
 
-    /// Goes through all open sessions.
+    /// Computes the totals for `INFO` by iterating over all open sessions.
     public SessionTotals totals() {
         return SessionTotals.of(sessions.values());
     }
 
-    /// The open sessions, oldest first.
+    /// Returns the open sessions, oldest first.
     public List<Session> all() {
         Collection<Session> now = sessions.values();
         List<Session> ordered = new ArrayList<>(now);

@@ -3,22 +3,24 @@ package io.murmur.server.redis.session;
 import io.murmur.pubsub.Subscriber;
 import java.util.concurrent.CompletionStage;
 
-/// Lets other connections close this one (`CLIENT KILL`). Thread-safe.
+/// Controls the connection of a [Session] from outside, for example to close it for `CLIENT KILL`. Thread-safe.
 public interface SessionLink {
 
     /// Closes the connection at once, without further replies.
     void close();
 
-    /// Reads no more commands, answers those received, then closes.
+    /// Stops reading commands, sends the replies to the commands already started, and then closes the connection.
     void drain();
 
-    /// Makes the connection write its waiting invalidations soon. Never runs the connection on the caller's stack.
+    /// Schedules the connection to write its pending invalidations. The connection never runs within this call.
     void wake();
 
-    /// Hands the connection to a thread that serves subscribers, so that other clients do not wait for the sockets
-    /// of thousands. Called on its event loop, when all earlier commands are answered.
+    /// Moves the connection to a thread that serves only subscribers, so that other clients do not wait while
+    /// messages are written to thousands of sockets. Must be called on the connection's event loop, when all earlier
+    /// commands have their replies.
     CompletionStage<?> moveToSubscribers();
 
-    /// The connection as a subscriber needs it. Called on its event loop.
+    /// Returns the interface through which a subscriber writes to the connection. Must be called on the connection's
+    /// event loop.
     Subscriber.Outlet outlet();
 }

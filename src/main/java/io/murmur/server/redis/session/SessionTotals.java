@@ -1,11 +1,11 @@
 package io.murmur.server.redis.session;
 
-/// Sums over the open sessions of a server, for `INFO`.
+/// Totals over the open sessions of a server, for `INFO`.
 ///
-/// @param blocked sessions that wait in a blocking command
-/// @param subscribed sessions with at least one subscription
-/// @param watching sessions that watch at least one key
-/// @param bytes the memory of their requests and replies
+/// @param blocked the number of sessions that wait in a blocking command
+/// @param subscribed the number of sessions with at least one subscription
+/// @param watching the number of sessions that watch at least one key
+/// @param bytes the memory of the requests and replies of all sessions
 public record SessionTotals(int blocked, int subscribed, int watching, long bytes) {
 
     static SessionTotals of(Iterable<Session> sessions) {

@@ -13,32 +13,34 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The commands since `MULTI`. Those on keys of `raft` namespaces and those that describe the server are kept for
-/// `EXEC`; a transaction with any others is refused there. Written by the event loop of the connection only.
+/// The commands that a connection has queued since `MULTI`. Only the connection's event loop modifies it.
 ///
-/// A command that is refused is answered with `QUEUED`, too, and `EXEC` tells the reason. After an error for a
-/// queued command, clients such as phpredis send neither `EXEC` nor `DISCARD`, so all later commands would be
-/// queued and never be carried out. Only what Redis itself says while it queues is told at once: that a command
-/// does not exist or has the wrong number of arguments.
+/// Commands on keys of `raft` namespaces and commands about the server are stored for `EXEC`. If the transaction
+/// contains any other command, `EXEC` rejects it.
+///
+/// Most rejected commands still get the reply `QUEUED`, and `EXEC` reports the reason. This is because clients such
+/// as phpredis send neither `EXEC` nor `DISCARD` after an error for a queued command. All their later commands would
+/// be queued and never executed. Only errors that Redis also reports while queuing are reported at once, such as an
+/// unknown command or a wrong number of arguments.
 public final class Transaction {
 
-    /// What one transaction may hold: as much as a leader should take at once.
+    /// The maximum size of a transaction's commands. A leader should not have to accept more at once.
     private static final long BYTES_MAX = 16L << 20;
 
     private static final Reply.Failure TOO_LARGE = new Reply.Failure(
-            "TOOLARGE", "a transaction has room for " + (BYTES_MAX >> 20) + " MiB of commands; nothing was done");
+            "TOOLARGE", "a transaction can hold at most " + (BYTES_MAX >> 20) + " MiB of commands; nothing was done");
     private static final Pattern FLUSH = Pattern.compile("flush(?:db|all)", Pattern.CASE_INSENSITIVE);
 
-    /// For keys that one command or transaction cannot have together.
+    /// The error for keys that one command or transaction cannot use together.
     public static final Reply.Failure SPREAD =
             new Reply.Failure("CROSSSLOT", "Keys in request don't hash to the same slot");
 
     /// A command that waits for `EXEC`.
     public record Queued(CommandFacts facts, Request request) {}
 
-    /// A command that the client's node executes when the leader has executed the others.
+    /// A command that the client's node executes itself, after the leader has executed the other commands.
     ///
-    /// @param position of its reply in the reply to `EXEC`
+    /// @param position the index of its reply within the reply to `EXEC`
     public record NodeCommand(int position, Request request) {}
 
     private final List<Queued> commands = new ArrayList<>();
@@ -47,65 +49,71 @@ public final class Transaction {
     private long bytes;
     private int database;
     private final AtomicInteger queued = new AtomicInteger();
+    /// The first error of a queued command; null if there was none.
     private Reply.@Nullable Failure fault;
+    /// The name of the first keyless command that a transaction cannot contain.
     private String foreign = "";
+    /// The number of keyless commands that a transaction cannot contain.
     private int foreigners;
     private boolean mayFlush;
     private @Nullable GroupPlan firstPlan;
+    /// The text that names the namespace of a key without a leader, for the error of `EXEC`; empty if there is no
+    /// such key.
     private String leaderless = "";
 
-    /// @param database of the connection at `MULTI`
+    /// @param database the database that is selected at `MULTI`
     Transaction(int database) {
         this.database = database;
     }
 
-    /// The database of the next command, and of the connection once the transaction is carried out.
+    /// Returns the database of the next queued command. The connection has this database after a successful `EXEC`.
     public int database() {
         return database;
     }
 
-    /// How many commands were answered with `QUEUED`.
+    /// Returns the number of commands that got the reply `QUEUED`.
     public int queued() {
         return queued.get();
     }
 
-    /// Whether `EXEC` follows `MULTI`.
+    /// Returns whether no command was queued or rejected since `MULTI`.
     public boolean isEmpty() {
         return queued() == 0 && fault == null;
     }
 
-    /// The commands on keys of `raft` namespaces.
+    /// Returns the commands that the leader will execute, in order.
     public List<Queued> commands() {
         return Collections.unmodifiableList(commands);
     }
 
-    /// The commands about the server or the connection, in order.
+    /// Returns the commands about the server or the connection, in order.
     public List<NodeCommand> nodeCommands() {
         return Collections.unmodifiableList(nodeCommands);
     }
 
-    /// The group of the keys; null if they have none.
+    /// Returns the group of the transaction's keys, or null if no queued command has a key in a group.
     public @Nullable GroupId group() {
         return group;
     }
 
-    /// Notes the plan that is in force at `MULTI`.
+    /// Records the plan of the groups that is in force at `MULTI`.
     public void beginUnder(GroupPlan plan) {
         firstPlan = plan;
     }
 
-    /// Whether the current plan has routed all commands.
+    /// Returns whether all commands were routed with the current plan, that is, whether the plan is unchanged since
+    /// `MULTI`.
     public boolean isRoutedBy(GroupPlan current) {
         return current.equals(firstPlan);
     }
 
-    /// Whether one of the commands [may flush][#mayFlush(Request)].
+    /// Returns whether one of the commands [may flush a database][#mayFlush(Request)].
     public boolean mayFlush() {
         return mayFlush;
     }
 
-    /// Whether a command flushes a database, or is a script whose text mentions that. Such a command may be sent to its
-    /// leader twice, so other commands of its connection wait for it.
+    /// Returns whether a command flushes a database, or is a script whose text mentions a flush. Such a command may
+    /// be sent to its leader twice, so the other commands of its connection must wait for it.
     public static boolean mayFlush(Request request) {
         return request.is(0, "FLUSHDB")
                 || request.is(0, "FLUSHALL")
@@ -114,25 +122,25 @@ public final class Transaction {
                                 .find());
     }
 
-    /// The memory that the commands take.
+    /// Returns the memory that the queued commands use.
     public long bytes() {
         return bytes;
     }
 
-    /// Adds a command that no transaction can have.
+    /// Counts a command without storing it. If the command is not stored afterwards, `EXEC` rejects the transaction.
     void add() {
         queued.incrementAndGet();
     }
 
-    /// Adds a command without keys that no transaction can have. `EXEC` names the first of them.
+    /// Counts a keyless command that a transaction cannot contain. The error of `EXEC` names the first such command.
     void addForeign(String name) {
         add();
         foreign = foreigners++ == 0 ? name : foreign;
     }
 
-    /// Adds a command for `EXEC`.
+    /// Stores a command for `EXEC`.
     ///
-    /// @param where the group of its keys; null if it has none
+    /// @param where the group of the command's keys; null if it has no keys
     void add(Queued command, @Nullable GroupId where) {
         add();
         bytes += command.request().weight();
@@ -150,12 +158,14 @@ public final class Transaction {
         }
     }
 
-    /// @param sentence names the namespace of a key that no transaction can have
+    /// Records that the transaction uses a key without a leader.
+    ///
+    /// @param sentence the text that names the key's namespace
     void noteLeaderless(String sentence) {
         leaderless = " " + sentence;
     }
 
-    /// Adds a command about the server or the connection, such as `INFO`.
+    /// Stores a command about the server or the connection, such as `INFO`.
     public void addForNode(Request request) {
         int position = queued.getAndIncrement();
         bytes += request.weight();
@@ -179,12 +189,13 @@ public final class Transaction {
         nodeCommands.clear();
     }
 
+    /// Returns whether a queued command gets this error at once, instead of `QUEUED`.
     static boolean isToldAtOnce(Reply.Failure failure) {
         return failure.code().equals("ERR");
     }
 
-    /// The answer to `EXEC` if nothing can be done; null if the commands are to be carried out. `EXECABORT` tells
-    /// clients that nothing was executed. No client retries it automatically.
+    /// Returns the error with which `EXEC` must reject the transaction, or null if the commands can be executed. The
+    /// code `EXECABORT` tells clients that nothing was executed. No client retries it automatically.
     public @Nullable Reply refusal() {
         Reply.Failure known = fault;
         int accepted = commands.size() + nodeCommands.size();
@@ -194,13 +205,13 @@ public final class Transaction {
         } else if (accepted > 0 && accepted == queued()) {
             return null;
         } else if (foreigners > 0 && accepted + foreigners == queued()) {
-            return aborted(", nothing of it was done: " + foreign + " cannot be in one. Send it without MULTI.");
+            return aborted(", not executed: " + foreign + " cannot be in a transaction. Send it without MULTI.");
         }
         return aborted((group == null
-                        ? ", nothing of it was done: only keys of namespaces with protocol = raft can be in one. Sent"
-                                + " without MULTI, its commands are carried out one by one."
-                        : ", nothing of it was done: a transaction takes only commands on keys of one namespace with"
-                                + " protocol = raft, scripts, SELECT, PUBLISH, and commands that describe the server.")
+                        ? ", not executed: a transaction needs keys of a namespace with protocol = raft."
+                        + " Without MULTI, the commands are executed one by one."
+                        : ", not executed: a transaction takes only commands on keys of one namespace with"
+                        + " protocol = raft, scripts, SELECT, PUBLISH, and commands that describe the server.")
                 + leaderless);
     }
 

@@ -6,7 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// What all connections of a user with limits take up on this node. Thread-safe.
+/// Counts the connections, pending commands and memory of one user on this node, and checks them against the user's
+/// limits. It exists only for users that have limits. Thread-safe.
 public final class UserUsage {
 
     private final String user;
@@ -20,7 +21,7 @@ public final class UserUsage {
         this.limits = limits;
     }
 
-    /// Adds a connection, unless the user has as many as it may.
+    /// Counts a new connection. Returns false, and counts nothing, if the user has reached its connection limit.
     boolean enter() {
         if (connections.incrementAndGet() <= limits.connectionsMax()) {
             return true;
@@ -33,34 +34,34 @@ public final class UserUsage {
         connections.decrementAndGet();
     }
 
-    /// A command is under way.
+    /// Counts a command that has started and holds `size` bytes.
     public void begin(long size) {
         commands.incrementAndGet();
         bytes.addAndGet(size);
     }
 
-    /// A command takes up `more` bytes, or less if that is negative.
+    /// Adds `more` bytes to the memory of a pending command. A negative number releases memory.
     public void hold(long more) {
         bytes.addAndGet(more);
     }
 
-    /// A command is answered, or its connection closed.
+    /// Stops counting a command, because its reply was written or its connection was closed.
     public void end(long size) {
         commands.decrementAndGet();
         bytes.addAndGet(-size);
     }
 
-    /// The error for one more command; null if there is room.
+    /// Returns the `OVERLOADED` error if the user has reached a limit, or null if another command may start.
     public @Nullable Reply refusal() {
         if (commands.get() >= limits.commandsMax()) {
-            return full(limits.commandsMax() + " commands under way");
+            return full(limits.commandsMax() + " commands in flight");
         }
-        return bytes.get() < limits.bytesMax() ? null : full(limits.bytesMax() + " bytes of commands and answers");
+        return bytes.get() < limits.bytesMax() ? null : full(limits.bytesMax() + " bytes of commands and replies");
     }
 
     private Reply full(String what) {
         return new Reply.Failure(
                 "OVERLOADED",
-                "user " + user + " has " + what + ", which is its limit; not executed, try again a little later");
+                "user " + user + " has reached its limit of " + what + "; not executed, try again a little later");
     }
 }

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The keys that a connection watches, all of one group, or of one namespace that commits across groups.
+/// The keys that a connection watches. They are all in one group, or in one namespace that has a commit protocol.
 ///
-/// @param group of one of them; null if there are no such keys
-/// @param isUnwatchable whether it watches keys of a leaderless namespace, whose changes cannot be detected. No
-///     transaction may rely on them
+/// @param group the group of one of the keys; null if no keys of a group are watched
+/// @param isUnwatchable whether the connection watches a key without a leader. Changes to such a key cannot be
+///     detected, so the next transaction must fail
 public record WatchedKeys(@Nullable GroupId group, List<Watched> keys, boolean isUnwatchable) {
 
     public static final WatchedKeys NONE = new WatchedKeys(null, List.of(), false);
@@ -20,7 +20,7 @@ public record WatchedKeys(@Nullable GroupId group, List<Watched> keys, boolean i
         keys = List.copyOf(keys);
     }
 
-    /// With more keys.
+    /// Returns a copy that also contains `others`.
     public WatchedKeys with(GroupId theirs, List<Watched> others) {
         List<Watched> all = new ArrayList<>(keys);
         all.addAll(others);

@@ -234,7 +234,7 @@ final class GroupRouterTest {
         assertEquals("[OK, QUEUED, nil]", transact("SELECT 0"));
         assertEquals("\"2\"", client.ask("GET", "raft:a"));
         assertTrue(transact("SELECT 16").contains("out of range"));
-        assertTrue(transact("SELECT 0", "SUBSCRIBE news").contains("SUBSCRIBE cannot be in one"));
+        assertTrue(transact("SELECT 0", "SUBSCRIBE news").contains("SUBSCRIBE cannot be in a transaction"));
     }
 
     @Test

@@ -102,7 +102,7 @@ final class KeyRoutingTest {
         assertSays("Declare the key", "EVAL return 0");
         ask("MULTI");
         ask("PING");
-        assertSays("PING cannot be in one", "EXEC");
+        assertSays("PING cannot be in a transaction", "EXEC");
     }
 
     @Test
