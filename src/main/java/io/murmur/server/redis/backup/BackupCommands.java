@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Registers the subcommands of `KV.BACKUP`.
+/// Handles the subcommands of `KV.BACKUP`, which `bin/murmur` sends to back up, export or restore a cluster.
 public final class BackupCommands {
 
     private static final int READS_AT_ONCE_MAX = 256;
@@ -41,10 +41,8 @@ public final class BackupCommands {
     private final @Nullable GroupQueries queries;
     private final Runnable backedUp;
 
-    /// Commands for one start of the server.
-    ///
-    /// @param queries null if the node runs no groups
-    /// @param backedUp notes that a backup is complete
+    /// @param queries null if the node runs no Raft or Paxos groups
+    /// @param backedUp called when a client reports that a backup is complete
     public BackupCommands(
             DataSupplies supplies, ServerFacts server, @Nullable GroupQueries queries, Runnable backedUp) {
         this.supplies = supplies;
@@ -53,7 +51,7 @@ public final class BackupCommands {
         this.backedUp = backedUp;
     }
 
-    /// Registers them.
+    /// Registers the handlers of the subcommands.
     public void writeInto(CommandRegistry registry) {
         registry.serve("KV.BACKUP LAYOUT", guarded(this::layout))
                 .serve("KV.BACKUP CUT", guarded(this::cut))
@@ -68,6 +66,7 @@ public final class BackupCommands {
                 }));
     }
 
+    /// Wraps a handler so that only users with access to all keys can execute it.
     private static CommandHandler guarded(CommandHandler handler) {
         return call -> {
             User user = call.session().checked();
@@ -79,8 +78,13 @@ public final class BackupCommands {
         };
     }
 
-    /// Replies with the cluster's id, its partitions, their replicas, and each namespace: its name, its settings, and
-    /// its groups. The last field is 1 if all members support `FENCES`, `TOKEN` and `RAISE`.
+    /// Handles `LAYOUT`. The reply has these fields:
+    ///
+    /// 1. the id of the cluster,
+    /// 2. the number of partitions,
+    /// 3. the number of replicas per partition,
+    /// 4. the name, settings and groups of each namespace, and
+    /// 5. the number 1 if all members support `FENCES`, `TOKEN` and `RAISE`, or else 0.
     private void layout(Call call) {
         Topology topology = server.topology().topology();
         int replicas = topology.replicas().stream().mapToInt(List::size).max().orElse(1);
@@ -99,7 +103,7 @@ public final class BackupCommands {
                 Reply.number(server.cluster().hasFenceBackups() ? 1 : 0)));
     }
 
-    /// The words of `bin/murmur plan namespace`.
+    /// Returns the settings of a namespace in the syntax of `bin/murmur plan namespace`.
     private static List<String> settingsOf(Namespace namespace) {
         String protocol = "protocol=" + namespace.protocol().word();
         return switch (namespace.kind()) {
@@ -150,7 +154,8 @@ public final class BackupCommands {
         return group;
     }
 
-    /// `CUT group,... step id [argument]` sends a [CutStep] to the leaders of groups, and lists their replies.
+    /// Handles `CUT group,... step id [argument]`. It sends one step of a consistent cut ([CutStep]) to the leaders
+    /// of the groups, and replies with an array of their replies.
     private void cut(Call call) {
         Request request = call.request();
         Stream<byte[]> words = Stream.concat(
@@ -172,8 +177,9 @@ public final class BackupCommands {
                 call::answer);
     }
 
-    /// `KEYS namespace part hash unasked reads-at-once`. A part is a partition, or a group of `paxos`. `unasked` is how
-    /// many leaderless replicas may be left out.
+    /// Handles `KEYS namespace part hash unasked reads-at-once`, which reads one page of keys from `hash` on. `part`
+    /// is a partition of a leaderless namespace or a group of a `paxos` namespace. `unasked` is the number of
+    /// leaderless replicas that each read may leave out.
     private void keys(Call call) {
         Request request = call.request();
         String name = request.text(2);
@@ -184,7 +190,7 @@ public final class BackupCommands {
         KeyPage.Source source = switch (namespace.kind()) {
             case NamespaceKind.Leaderless _ -> leaderlessKeys(call, name);
             case NamespaceKind.Paxos _ -> new PaxosKeys(call, queries(), group(request.text(3)));
-            case NamespaceKind.Raft _ -> throw new MalformedBytes("a raft namespace is read from a cut");
+            case NamespaceKind.Raft _ -> throw new MalformedBytes("a raft namespace must be read with KV.BACKUP CUT");
         };
         new KeyPage(call, source, request.number(6, 1, READS_AT_ONCE_MAX))
                 .answer(server.cluster().databases(), request.number(4));
@@ -197,17 +203,17 @@ public final class BackupCommands {
         return new LeaderlessKeys(call, supplies, namespace, partition, Math.max(1, readQuorum));
     }
 
-    /// `FENCES group [key]`, see [FenceListing#COMMAND].
+    /// Handles `FENCES group [key]`, which lists the fences of a Paxos group. See [FenceListing#COMMAND].
     private void fences(Call call) {
         Request request = call.request();
         if (!isPaxos(call)) {
-            throw new MalformedBytes("a raft namespace is read from a cut");
+            throw new MalformedBytes("a raft namespace must be read with KV.BACKUP CUT");
         }
         byte[] name = Value.of(FenceListing.COMMAND).bytes();
         askAboutTokens(call, request.size() > 3 ? Request.ofBytes(name, request.at(3)) : Request.ofBytes(name));
     }
 
-    /// `TOKEN group`.
+    /// Handles `TOKEN group`, which returns the last fencing token of a Raft group.
     private void token(Call call) {
         if (isPaxos(call)) {
             throw new MalformedBytes("the tokens of a paxos namespace are read with its fences");
@@ -215,7 +221,7 @@ public final class BackupCommands {
         askAboutTokens(call, Request.of(LockCommands.RAISE_TOKEN, "0"));
     }
 
-    /// `RAISE group token`.
+    /// Handles `RAISE group token`, which raises the last fencing token of a group to at least `token`.
     private void raise(Call call) {
         long token = call.request().number(3);
         if (token < 1 || token > LockCommands.TOKEN_MAX) {
@@ -228,12 +234,13 @@ public final class BackupCommands {
         return queries().plan().namespaceOf(group(call.request().text(2))).isPaxos();
     }
 
-    /// A member of an earlier release replies with `NOTSUPPORTED`.
+    /// Sends a command about fencing tokens to the group that the request names. A member that runs an older release
+    /// replies with `NOTSUPPORTED`.
     private void askAboutTokens(Call call, Request command) {
         call.await(queries().ask(group(call.request().text(2)), 0, new GroupOperation.Command(command)), call::answer);
     }
 
-    /// `SCRIPTS group` lists the sources of `SCRIPT LOAD`.
+    /// Handles `SCRIPTS group`, which lists the source code of the scripts that were loaded with `SCRIPT LOAD`.
     private void scripts(Call call) {
         var command = new GroupOperation.Command(Request.of(ListingCommands.LOADED_SCRIPTS));
         call.await(queries().ask(group(call.request().text(2)), 0, command), call::answer);

@@ -14,10 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/// Sends requests that are safe to repeat to Raft and Paxos groups. Thread-safe.
+/// Sends the requests of a backup to Raft and Paxos groups. All of them must be safe to retry. Thread-safe.
 public final class GroupQueries {
 
-    /// Below the numbers of connections and of listings, so that no request waits for another.
+    /// Generates a separate connection id for each request, so that no request waits for another. The ids are below
+    /// those of client connections and of `GroupListing`.
     private final AtomicLong connections = new AtomicLong(Long.MIN_VALUE);
 
     private final Supplier<GroupPlan> plans;
@@ -34,7 +35,8 @@ public final class GroupQueries {
         return plans.get();
     }
 
-    /// Completes with the reply, or with an error that allows a retry.
+    /// Sends an operation to a group. The result completes with the reply, or with an error after which the client
+    /// may retry.
     CompletableFuture<Reply> ask(GroupId group, int database, GroupOperation operation) {
         CompletableFuture<Reply> answer = new CompletableFuture<>();
         var request = new GroupRequest(0, connections.incrementAndGet(), database, operation);
@@ -57,7 +59,8 @@ public final class GroupQueries {
         return answer;
     }
 
-    /// Completes with an array of all replies, or with the first error among them.
+    /// Combines several replies. The result completes with an array of all replies, or with the first error among
+    /// them.
     static CompletableFuture<Reply> all(List<CompletableFuture<Reply>> answers) {
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> {

@@ -13,23 +13,24 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Answers `KV.BACKUP KEYS`: lists a page of one partition of a leaderless or `paxos` namespace, in all databases, and
-/// reads each key. For the thread of its connection.
+/// Builds the reply to `KV.BACKUP KEYS`. It lists one page of keys from one partition of a leaderless or `paxos`
+/// namespace, across all databases, and reads each key. Used only on the connection's event loop.
 final class KeyPage {
 
     private static final int LISTED_KEYS = 500;
     private static final int PAGE_BYTES = 256 << 10;
 
-    /// The steps that differ between the protocols.
+    /// Lists and reads keys. Leaderless and `paxos` namespaces each have their own implementation.
     interface Source {
 
-        /// Completes with an [Outcome.Listed] or a failure.
+        /// Lists up to `limit` keys from `fromHash` on, and passes an [Outcome.Listed] or a failure to `then`.
         void list(int database, long fromHash, int limit, Consumer<Outcome> then);
 
-        /// Whether a listed key belongs to the namespace.
+        /// Returns whether a listed key belongs to the namespace that is being read.
         boolean wants(Key key);
 
-        /// Completes with the key as [KeyPage#replyOf] has it, nil if it does not exist, or an error.
+        /// Reads a key. The result completes with the key in the format of [KeyPage#replyOf], with nil if the key
+        /// does not exist, or with an error.
         CompletableFuture<Reply> read(Key key);
     }
 
@@ -55,7 +56,8 @@ final class KeyPage {
                         .toList()));
     }
 
-    /// Replies with the hash at which the next page begins, or nil, and with the keys in ascending order.
+    /// Reads the page and replies with two elements: the hash at which the next page starts (nil after the last
+    /// page), and the keys in ascending order.
     void answer(int databases, long fromHash) {
         MergedPages pages = new MergedPages(databases, outcome -> {
             if (outcome instanceof Outcome.Listed(var keys, var next, var isLast)) {
@@ -75,7 +77,7 @@ final class KeyPage {
             call.answer(Reply.listing(from, new Reply.Listing(found)));
             return;
         }
-        // A page cannot end between keys with the same hash.
+        // The next page starts at a hash, so keys with the same hash must be in the same page.
         int count = Math.min(readsAtOnce, keys.size());
         while (count < keys.size()
                 && keys.get(count).hash() == keys.get(count - 1).hash()) {

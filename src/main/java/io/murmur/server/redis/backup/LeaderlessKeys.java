@@ -13,9 +13,9 @@ import io.murmur.server.redis.data.FailureReplies;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// One partition of an `active` or `passive` namespace.
+/// Lists and reads the keys of one partition of an `active` or `passive` namespace, for a backup.
 ///
-/// @param readQuorum how many replicas are merged
+/// @param readQuorum the number of replicas whose data is merged
 record LeaderlessKeys(Call call, DataSupplies supplies, String namespace, int partition, int readQuorum)
         implements KeyPage.Source {
 

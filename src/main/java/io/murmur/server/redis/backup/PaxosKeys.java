@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// One group of a `paxos` namespace.
+/// Lists and reads the keys of one group of a `paxos` namespace, for a backup.
 record PaxosKeys(Call call, GroupQueries queries, GroupId group) implements KeyPage.Source {
 
     @Override
@@ -38,7 +38,8 @@ record PaxosKeys(Call call, GroupQueries queries, GroupId group) implements KeyP
 
     @Override
     public CompletableFuture<Reply> read(Key key) {
-        // The first command selects the register, so it must be one whose key the command table knows.
+        // The key of the first command selects the Paxos register. So the first command must be in the command table,
+        // which says where its key is.
         List<Request> commands = List.of(
                 Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()),
                 Request.ofBytes(Value.of(KeyCommands.EXACT_DUMP).bytes(), key.name()),

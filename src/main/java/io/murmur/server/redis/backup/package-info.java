@@ -1,8 +1,8 @@
-/// `KV.BACKUP`, with which `bin/murmur backup` and `export` read a running cluster.
+/// The command `KV.BACKUP`, with which `bin/murmur backup` and `bin/murmur export` read a running cluster.
 ///
-/// A node keeps no state for a backup, so the command can continue at any other node.
-/// [io.murmur.server.redis.backup.BackupCommands]
-/// registers the subcommands. See `src/docs/design-backup.md`.
+/// The node that the tool is connected to keeps no state for the backup, so the tool can continue at any other node.
+/// [io.murmur.server.redis.backup.BackupCommands] handles the subcommands. See `src/docs/design-backup.md` for the
+/// design.
 @NullMarked
 package io.murmur.server.redis.backup;
 

@@ -8,26 +8,26 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The events that a client has seen: for each partition the last event of each actor. Belongs to one connection, and
-/// is used on its event loop only.
+/// The events (leaderless writes) that a client has seen. For each partition, a version vector holds the last event
+/// of each writer. A session belongs to one connection, and is used only on that connection's event loop.
 public final class CausalSession {
 
     private final Partitions partitions;
     private final TreeMap<Integer, VersionVector> seen = new TreeMap<>();
 
-    /// A session that has seen no events.
+    /// Creates a session that has seen no events.
     public CausalSession(Partitions partitions) {
         this.partitions = partitions;
     }
 
-    /// Adds the seen events to an operation before it is submitted.
+    /// Attaches the events seen in the key's partition to an operation, before the operation is submitted.
     public ClientOperation bind(ClientOperation operation) {
         return operation instanceof ClientOperation.OfKey ofKey
                 ? new ClientOperation.InSession(ofKey, seenOf(partitions.of(ofKey.key())))
                 : operation;
     }
 
-    /// Adds the events in an outcome.
+    /// Records the events that the client sees in the outcome of an operation.
     public void note(ClientOperation operation, Outcome outcome) {
         if (operation instanceof ClientOperation.OfKey ofKey) {
             VersionVector shown = switch (outcome) {
@@ -53,7 +53,7 @@ public final class CausalSession {
         return partitions;
     }
 
-    /// The events by partition, without partitions that have none.
+    /// Returns the seen events by partition. Partitions without events are left out.
     SortedMap<Integer, VersionVector> seen() {
         return Collections.unmodifiableSortedMap(seen);
     }

@@ -3,14 +3,15 @@ package io.murmur.server.redis.causal;
 import java.util.BitSet;
 import java.util.List;
 
-/// Records for `WAIT` into which partitions a connection has written, and how many replicas are known to hold these
-/// writes. Needs two bits for each partition. Used on the event loop only.
+/// Records, for `WAIT`, which partitions a connection has written to, and how many replicas are known to have those
+/// writes. It needs two bits per partition. Used only on the connection's event loop.
 public final class ConnectionWrites {
 
+    /// All partitions that the connection has written to.
     private final BitSet all = new BitSet();
-    /// Partitions written to since the last `WAIT`.
+    /// The partitions that the connection has written to since the last `WAIT`.
     private final BitSet fresh = new BitSet();
-    /// Number of replicas that hold all other writes of this connection.
+    /// The number of replicas that are known to have all writes from before the last `WAIT`.
     private int confirmed = Integer.MAX_VALUE;
 
     private boolean areSynced = true;
@@ -21,21 +22,21 @@ public final class ConnectionWrites {
         fresh.set(partition);
     }
 
-    /// Whether replicas sync each of these writes before they confirm it.
+    /// Returns whether replicas sync each of these writes to disk before they acknowledge it.
     public boolean areSynced() {
         return areSynced;
     }
 
-    /// The partitions whose writes are not known to be on `replicas` replicas.
+    /// Returns the partitions whose writes are not known to be on at least `replicas` replicas.
     public List<Integer> unconfirmed(int replicas) {
         return (replicas <= confirmed ? fresh : all).stream().boxed().toList();
     }
 
-    /// Records the result of a `WAIT` for the partitions of [#unconfirmed].
+    /// Records the result of a `WAIT` for the partitions that [#unconfirmed] returned.
     ///
-    /// @param wanted the requested number of replicas
-    /// @param reached how many hold the writes in these partitions
-    /// @return how many hold all writes of the connection
+    /// @param wanted the number of replicas that the client asked for
+    /// @param reached the number of replicas that have the writes in those partitions
+    /// @return the number of replicas that have all writes of the connection
     public int confirm(int wanted, int reached) {
         confirmed = wanted <= confirmed ? Math.min(confirmed, reached) : reached;
         fresh.clear();

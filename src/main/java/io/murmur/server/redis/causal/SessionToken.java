@@ -10,18 +10,19 @@ import io.murmur.leaderless.version.VersionVector;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/// A causal session as text for clients. With it, another connection to any node can continue the session. It contains
-/// the id of the cluster and a checksum.
+/// Encodes a [CausalSession] as a text token. With the token, a client can continue its session on another connection
+/// to any node. The token contains a hash of the cluster's id and a checksum. See "Session token" in
+/// `src/docs/formats.md` for the layout.
 ///
-/// Layout: `src/docs/formats.md`, "Session token". The checksum detects damage, not forgery. A client that claims to
-/// have seen events that do not exist only waits in vain.
+/// The checksum detects corruption, but not forgery. Forgery is harmless: a client that claims to have seen events
+/// that do not exist only makes its own requests wait for them.
 public final class SessionToken {
 
     private static final TokenFormat FORMAT = new TokenFormat(1, "the session token", "KV.SESSION TOKEN");
 
     private SessionToken() {}
 
-    /// The token of a session.
+    /// Returns the token for a session.
     public static byte[] encode(String cluster, CausalSession session) {
         BytesWriter out = FORMAT.begin().i64(hashOf(cluster));
         out.varint(session.partitions().count()).varint(session.seen().size());
@@ -32,13 +33,13 @@ public final class SessionToken {
         return FORMAT.finish(out);
     }
 
-    /// Decodes a token that a client returned.
+    /// Decodes a token that a client has sent.
     ///
-    /// @throws MalformedBytes when it is invalid, or belongs to another cluster
+    /// @throws MalformedBytes if the token is invalid or belongs to another cluster
     public static CausalSession decode(String cluster, Partitions partitions, byte[] token) {
         BytesReader in = FORMAT.read(token);
         if (in.i64() != hashOf(cluster) || in.varint() != partitions.count()) {
-            throw new MalformedBytes("the session token is of another cluster");
+            throw new MalformedBytes("the session token belongs to another cluster");
         }
         CausalSession session = new CausalSession(partitions);
         int size = in.count(partitions.count());

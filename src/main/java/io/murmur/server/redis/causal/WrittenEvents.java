@@ -7,18 +7,17 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.version.VersionVector;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/// The events written through this server: for each partition the last event of each actor. `WAIT` needs them.
-/// Thread-safe.
+/// The events (leaderless writes) that were written through this server, for `WAIT`. For each partition, a version
+/// vector holds the last event of each writer. Thread-safe.
 ///
-/// All connections share one instance, so its size is limited by the number of partitions and replicas. It also
-/// contains the writes of other connections, like the replication offset of Redis.
+/// All connections share one instance, so its size depends only on the number of partitions and replicas. As a
+/// result, `WAIT` also waits for the writes of other connections, as it does with the replication offset of Redis.
 public final class WrittenEvents {
 
     private final Partitions partitions;
     private final NamespaceSource namespaces;
     private final AtomicReferenceArray<VersionVector> written;
 
-    /// Without any events.
     public WrittenEvents(Partitions partitions, NamespaceSource namespaces) {
         this.partitions = partitions;
         this.namespaces = namespaces;
@@ -28,7 +27,7 @@ public final class WrittenEvents {
         }
     }
 
-    /// Adds the event of a successful write.
+    /// Records the event of a successful write, here and in the connection's own record. Ignores all other outcomes.
     public void note(ConnectionWrites connection, ClientOperation operation, Outcome outcome) {
         if (outcome instanceof Outcome.Written done && operation instanceof ClientOperation.OfKey ofKey) {
             int partition = partitions.of(ofKey.key());
@@ -37,7 +36,7 @@ public final class WrittenEvents {
         }
     }
 
-    /// The events written into a partition.
+    /// Returns the events that were written to a partition.
     public VersionVector of(int partition) {
         return written.get(partition);
     }

@@ -1,8 +1,10 @@
-/// Causal sessions: whichever node a client uses, it never reads data older than what it has already seen.
+/// Causal sessions for leaderless namespaces. Within a session, a client never reads data that is older than data it
+/// has already seen, whichever node it uses.
 ///
-/// The server records what a client has seen, and adds it to the client's operations. Coordinators and replicas do the
-/// rest (`leaderless.operation`). Entry classes: [io.murmur.server.redis.causal.CausalSession],
-/// [io.murmur.server.redis.causal.SessionToken].
+/// The server records the events that a client has seen in a [io.murmur.server.redis.causal.CausalSession], and
+/// attaches them to the client's operations. Coordinators and replicas enforce the guarantee
+/// (`leaderless.operation`). A [io.murmur.server.redis.causal.SessionToken] moves a session to another connection.
+/// This package also records the writes that `WAIT` waits for.
 ///
 /// Source: Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (1994).
 @NullMarked

@@ -2,13 +2,13 @@ package io.murmur.server.redis.cluster;
 
 import io.murmur.machine.NodeId;
 
-/// A node as clients see it.
+/// A node of the cluster as Redis clients see it.
 ///
-/// @param name its configured name
-/// @param host name or address for clients
-/// @param port of its Redis server; 0 while unknown, which makes it unusable
-/// @param self whether it is this node
-/// @param reachable whether it was heard of recently, and has not lost data
+/// @param name the node's configured name
+/// @param host the host name or address that clients connect to
+/// @param port the port of the node's Redis server; 0 while it is unknown, which makes the node unusable
+/// @param self whether it is the local node
+/// @param reachable whether the node has sent a heartbeat recently and has not lost data
 public record ClusterNode(NodeId id, String name, String host, int port, boolean self, boolean reachable) {
 
     private static final String PADDING = "0".repeat(24);
@@ -19,12 +19,13 @@ public record ClusterNode(NodeId id, String name, String host, int port, boolean
         }
     }
 
-    /// The node id of Redis Cluster with 40 hexadecimal digits: Murmur's node id, then zeros.
+    /// Returns the node id in the format of Redis Cluster, which has 40 hexadecimal digits. It is Murmur's node id,
+    /// padded with zeros.
     public String shownId() {
         return id + PADDING;
     }
 
-    /// Whether clients may be redirected to it.
+    /// Returns whether clients may be redirected to this node.
     public boolean isUsable() {
         return reachable && port > 0;
     }

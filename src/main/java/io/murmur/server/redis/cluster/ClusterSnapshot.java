@@ -4,13 +4,15 @@ import io.murmur.cluster.ring.Partitions;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// The cluster as a node knows it at one moment. Immutable.
+/// The members of the cluster and the placement of replicas, as this node knows them at one moment. Immutable.
 ///
-/// @param clusterId as text, for people only
-/// @param configEpoch rises with every change that clients should notice: of the partition map, or of reachable nodes
-/// @param nodes all members in a fixed order, this one included
-/// @param replicas for each partition its replicas, in the order in which clients are sent to them
-/// @param former the previous order, while clients may still be scanning keys with it; else empty
+/// @param clusterId the id of the cluster as text, for display only
+/// @param configEpoch a number that increases with every change that clients should notice, whether of the partition
+///     map or of the reachable nodes
+/// @param nodes all members in a fixed order, including this node
+/// @param replicas the replicas of each partition, in the order in which clients are directed to them
+/// @param former the previous value of `replicas`, as long as clients may still be scanning keys with it; otherwise
+///     empty
 public record ClusterSnapshot(
         String clusterId,
         long configEpoch,
@@ -24,10 +26,11 @@ public record ClusterSnapshot(
         replicas = copyOf(replicas);
         former = copyOf(former);
         if (nodes.stream().filter(ClusterNode::self).count() != 1) {
-            throw new IllegalArgumentException("exactly one node is this one");
+            throw new IllegalArgumentException("exactly one node must be marked as the local node");
         }
         if (replicas.size() != partitions.count()) {
-            throw new IllegalArgumentException(replicas.size() + " lists of replicas for " + partitions.count());
+            throw new IllegalArgumentException(
+            "there are " + replicas.size() + " lists of replicas for " + partitions.count() + " partitions");
         }
     }
 

@@ -2,39 +2,42 @@ package io.murmur.server.redis.cluster;
 
 import java.util.function.Consumer;
 
-/// Gives access to the cluster as this node knows it. Implemented by the node. Thread-safe, and cheap enough for every
-/// command.
+/// Gives the Redis server access to the cluster as this node knows it. The node implements it. All methods are
+/// thread-safe, and cheap enough to call for every command.
 
 public interface ClusterView {
 
-    /// The current snapshot. It stays the same object until something changes, so that derived data can be cached.
+    /// Returns the current snapshot. It is the same object until something changes, so callers can cache data derived
+    /// from it.
     ClusterSnapshot current();
 
-    /// Passes each later snapshot to `listener`, in place of an earlier listener.
+    /// Registers a listener that receives each later snapshot. It replaces any earlier listener.
     void whenChanged(Consumer<ClusterSnapshot> listener);
 
-    /// Whether all members accept values that are larger than the first release accepted.
+    /// Returns whether all members accept values that exceed the limit of the first release.
     boolean takesLargeValues();
 
-    /// Whether clients can choose among numbered databases. Once true, it stays true.
+    /// Returns whether clients can select numbered databases. Once true, it stays true.
     boolean hasDatabases();
 
-    /// Whether all members know locks and fences. Once true, it stays true.
+    /// Returns whether all members support locks and fences. Once true, it stays true.
     boolean hasLocks();
 
-    /// Whether all members know `KV.ONCE` with a sequence number. Once true, it stays true.
+    /// Returns whether all members support `KV.ONCE` with a sequence number. Once true, it stays true.
     boolean hasSequencedOnce();
 
-    /// Whether all members can list fences and raise the counters of tokens. Once true, it stays true.
+    /// Returns whether all members can list fences and raise the counters of fencing tokens, as backup and restore
+    /// require. Once true, it stays true.
     boolean hasFenceBackups();
 
-    /// Whether all members can write leaderless elements together with an expiry time. Once true, it stays true.
+    /// Returns whether all members can write leaderless elements together with an expiry time. Once true, it stays
+    /// true.
     boolean hasExpiringElements();
 
-    /// The time that decides whether values have expired, in milliseconds since 1970.
+    /// Returns the time that decides whether values have expired, in milliseconds since 1970.
     long wallMillis();
 
-    /// The time to which a relative expiry is added. It is later than [#wallMillis] if clocks differ and it is unclear
-    /// which are right.
+    /// Returns the time to which a relative expiry is added. It is later than [#wallMillis] if the clocks of the
+    /// nodes differ and it is unclear which are right.
     long latestMillis();
 }

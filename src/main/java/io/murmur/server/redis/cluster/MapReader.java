@@ -4,12 +4,14 @@ import io.murmur.machine.NodeId;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a node knows about the slot map of one connection's client. Thread-safe.
+/// Records which slot map the client of one connection has read. [OldMaps] uses this to detect a client with an
+/// outdated map. Thread-safe.
 public final class MapReader {
 
-    /// A map that was sent.
+    /// A slot map that was sent to the client.
     ///
-    /// @param owners the nodes that have slots in it
+    /// @param owners the nodes that have slots in that map
+    /// @param nanos the monotonic time at which the map was sent
     record Reading(Set<NodeId> owners, long nanos) {}
 
     final String host;
@@ -19,7 +21,7 @@ public final class MapReader {
     private volatile boolean wasRedirected;
 
     /// @param host the address of the client
-    /// @param openedNanos when it connected, in monotonic time
+    /// @param openedNanos the monotonic time at which the client connected
     public MapReader(String host, long openedNanos) {
         this.host = host;
         this.openedNanos = openedNanos;
@@ -30,22 +32,22 @@ public final class MapReader {
         wasRedirected = false;
     }
 
-    /// The last map that this connection has asked for; null if it never has.
+    /// Returns the last map that was requested on this connection, or null if none was.
     @Nullable
     Reading reading() {
         return reading;
     }
 
-    /// Notes that the client is told that its map is old.
+    /// Records that the client is sent `MOVED` because its map is outdated.
     ///
-    /// @return whether it was told before, and has not asked on this connection since
+    /// @return whether the client was already sent `MOVED`, and has not requested the map on this connection since
     public boolean redirect() {
         boolean isRepeated = wasRedirected;
         wasRedirected = true;
         return isRepeated;
     }
 
-    /// The connection has ended. Its client may still use the map.
+    /// Records that the connection is closed. Its client may still use the map on other connections.
     public void close() {
         isClosed = true;
     }

@@ -13,19 +13,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the partitions that a client would miss because its slot map is old. Thread-safe.
+/// Finds the partitions that a client would miss because its slot map is outdated. Thread-safe.
 ///
-/// A Redis Cluster client sends `SCAN` or `FLUSHALL` to each node that has slots in its map. Every node serves every
-/// key, so nothing else makes it read the map again, and it never asks a node that has got slots since. Other nodes
-/// have to cover those slots. A client often reads the map on another connection, or at another node, so this node
-/// goes by what it knows:
+/// A Redis Cluster client sends `SCAN` or `FLUSHALL` to each node that has slots in its map. Every Murmur node serves
+/// every key, so other commands never cause a redirect that would make the client refresh its map. The client
+/// therefore never contacts a node that has received its first slots since. The other nodes must cover those slots.
+///
+/// A client often reads the map on another connection or from another node. So this node has to infer the client's
+/// map from the history of the connection:
 ///
 /// | the connection | this node also covers |
 /// |---|---|
-/// | has read a map | the slots of nodes that had none in that map |
-/// | has read none, but another one from its host has | the same |
-/// | was open while this node had other slots | those that went to a node that had none then |
-/// | has read none, and this node has no slots | the same, for all slots that it has had |
+/// | has read a map | the slots of nodes that had no slots in that map |
+/// | has read no map, but another connection from its host has | the slots of nodes that had no slots in that map |
+/// | was open while this node had other slots | those of the slots that moved to a node that had no slots then |
+/// | has read no map, and this node has no slots | as in the row above, for all slots that this node has ever had |
 /// | is older than a move of replicas | for an hour, all slots that this node has had since |
 final class OldMaps {
 
@@ -33,19 +35,25 @@ final class OldMaps {
     private static final int HOSTS_MAX = 4_096;
     private static final long SCANS_LAST_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    /// Nodes that start together see each other within this time.
+    /// Nodes that start together can reach each other within this time. Changes of the map during startup are
+    /// ignored.
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /// A host that reads the map this long after it has changed does so regularly, or has restarted its programs.
+    /// If a host reads the map at least this long after it changed, the host is assumed to refresh its map regularly
+    /// or to have restarted its programs.
     private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /// The partitions that this node has had in maps with the same owners, and when the last of these maps ended.
+    /// Summarizes the past maps in which the same set of nodes had slots.
+    ///
+    /// @param own the partitions that this node had in any of those maps
+    /// @param endedNanos the monotonic time at which the last of those maps was replaced
     private record PastMap(BitSet own, long endedNanos) {}
 
     private final LongSupplier nanos;
     private final SequencedMap<Set<NodeId>, PastMap> past = new LinkedHashMap<>();
 
-    /// For each host the open connections that have read a map, and the last one that did.
+    /// The connections that have read a map, by client host. Each list has the open connections and the connection
+    /// that read a map last.
     private final SequencedMap<String, List<MapReader>> readers = new LinkedHashMap<>();
 
     private ShownCluster current;
@@ -61,12 +69,12 @@ final class OldMaps {
         this.hasSeenAll = first.reachesAll();
     }
 
-    /// Clients can connect from now on.
+    /// Records that the server has started to accept clients.
     synchronized void open() {
         openedNanos = nanos.getAsLong();
     }
 
-    /// Notes the next assignment of slots.
+    /// Records a new assignment of slots.
     synchronized void follow(ShownCluster next) {
         long now = nanos.getAsLong();
         boolean isStarting = openedNanos == null || (!hasSeenAll && now - openedNanos < START_NANOS);
@@ -92,7 +100,7 @@ final class OldMaps {
         }
     }
 
-    /// Notes that a connection is sent the map.
+    /// Records that a connection is sent the slot map.
     synchronized void read(MapReader reader, ShownCluster map) {
         reader.read(new MapReader.Reading(map.owners(), nanos.getAsLong()));
         List<MapReader> ofHost = Objects.requireNonNullElseGet(readers.remove(reader.host), ArrayList::new);
@@ -104,7 +112,8 @@ final class OldMaps {
         }
     }
 
-    /// The slots that a command must cover so that its client misses no key. Some may be covered by two nodes.
+    /// Returns the assignment for a command that lists or deletes keys, extended so that the client misses no key.
+    /// Two nodes may then cover the same slot.
     synchronized ShownCluster toList(MapReader reader) {
         BitSet missed = missedBy(reader);
         long since = since(reader);
@@ -116,13 +125,15 @@ final class OldMaps {
         return current.covering(missed, hasMoved);
     }
 
-    /// The same for a count, which is wrong if two nodes cover a slot.
+    /// Returns the assignment for a command that counts keys. A count is wrong if two nodes cover the same slot, so
+    /// this method adds fewer slots than [#toList].
     synchronized ShownCluster toCount(MapReader reader) {
         List<MapReader> ofHost = readers.getOrDefault(reader.host, List.of());
         boolean refreshes = !ofHost.isEmpty() && since(ofHost.getLast()) - changedNanos >= REFRESH_NANOS;
         return refreshes ? current : current.covering(missedBy(reader), false);
     }
 
+    /// Returns the time at which the connection last read a map, or else the time at which it was opened.
     private static long since(MapReader reader) {
         MapReader.Reading reading = reader.reading();
         return reading == null ? reader.openedNanos : reading.nanos();

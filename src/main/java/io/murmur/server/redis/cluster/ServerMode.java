@@ -2,9 +2,9 @@ package io.murmur.server.redis.cluster;
 
 /// How a port presents the server to its clients.
 public enum ServerMode {
-    /// As a node of a Redis Cluster, which has a part of the keys.
+    /// The server appears as a node of a Redis Cluster, which has part of the keys.
     CLUSTER("cluster"),
-    /// As a single Redis server, which has all keys.
+    /// The server appears as a single Redis server, which has all keys.
     STANDALONE("standalone");
 
     private final String word;
@@ -13,7 +13,7 @@ public enum ServerMode {
         this.word = word;
     }
 
-    /// The name in `INFO` and `HELLO`.
+    /// Returns the name of the mode as `INFO` and `HELLO` show it.
     public String word() {
         return word;
     }

@@ -11,19 +11,21 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The slots of Redis Cluster, assigned to nodes. Each partition is assigned to its first reachable replica.
-/// Immutable.
+/// The assignment of Redis Cluster slots to nodes that clients are shown. Immutable.
 ///
-/// If none is reachable, the first known replica gets it, or else this node. Clients refuse a cluster with unassigned
-/// slots, while any node gives a correct `CLUSTERDOWN` error for such a slot.
+/// The slots of a partition are assigned to its first reachable replica, which clients see as the master. If no
+/// replica is reachable, they are assigned to the first replica whose port is known, or else to this node. Slots are
+/// never left unassigned, because clients refuse to use such a cluster. Any node replies with a correct `CLUSTERDOWN`
+/// error for a slot without reachable replicas.
 public final class ShownCluster {
 
-    /// Consecutive slots of a node.
+    /// A range of consecutive slots that are assigned to one node. Both bounds are inclusive.
     public record SlotRange(int first, int last, ClusterNode node) {}
 
     private final ClusterSnapshot snapshot;
     private final ServerMode mode;
     private final ClusterNode self;
+    /// The node that each partition is assigned to, indexed by partition.
     private final List<ClusterNode> masters;
     private final BitSet listed;
     private final List<SlotRange> ranges;
@@ -31,10 +33,10 @@ public final class ShownCluster {
     private final SlotShare share;
     private final Set<NodeId> owners;
 
-    /// Partitions of other nodes that this one covers for a client with an old map.
+    /// The partitions of other nodes that this node covers for a client with an outdated map (see [OldMaps]).
     private final BitSet covered;
 
-    /// Whether replicas have moved, so that the share in a cursor no longer means the same partitions.
+    /// Whether replicas have moved, so that the [SlotShare] in an older cursor would select different partitions.
     private final boolean hasMoved;
 
     ShownCluster(ClusterSnapshot snapshot, ServerMode mode) {
@@ -63,23 +65,23 @@ public final class ShownCluster {
         this.share = hasMoved ? SlotShare.ALL : covered.isEmpty() ? ownShare() : coveringShare();
     }
 
-    /// The same assignment, with further partitions that this node lists and counts.
+    /// Returns the same assignment, with additional partitions that this node lists and counts. Modifies `more`.
     ShownCluster covering(BitSet more, boolean moved) {
         more.andNot(assigned());
         return more.isEmpty() && !moved ? this : new ShownCluster(snapshot, mode, more, moved);
     }
 
-    /// The nodes that have slots.
+    /// Returns the nodes that have slots.
     Set<NodeId> owners() {
         return owners;
     }
 
-    /// The partitions whose slots are assigned to this node, as a new set.
+    /// Returns a new set of the partitions whose slots are assigned to this node.
     BitSet assigned() {
         return partitionsOf(ClusterNode::self);
     }
 
-    /// The partitions whose slots are assigned to none of these nodes, as a new set.
+    /// Returns a new set of the partitions whose slots are assigned to none of these nodes.
     BitSet assignedOutside(Set<NodeId> nodes) {
         return partitionsOf(master -> !nodes.contains(master.id()));
     }
@@ -100,7 +102,7 @@ public final class ShownCluster {
         return idsOf(masters).equals(idsOf(other.masters));
     }
 
-    /// Whether members and the places of replicas are the same.
+    /// Returns whether both assignments have the same members and the same placement of replicas.
     boolean hasPlacesOf(ShownCluster other) {
         return snapshot.replicas().equals(other.snapshot.replicas())
                 && idsOf(snapshot.nodes()).equals(idsOf(other.snapshot.nodes()));
@@ -110,7 +112,7 @@ public final class ShownCluster {
         return nodes.stream().map(ClusterNode::id).toList();
     }
 
-    /// Whether a scan that is under way has to go on with the keys of all nodes.
+    /// Returns whether replicas have moved, so that a scan in progress must continue with the keys of all nodes.
     public boolean hasMoved() {
         return hasMoved;
     }
@@ -137,8 +139,8 @@ public final class ShownCluster {
         return known == null ? self : known;
     }
 
-    /// The partitions of [#isListed]. A node that others cannot use yet lists its own, too, for clients that scan it
-    /// because they do not know that.
+    /// Computes the partitions for [#isListed(int)]. This node lists its own partitions even while other nodes cannot
+    /// use it yet, because a client that does not know this may scan it.
     private BitSet listed(Map<NodeId, ClusterNode> byId) {
         BitSet found = new BitSet();
         for (List<List<NodeId>> order : List.of(snapshot.replicas(), snapshot.former())) {
@@ -180,14 +182,15 @@ public final class ShownCluster {
         return ranges.stream().filter(range -> range.node().equals(node)).toList();
     }
 
-    /// Whether clients of this port find the keys of `partition` at this node. In a cluster, that is the node to which
-    /// its slots are assigned, or one that covers them for a client with an old map.
+    /// Returns whether clients of this port expect the keys of `partition` at this node. On the plain port that is
+    /// always true. On the cluster port it is true if the partition is assigned to this node, or if this node covers
+    /// it for a client with an outdated map.
     public boolean isMine(int partition) {
         return mode == ServerMode.STANDALONE || masters.get(partition).self() || covered.get(partition);
     }
 
-    /// Whether this node lists the keys of `partition` in `SCAN`. After a change of the assignment it continues for a
-    /// while, for clients that have begun a scan.
+    /// Returns whether this node lists the keys of `partition` in `SCAN`. After the assignment changes, the node
+    /// keeps listing its former partitions for a while, for clients that are in the middle of a scan.
     public boolean isListed(int partition) {
         return mode == ServerMode.STANDALONE || listed.get(partition);
     }
@@ -206,7 +209,8 @@ public final class ShownCluster {
         return fits ? own : SlotShare.ALL;
     }
 
-    /// A share that has all listed partitions: the one from the time when some node was away, if there is such a one.
+    /// Returns a share that includes all listed partitions. It tries the shares that this node has while one other
+    /// node is unreachable, and falls back to [SlotShare#ALL].
     private SlotShare coveringShare() {
         int own = snapshot.nodes().indexOf(self);
         return IntStream.range(0, snapshot.nodes().size())
@@ -216,20 +220,21 @@ public final class ShownCluster {
                 .orElse(SlotShare.ALL);
     }
 
-    /// What a scan that begins now lists, for its cursor: what [#isListed] says, or all partitions if that cannot be
-    /// described in short, as when several nodes are unreachable.
+    /// Returns the share that a new scan stores in its cursor. It stands for the partitions of [#isListed(int)]. If a
+    /// [SlotShare] cannot express those, as when several nodes are unreachable, it stands for all partitions.
     public SlotShare share() {
         return share;
     }
 
-    /// Whether a scan with this share began at this port.
+    /// Returns whether a scan with this share started on the cluster port of this node.
     public boolean isOwn(SlotShare asked) {
         return mode == ServerMode.CLUSTER
                 && asked.node() == snapshot.nodes().indexOf(self)
                 && asked.without() < snapshot.nodes().size();
     }
 
-    /// Whether the keys of `partition` belong to `asked`, which must be all or [own][#isOwn].
+    /// Returns whether a scan with the share `asked` lists the keys of `partition`. The share must be [SlotShare#ALL]
+    /// or [belong to this node][#isOwn].
     public boolean isListed(int partition, SlotShare asked) {
         return asked.equals(SlotShare.ALL)
                 || leads(asked, snapshot.replicas().get(partition))
@@ -237,6 +242,7 @@ public final class ShownCluster {
                         && leads(asked, snapshot.former().get(partition)));
     }
 
+    /// Returns whether the node of the share comes first among `replicas`, ignoring the node that was unreachable.
     private boolean leads(SlotShare asked, List<NodeId> replicas) {
         List<ClusterNode> nodes = snapshot.nodes();
         NodeId node = nodes.get(asked.node()).id();
@@ -252,17 +258,17 @@ public final class ShownCluster {
         return false;
     }
 
-    /// The partitions whose keys clients of this port find at this node, sorted.
+    /// Returns the partitions whose keys clients of this port expect at this node, in ascending order.
     public List<Integer> mine() {
         return IntStream.range(0, masters.size()).filter(this::isMine).boxed().toList();
     }
 
-    /// Number of slots without a majority of reachable replicas.
+    /// Returns the number of slots for which no majority of the replicas is reachable.
     public int slotsWithoutMajority() {
         return slotsWithoutMajority;
     }
 
-    /// Number of nodes with slots.
+    /// Returns the number of nodes that have slots.
     public int mastersWithSlots() {
         return (int) ranges.stream().map(SlotRange::node).distinct().count();
     }

@@ -3,7 +3,8 @@ package io.murmur.server.redis.cluster;
 import io.murmur.machine.Key;
 import org.jspecify.annotations.Nullable;
 
-/// Caches the assignment of slots until the snapshot of the cluster changes. Thread-safe.
+/// Gives the command handlers of one port their view of the cluster. It caches the assignment of slots
+/// ([ShownCluster]) until the cluster's snapshot changes. Thread-safe.
 public final class ShownClusterCache {
 
     private final ClusterView view;
@@ -11,7 +12,6 @@ public final class ShownClusterCache {
     private final OldMaps oldMaps;
     private volatile ShownCluster last;
 
-    /// For the clients of one port.
     public ShownClusterCache(ClusterView view, ServerMode mode) {
         this.view = view;
         this.mode = mode;
@@ -19,19 +19,20 @@ public final class ShownClusterCache {
         this.oldMaps = new OldMaps(last, System::nanoTime);
     }
 
-    /// Notes each assignment from now on, even if no client asks this node: another one may send it to a client.
+    /// Starts recording every change of the assignment, even if no client asks this node for it. A client may get
+    /// that assignment from another node.
     public void open() {
         view.whenChanged(this::follow);
         follow(view.current());
         oldMaps.open();
     }
 
-    /// How the port presents the server.
+    /// Returns how the port presents the server.
     public ServerMode mode() {
         return mode;
     }
 
-    /// How many numbered databases the clients of the port can choose from.
+    /// Returns the number of databases that clients of this port can select.
     public int databases() {
         return mode == ServerMode.STANDALONE && view.hasDatabases() ? Key.DATABASES : 1;
     }
@@ -51,8 +52,8 @@ public final class ShownClusterCache {
         return view.hasLocks();
     }
 
-    /// The current assignment.
-    @SuppressWarnings("ReferenceEquality") // The view promises the same object while nothing changes.
+    /// Returns the current assignment of slots.
+    @SuppressWarnings("ReferenceEquality") // ClusterView returns the same object while nothing changes.
     public ShownCluster current() {
         ShownCluster shown = last;
         ClusterSnapshot snapshot = view.current();
@@ -61,7 +62,7 @@ public final class ShownClusterCache {
 
     @SuppressWarnings("ReferenceEquality") // As above.
     private synchronized ShownCluster follow(ClusterSnapshot snapshot) {
-        // Another thread may have brought a later snapshot already.
+        // Another thread may already have stored a newer snapshot.
         if (last.snapshot() != snapshot
                 && snapshot.configEpoch() >= last.snapshot().configEpoch()) {
             ShownCluster next = new ShownCluster(snapshot, mode);
@@ -71,27 +72,29 @@ public final class ShownClusterCache {
         return last;
     }
 
-    /// The current assignment, which is sent to a client as its slot map.
+    /// Returns the current assignment, and records that it is sent to this client as its slot map.
     public ShownCluster readBy(MapReader reader) {
         ShownCluster shown = current();
         oldMaps.read(reader, shown);
         return shown;
     }
 
-    /// The assignment for a command that lists or deletes keys. It covers what the client may miss by an old map.
+    /// Returns the assignment for a command that lists or deletes keys. It includes the slots that the client could
+    /// miss because its map is outdated.
     public ShownCluster toList(MapReader reader) {
         ShownCluster shown = current();
         return mode == ServerMode.STANDALONE ? shown : oldMaps.toList(reader);
     }
 
-    /// The same for a command that counts keys.
+    /// Returns the assignment for a command that counts keys. It includes the slots that the client could miss
+    /// because its map is outdated.
     public ShownCluster toCount(MapReader reader) {
         ShownCluster shown = current();
         return mode == ServerMode.STANDALONE ? shown : oldMaps.toCount(reader);
     }
 
-    /// Slots of a node that has none in the map that this connection has read. Null if there are none, or if the
-    /// connection has never asked for the map.
+    /// Returns a slot range of a node that had no slots in the last map that this connection read. Returns null if
+    /// there is no such node, or if the connection has never read the map.
     public ShownCluster.@Nullable SlotRange unknownTo(MapReader reader) {
         MapReader.Reading reading = reader.reading();
         return reading == null

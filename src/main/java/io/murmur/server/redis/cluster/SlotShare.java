@@ -1,13 +1,13 @@
 package io.murmur.server.redis.cluster;
 
-/// Whose keys a scan lists, in a form so short that its cursor can carry it. With it a scan lists the same partitions
-/// to its end, while nodes become unreachable and come back.
+/// Identifies the partitions that a scan lists, in a form that is short enough to fit into the cursor. It lets a scan
+/// list the same partitions until its end, even if nodes become unreachable or come back meanwhile.
 ///
-/// @param node the index of the node where the scan began, among all members
-/// @param without the index of the only member that could not be used then, so that others had its slots; the same as
-///     `node` if there was none
+/// @param node the index, among all members, of the node where the scan started
+/// @param without the index of the only member that was unusable at that time, so that other nodes had its slots. It
+///     equals `node` if all members were usable
 public record SlotShare(int node, int without) {
 
-    /// The keys of all nodes.
+    /// The share that covers all partitions.
     public static final SlotShare ALL = new SlotShare(-1, -1);
 }

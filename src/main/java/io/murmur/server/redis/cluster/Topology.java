@@ -5,13 +5,14 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// What a client needs to send each command to the best node, as this node knows it at one moment. Immutable.
+/// The information that a client needs to send each command to the best node, as this node knows it at one moment.
+/// Immutable.
 ///
-/// @param epoch of the partition map
-/// @param features those that the whole cluster uses
-/// @param members all of them in a fixed order, this node included
-/// @param replicas for each partition its replicas, in the order in which clients should contact them
-/// @param namespaces the default one first
+/// @param epoch the epoch of the partition map
+/// @param features the features that the whole cluster uses
+/// @param members all members in a fixed order, including this node
+/// @param replicas the replicas of each partition, in the order in which clients should contact them
+/// @param namespaces all namespaces, starting with the default namespace
 public record Topology(
         String clusterId,
         long epoch,
@@ -20,19 +21,20 @@ public record Topology(
         List<List<NodeId>> replicas,
         List<Groups> namespaces) {
 
-    /// A member.
+    /// A member of the cluster.
     ///
-    /// @param plainPort 0 if it is unknown, or if the node has none
-    /// @param zone empty if it has none
-    /// @param isServing whether it was ready, not stopping and not cut off when it was last heard
+    /// @param plainPort the member's plain port; 0 if it is unknown or the member has none
+    /// @param zone the member's zone; empty if it has none
+    /// @param isServing whether, at its last heartbeat, the member was ready, not stopping, and not cut off from the
+    ///     cluster
     public record Member(ClusterNode node, int plainPort, String zone, boolean isServing) {
 
-        /// Whether clients of the plain port may be sent to it.
+        /// Returns whether clients of the plain port may be directed to this member.
         public boolean isEligible() {
             return node.reachable() && plainPort > 0 && isServing;
         }
 
-        /// Whether both have the same address for clients of the plain port.
+        /// Returns whether both members have the same host and plain port.
         public boolean isAt(Member other) {
             return plainPort == other.plainPort && node.host().equals(other.node.host());
         }
@@ -40,7 +42,7 @@ public record Topology(
 
     /// A namespace with its Raft groups.
     ///
-    /// @param candidates for each group the nodes that may lead it: the known leader first, then the voters in the
-    ///     order in which they stand for election. Empty for other protocols
+    /// @param candidates for each group, the nodes that may be its leader. The known leader comes first, followed by
+    ///     the voters in the order in which they start elections. The list is empty for other protocols
     public record Groups(Namespace namespace, List<List<NodeId>> candidates) {}
 }

@@ -2,21 +2,23 @@ package io.murmur.server.redis.cluster;
 
 import java.util.List;
 
-/// Tells clients that choose nodes by themselves about the cluster. Implemented by the node. Thread-safe, and answered
-/// from memory.
+/// Describes the cluster for clients that choose nodes themselves, with `KV.TOPOLOGY` or `SENTINEL`. The node
+/// implements it. All methods are thread-safe and read only from memory.
 public interface TopologyView {
 
     Topology topology();
 
-    /// All members, the best for the default namespace first. Nodes that know the same leader have the same order.
+    /// Returns all members, starting with the best one for the default namespace. Nodes that know the same leader
+    /// return the same order.
     List<Topology.Member> membersByPreference();
 
-    /// Whether this node reaches too few others to serve the default namespace, so that clients should use others.
+    /// Returns whether this node reaches too few other nodes to serve the default namespace. Clients should then use
+    /// another node.
     boolean isCutOff();
 
-    /// Whether a client has asked any node of the cluster for the Sentinel master.
+    /// Returns whether a client has asked any node of the cluster for the Sentinel master.
     boolean hasSentinelClients();
 
-    /// A client has asked this node for it.
+    /// Records that a client has asked this node for the Sentinel master.
     void noteSentinelClient();
 }

@@ -1,9 +1,12 @@
-/// The cluster as clients of Redis are shown it: every slot exactly once, each at the first replica that can be
-/// reached.
+/// The view of the cluster that Redis clients are shown, following the "Redis Cluster specification". Every slot is
+/// assigned to exactly one node, its first reachable replica. The assignment is only a hint, because every node
+/// serves every key.
 ///
-/// Source: "Redis Cluster specification". Entry: [io.murmur.server.redis.cluster.ClusterView], which the node
-/// implements. Every node is shown as a master, never as a replica: clients take a node to be one or the other
-/// (redis-py fails when a node is both), and here each is both. What is shown is a hint: every node serves every key.
+/// Every node is shown as a master and never as a replica. A Murmur node is really both, but clients expect one role
+/// per node, and redis-py fails if a node has both.
+///
+/// The node implements [io.murmur.server.redis.cluster.ClusterView], from which
+/// [io.murmur.server.redis.cluster.ShownCluster] computes the assignment.
 @NullMarked
 package io.murmur.server.redis.cluster;
 

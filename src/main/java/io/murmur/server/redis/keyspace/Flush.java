@@ -28,18 +28,17 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// `FLUSHDB` and `FLUSHALL`: read and delete every key that existed when the command began, one database after the
-/// other.
+/// Executes `FLUSHDB` or `FLUSHALL`. It reads and deletes every key that existed when the command started, one
+/// database after another. Before that, [GroupFlush] has the Raft and Paxos groups delete their own keys.
 ///
-/// The leaders of `raft` namespaces first delete their keys by themselves, see [GroupFlush].
-///
-/// Each delete supersedes only what was read, so concurrent writes stay. The command has no timeout; it ends early
-/// only if its client disconnects. It handles a few keys at a time, so that other clients are not delayed.
+/// Each delete supersedes only the values that were read, so concurrent writes survive. The command has no overall
+/// timeout: it stops early only after an error or when its connection closes. It handles a few keys at a time, so
+/// that other clients are not delayed.
 final class Flush implements KeyWalk.Visitor {
 
     private static final int KEYS_AT_ONCE = 128;
-    /// Tolerance for different clocks. A value whose time is later than the begin of the command by more than this was
-    /// written afterwards.
+    /// The tolerance for clock differences between nodes. A value counts as written after the start of the command
+    /// only if its timestamp is later by more than this.
     private static final long CLOCKS_DIFFER_MILLIS = 500;
 
     private final Call call;
@@ -55,13 +54,14 @@ final class Flush implements KeyWalk.Visitor {
     private long deletedBefore;
     private @Nullable Outcome failed;
     private boolean isOver;
-    /// Whether keys may have been deleted that `deleted` does not count.
+    /// Whether keys may have been deleted in addition to those counted in `deleted`.
     private boolean mayHaveDeleted;
 
-    /// The keys of groups that are flushed completely. Those that exist were written during the flush, and stay.
+    /// Matches the keys of groups that were flushed completely. If such a key exists, it was written during the flush
+    /// and must be kept.
     private Predicate<Key> isKept = _ -> false;
 
-    /// Whether commands may have moved old data to keys that the flush had passed.
+    /// Whether concurrent commands may have moved old data to keys that the flush had already passed.
     private boolean mayBeOutrun;
 
     Flush(Call call, DataSupplies supplies, ShownCluster cluster, int firstDatabase, int lastDatabase) {
@@ -83,7 +83,8 @@ final class Flush implements KeyWalk.Visitor {
         walk.goOn();
     }
 
-    /// Lets the leaders of some groups delete their keys first, which costs far less for each key.
+    /// Starts the flush by having these groups delete their own keys, which costs far less per key. The remaining
+    /// keys are then deleted one by one.
     void beginWith(GroupPlan plan, List<GroupId> groups, ClientCommands commands, int timeoutMillis) {
         new GroupFlush(call, plan, commands, timeoutMillis, first -> {
                     deleted = first.keys();
@@ -102,7 +103,7 @@ final class Flush implements KeyWalk.Visitor {
     public void take(List<Key> keys) {
         keys.stream().filter(isKept.negate()).forEach(batch::add);
         if (batch.isEmpty() && !keys.isEmpty()) {
-            // Any number of kept keys can come before the next batch.
+            // Any number of kept keys may come before the next batch, so release their memory and renew the timeout.
             call.keepOnly(0);
             isOver |= !call.renew();
         }
@@ -148,7 +149,8 @@ final class Flush implements KeyWalk.Visitor {
         finishOne();
     }
 
-    /// A value with a time in the future comes from a wrong clock, so it is unknown when it was written.
+    /// Returns whether the key has a value that may have been written before the command started. A timestamp in the
+    /// future comes from a wrong clock, so such a value counts too.
     private boolean wasThere(StoredObject object) {
         long nowMillis = supplies.expiryOptions().now();
         for (Sibling sibling : object.siblings()) {
@@ -191,7 +193,7 @@ final class Flush implements KeyWalk.Visitor {
         return walk.cursor().isEnd() && database == lastDatabase;
     }
 
-    /// Skips partitions without a quorum. Any other error ends the command, since it may concern all partitions.
+    /// Skips a partition that has no quorum. Any other error ends the command, because it may affect all partitions.
     @Override
     public void failed(Outcome outcome) {
         note(outcome);
@@ -207,7 +209,7 @@ final class Flush implements KeyWalk.Visitor {
         if (failed == null && mayBeOutrun) {
             return fallenShort("a Raft group was unavailable, or a transaction kept its keys locked");
         } else if (failed == null) {
-            return isOver ? fallenShort("the connection closes") : Replies.OK;
+            return isOver ? fallenShort("the connection is closing") : Replies.OK;
         }
         Reply reason = FailureReplies.of(failed);
         if (deleted == 0 && !mayHaveDeleted) {
@@ -219,6 +221,6 @@ final class Flush implements KeyWalk.Visitor {
     private Reply fallenShort(String reason) {
         return new Reply.Failure(
                 "UNKNOWN",
-                deleted + " keys were deleted, others may be left; sending it again is safe (" + reason + ")");
+                deleted + " keys were deleted, but others may remain; it is safe to retry (" + reason + ")");
     }
 }

@@ -20,23 +20,26 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// The first step of `FLUSHDB` and `FLUSHALL`: has the groups delete their keys page by page.
+/// The first step of `FLUSHDB` and `FLUSHALL`: asks the Raft and Paxos groups to delete their keys page by page.
 ///
-/// Raft groups are flushed by a [FlushCoordinator]. Paxos groups get plain pages, since their commands cannot move data
-/// between keys. So do Raft groups if the coordinator has not completed. Errors of plain pages are ignored: [Flush]
-/// then deletes the remaining keys one by one, and reports why if it cannot.
+/// A [FlushCoordinator] flushes the Raft groups. Paxos groups need no coordinator, because their commands cannot move
+/// data between keys. They are sent independent commands that each delete one page. Raft groups are sent those
+/// commands too if the coordinator did not complete.
+///
+/// Errors of the page commands are ignored. [Flush] then deletes the remaining keys one by one, and reports the error
+/// if that also fails.
 final class GroupFlush implements FlushCoordinator.Host {
 
-    /// So many pages are under way at the most, so that other clients are not delayed.
+    /// The maximum number of pages in flight, so that other clients are not delayed.
     private static final int PAGES_AT_ONCE = 16;
 
     private record Page(GroupId group, int database, long fromHash) {}
 
-    /// The result.
+    /// The result of this step.
     ///
-    /// @param keys how many were surely deleted
+    /// @param keys the number of keys that are known to be deleted
     /// @param mayBeMore whether further keys may have been deleted
-    /// @param raft how the flush of the Raft groups has ended
+    /// @param raft how the coordinated flush of the Raft groups ended
     record Deleted(long keys, boolean mayBeMore, FlushCoordinator.Ending raft) {}
 
     private final Call call;
@@ -116,7 +119,10 @@ final class GroupFlush implements FlushCoordinator.Host {
                 reply -> take(page, reply));
     }
 
-    /// @param notExecuted replaces a missing reply if the operation has certainly not run. Otherwise nil does
+    /// Sends an operation to a group. If no reply arrives and the operation may have been executed, `answered`
+    /// receives nil.
+    ///
+    /// @param notExecuted the reply that `answered` receives if the operation was certainly not executed
     private void submit(
             GroupId group, int database, GroupOperation operation, Reply notExecuted, Consumer<Reply> answered) {
         var request = new GroupRequest(0, call.session().id(), database, operation);
@@ -140,7 +146,9 @@ final class GroupFlush implements FlushCoordinator.Host {
         call.await(answer, answered);
     }
 
-    /// @param reply of the leader; without one nil if the page may have been deleted, else 0
+    /// Handles the reply for one page, and queues the next page of the same group.
+    ///
+    /// @param reply the group's reply. If none arrived, it is nil if the page may have been deleted, and 0 otherwise
     private void take(Page page, Reply reply) {
         open--;
         if (reply instanceof Reply.Listing(var parts)) {

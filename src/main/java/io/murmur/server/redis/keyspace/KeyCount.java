@@ -8,16 +8,16 @@ import io.murmur.server.redis.command.Call;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Counts the keys that clients of a port can see (`DBSIZE`, `INFO`). Asks one replica of each
-/// partition, all at the same time.
+/// Counts the keys that clients of a port can see, for `DBSIZE` and `INFO`. It asks one replica of each partition,
+/// and sends all requests at once.
 final class KeyCount {
 
     private KeyCount() {}
 
-    /// Counts the keys for `call`.
+    /// Counts the keys on behalf of `call`.
     ///
-    /// @param mayEstimate true for estimates of all databases, false for the exact count of the selected one
-    /// @param then gets [Outcome.Counted], or the error of a partition that could not be counted
+    /// @param mayEstimate true to estimate the counts of all databases, false to count the selected database exactly
+    /// @param then receives [Outcome.Counted], or the error of a partition that could not be counted
     static void count(Call call, ShownCluster cluster, boolean mayEstimate, Consumer<Outcome> then) {
         int databases = mayEstimate ? Key.ALL_DATABASES : 1 << call.session().database();
         List<Integer> partitions = cluster.mine();

@@ -12,7 +12,8 @@ import io.murmur.server.redis.data.FailureReplies;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `KEYS`: a whole scan in one reply. Its size and its time are limited.
+/// Executes `KEYS`, which returns a whole scan in one reply. The command fails if the reply gets too large or the
+/// scan takes too long.
 final class KeyList implements KeyWalk.Visitor {
 
     private static final int PAGE_KEYS = 500;
@@ -20,10 +21,10 @@ final class KeyList implements KeyWalk.Visitor {
     private static final long BYTES_MAX = 8 << 20;
     private static final int BYTES_BESIDE_KEY = 32;
     private static final Reply TOO_MANY =
-            Reply.error("more than " + KEYS_MAX + " keys match, or 8 MiB of them; SCAN with MATCH lists them in pages");
+            Reply.error("more than " + KEYS_MAX + " keys match, or 8 MiB of them; use SCAN with MATCH instead");
     private static final Reply TOO_SLOW = new Reply.Failure(
             "TRYAGAIN",
-            "there are more keys than one command can go through in time; SCAN with MATCH does it in pages");
+            "there are too many keys to check before the timeout; use SCAN with MATCH instead");
 
     private final Call call;
     private final KeyWalk walk;

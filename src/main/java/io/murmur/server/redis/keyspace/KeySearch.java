@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Looks for the first key with some property, in all slots of some databases.
+/// Searches all slots of some databases for the first key that matches a predicate.
 public final class KeySearch implements KeyWalk.Visitor {
 
     private static final int PAGE_KEYS = 1_000;
@@ -22,8 +22,9 @@ public final class KeySearch implements KeyWalk.Visitor {
     private int databasesLeft;
     private @Nullable Key found;
 
-    /// @param databases one bit for each
-    /// @param then gets the key, or null if there is none. If the search fails, `call` is answered with the error
+    /// @param databases the databases to search, with one bit for each
+    /// @param then receives the key, or null if there is none. If the search fails, `call` gets the error reply
+    ///     instead
     public KeySearch(
             Call call, ShownCluster cluster, int databases, Predicate<Key> isWanted, Consumer<@Nullable Key> then) {
         this.call = call;
@@ -33,7 +34,7 @@ public final class KeySearch implements KeyWalk.Visitor {
         this.then = then;
     }
 
-    /// Searches the databases that are left.
+    /// Searches the next database, or reports the result if a key was found or no database is left.
     public void begin() {
         if (found != null || databasesLeft == 0) {
             then.accept(found);
@@ -48,7 +49,7 @@ public final class KeySearch implements KeyWalk.Visitor {
     public void take(List<Key> keys) {
         keys.stream().filter(isWanted).findFirst().ifPresent(key -> found = key);
         call.keepOnly(0);
-        // Each page has the whole timeout, or a large namespace could never be searched.
+        // Give each page a new timeout. Otherwise a large namespace could never be searched.
         var _ = call.renew();
     }
 

@@ -13,31 +13,33 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Iterates over the keys that clients of a port can see, page by page, sorted by partition and hash.
+/// Iterates page by page over the keys that clients of a port can see, sorted by partition and hash. `SCAN`, `KEYS`,
+/// `FLUSHDB` and similar commands implement [Visitor] to receive the keys.
 ///
-/// A small data set is spread over as many partitions as a large one. So each step asks as many partitions at the
-/// same time as needed for the wanted number of keys, estimated from the keys found so far. Surplus keys are
-/// dropped.
+/// A small data set is spread over as many partitions as a large one, so a partition may have very few keys. Each
+/// step therefore lists several partitions at once. Their number is estimated from the keys found so far and the
+/// number of keys wanted. Surplus keys are dropped.
 ///
-/// It lists the partitions of its cursor's share to the end, also if their slots are assigned to other nodes
-/// meanwhile.
+/// The iteration covers the partitions of the cursor's [SlotShare] until its end, even if their slots are assigned to
+/// other nodes meanwhile.
 final class KeyWalk {
 
+    /// The maximum number of partitions that are listed at once.
     private static final int AT_ONCE_MAX = 64;
 
-    /// Receives the keys.
+    /// Receives the keys of an iteration, and decides when it stops.
     interface Visitor {
 
-        /// Takes the next keys.
+        /// Receives the next keys.
         void take(List<Key> keys);
 
-        /// Approximately how many more keys are wanted; 0 to stop.
+        /// Returns approximately how many more keys are wanted, or 0 to stop.
         int wanted();
 
-        /// The iteration has ended, because no more keys are wanted or there are none.
+        /// Called when the iteration has stopped, because no more keys are wanted or none are left.
         void stopped();
 
-        /// The keys at the current position could not be listed.
+        /// Called when the keys at the current position could not be listed.
         void failed(Outcome outcome);
     }
 
@@ -53,12 +55,12 @@ final class KeyWalk {
     private long shown;
     private boolean looksAtOne;
 
-    /// An iteration over the selected database from `from`. It starts with the first call of [#goOn].
+    /// Creates an iteration over the selected database, from the cursor `from`. Call [#goOn] to start it.
     KeyWalk(Call call, ShownCluster shown, Visitor visitor, ScanCursor from) {
         this(call, shown, visitor, from, call.session().database());
     }
 
-    /// The same over any database.
+    /// Creates an iteration over the given database.
     KeyWalk(Call call, ShownCluster shown, Visitor visitor, ScanCursor from, int database) {
         this.database = database;
         this.call = call;
@@ -70,27 +72,27 @@ final class KeyWalk {
         this.hash = from.hash();
     }
 
-    /// The current position.
+    /// Returns the current position as a cursor.
     ScanCursor cursor() {
         SlotShare share = from.share();
         return ScanCursor.at(share == null ? cluster.share() : share, slot, hash);
     }
 
-    /// Whether the cursor is no longer the one at which this iteration began.
+    /// Returns whether the cursor has advanced since this iteration started.
     boolean hasMoved() {
         ScanCursor now = cursor();
         return now.slot() != from.slot() || now.hash() != from.hash();
     }
 
-    /// Whether an iteration from the current cursor lists `key` again. A cursor cannot represent every position, so
-    /// it may stand before the last keys.
+    /// Returns whether an iteration from the current cursor would list `key` again. A cursor has limited precision,
+    /// so it may point before the last keys that were listed.
     boolean isAhead(Key key, NamespaceSource namespaces) {
         ScanCursor now = cursor();
         return GroupPlan.homeOf(key, namespaces.current(), partitions) == partitions.ofSlot(now.slot())
                 && Long.compareUnsigned(key.hash(), now.hash()) >= 0;
     }
 
-    /// Number of pages requested so far.
+    /// Returns the number of pages requested so far.
     int looks() {
         return looks;
     }
@@ -101,7 +103,7 @@ final class KeyWalk {
         hash = 0;
     }
 
-    /// Continues until no more keys are wanted.
+    /// Starts or continues the iteration, until the visitor wants no more keys or none are left.
     void goOn() {
         int wanted = visitor.wanted();
         List<Integer> chosen = wanted > 0 ? choose(wanted) : List.of();
@@ -125,7 +127,7 @@ final class KeyWalk {
         }
     }
 
-    /// The partitions to ask next; none at the end.
+    /// Returns the partitions to list next. The list is empty at the end of the iteration.
     private List<Integer> choose(int wanted) {
         long atOnce = looksAtOne ? 1 : Math.clamp(wanted * (long) looks / Math.max(1, shown), 1, AT_ONCE_MAX);
         List<Integer> chosen = new ArrayList<>();
@@ -148,7 +150,8 @@ final class KeyWalk {
         return share == null ? cluster.isListed(partition) : cluster.isListed(partition, share);
     }
 
-    /// If one of several requests failed, it is repeated alone: the reason may have been their number.
+    /// Passes the pages to the visitor in order. If one of several requests failed, it is retried alone, because the
+    /// number of concurrent requests may have caused the failure.
     private void show(List<Integer> chosen, List<Outcome> pages) {
         looksAtOne = false;
         for (int i = 0; i < pages.size(); i++) {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Registers the commands that list, count or delete keys.
+/// Registers the commands that list, count or delete all keys, such as `SCAN`, `DBSIZE` and `FLUSHALL`.
 public final class KeyspaceCommands {
 
     private final DataSupplies supplies;
@@ -27,12 +27,12 @@ public final class KeyspaceCommands {
     private final Tracking tracking;
     private final @Nullable Groups groups;
 
-    /// The way to the keys of `raft` namespaces.
+    /// The dependencies for reaching the keys of `raft` and `paxos` namespaces.
     ///
-    /// @param timeoutMillis of one command
+    /// @param timeoutMillis the timeout of one command to a group
     public record Groups(Supplier<GroupPlan> plan, ClientCommands commands, int timeoutMillis) {}
 
-    /// @param groups null if there can be no `raft` namespaces
+    /// @param groups null if the node cannot have `raft` or `paxos` namespaces
     public KeyspaceCommands(
             DataSupplies supplies, ShownClusterCache cluster, Tracking tracking, @Nullable Groups groups) {
         this.tracking = tracking;
@@ -41,7 +41,7 @@ public final class KeyspaceCommands {
         this.cluster = cluster;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands.
     public void writeInto(CommandRegistry registry) {
         registry.serveAfterEarlier("SCAN", call -> new Scan(call, supplies, slotsOf(call)).begin())
                 .serveAfterEarlier("DBSIZE", this::databaseSize)
@@ -64,7 +64,8 @@ public final class KeyspaceCommands {
     private void flush(Call call, int firstDatabase, int lastDatabase) {
         ShownCluster shown = slotsOf(call);
         Call announced = new InnerCall(call, call.request(), call.request(), (reply, _) -> {
-            // Replicas report each deleted key anyway. Clients of Redis also expect one message for all keys.
+            // Replicas already send an invalidation for each deleted key. But Redis clients also expect one message
+            // that invalidates all keys.
             tracking.flushed();
             return reply;
         });
@@ -84,8 +85,9 @@ public final class KeyspaceCommands {
         return cluster.toList(call.session().mapReader());
     }
 
-    /// A client that is known to have an old map would add up wrong counts. If it does not read the map again after
-    /// `MOVED`, or does so elsewhere, its connection is closed.
+    /// Executes `DBSIZE`. A client with an outdated slot map would add up the counts of the wrong nodes, so it gets
+    /// `MOVED` instead. If it asks again without having read the map on this connection, the connection is closed as
+    /// well.
     private void databaseSize(Call call) {
         MapReader reader = call.session().mapReader();
         ShownCluster.SlotRange unknown = cluster.unknownTo(reader);

@@ -15,13 +15,14 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The lines of `INFO keyspace`, one for each database with keys: number of keys, number of keys that expire, and
-/// average time until they do.
+/// Builds the lines of `INFO keyspace`. Each database that has keys gets one line, with the number of keys, the
+/// number of keys that expire, and their average time to live.
 ///
-/// Replicas do not count keys that expire, but tools for Redis need that number. So some keys are read. Up to
-/// [#SAMPLE] keys all are read; of more, the first ones are, and the share found among them is cached for a while.
-/// Keys are sorted by hash, so the first ones are a random sample. Since values are read as a whole and clients send
-/// `INFO` when they connect, at most a MiB is read.
+/// Replicas do not count the keys that expire, but Redis tools need that number. So this class reads a sample of up
+/// to [#SAMPLE] keys. If the database has more keys, it extrapolates from the sample and caches the result for a
+/// while. Keys are sorted by hash, so the first keys are a random sample.
+///
+/// Sampling stops after about 1 MiB, because values are read whole and clients send `INFO` whenever they connect.
 public final class KeyspaceLines {
 
     private static final int SAMPLE = 64;
@@ -29,11 +30,12 @@ public final class KeyspaceLines {
     private static final long BYTES_ENOUGH = 1 << 20;
     private static final long KEPT_MILLIS = 10_000;
 
-    /// The result for a sample.
+    /// The result of one sample.
     ///
-    /// @param shown number of keys in it
-    /// @param expiring number of those that expire
-    /// @param averageMillis average time until they expire
+    /// @param shown the number of keys in the sample
+    /// @param expiring the number of sampled keys that expire
+    /// @param averageMillis the average time until those keys expire
+    /// @param atMillis the time at which the sample was taken
     private record Found(int shown, int expiring, long averageMillis, long atMillis) {
 
         String lineOf(int database, long keys) {
@@ -44,7 +46,7 @@ public final class KeyspaceLines {
 
     private final DataSupplies supplies;
     private final ShownClusterCache cluster;
-    /// By database.
+    /// The cached sample of each database, indexed by its number.
     private final AtomicReferenceArray<@Nullable Found> last = new AtomicReferenceArray<>(Key.DATABASES);
 
     public KeyspaceLines(DataSupplies supplies, ShownClusterCache cluster) {
@@ -52,9 +54,10 @@ public final class KeyspaceLines {
         this.cluster = cluster;
     }
 
-    /// Creates the lines for `call`.
+    /// Builds the lines on behalf of `call`.
     ///
-    /// @param then gets an empty text if there are no keys, as in Redis; null if they could not be counted
+    /// @param then receives the lines, or null if the keys could not be counted. As in Redis, the text is empty if
+    ///     there are no keys
     public void find(Call call, Consumer<@Nullable String> then) {
         KeyCount.count(call, cluster.current(), true, outcome -> {
             if (outcome instanceof Outcome.Counted(var keys)) {
@@ -65,7 +68,7 @@ public final class KeyspaceLines {
         });
     }
 
-    /// Adds the lines of the databases from `first` on to `lines`.
+    /// Appends the lines of database `first` and all later databases to `lines`, and passes the result to `then`.
     private void addLines(Call call, KeyCounts all, int first, String lines, Consumer<@Nullable String> then) {
         int database = first;
         StringBuilder known = new StringBuilder(lines);
@@ -94,6 +97,7 @@ public final class KeyspaceLines {
                 .begin();
     }
 
+    /// Reads the first keys of one database, and builds its line from their expiry times.
     private final class Sample implements KeyWalk.Visitor {
 
         private final Call call;

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// `RANDOMKEY`: one of the keys after a random position. Several candidates are needed: with a single one, a key
-/// behind a large gap would be chosen too often. If there are only a few keys, each has the same probability.
+/// Executes `RANDOMKEY`. It lists several keys from a random position on, and picks one of them at random. With a
+/// single candidate, a key that follows a large gap between hashes would be chosen too often. If there are only a few
+/// keys, all have the same probability.
 final class RandomKey implements KeyWalk.Visitor {
 
     private static final int CANDIDATES = 16;
@@ -54,7 +55,8 @@ final class RandomKey implements KeyWalk.Visitor {
         return Math.max(0, CANDIDATES - candidates.size());
     }
 
-    /// Continues at the beginning after the last key.
+    /// Replies with a random candidate. If the last key was reached with too few candidates, the iteration first
+    /// wraps around to the beginning once.
     @Override
     public void stopped() {
         if (wanted() > 0 && !isSecondRound) {

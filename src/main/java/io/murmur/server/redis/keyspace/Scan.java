@@ -24,18 +24,20 @@ import java.util.Locale;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// One page of `SCAN`. It ends when it has enough keys, but not before the cursor has moved. So every scan ends and
-/// lists each key that exists all the time, even if a cursor cannot tell some keys apart. After an error, the
-/// client can repeat the request with the same cursor.
+/// Executes one `SCAN` command, which returns one page of keys.
+///
+/// The page ends when it has enough keys, but never before the cursor has advanced. This guarantees that every scan
+/// ends, even if a cursor is too coarse to distinguish some keys. It also guarantees that a scan lists each key that
+/// exists throughout the scan. After an error, the client can retry with the same cursor.
 final class Scan implements KeyWalk.Visitor {
 
     private static final int COUNT_DEFAULT = 10;
     private static final int COUNT_MAX = 10_000;
-    /// Maximum number of requests to partitions for one reply: enough to list a small data set in a few replies,
-    /// and few enough not to delay other clients.
+    /// The maximum number of requests to partitions for one reply. It is high enough to list a small data set in a
+    /// few replies, and low enough not to delay other clients.
     private static final int LOOKS_MAX = 256;
-    /// Maximum number of keys in a page with a `TYPE` option. Each of these keys is read, and all outcomes must fit
-    /// into memory.
+    /// The maximum number of keys in a page with the `TYPE` option. Each of these keys is read, and all values must
+    /// fit into memory.
     private static final int TYPED_COUNT_MAX = 64;
 
     private final Call call;
@@ -63,8 +65,11 @@ final class Scan implements KeyWalk.Visitor {
         count = type == null ? count : Math.min(count, TYPED_COUNT_MAX);
     }
 
-    /// Where to continue. A cursor from the cluster port of another node is about the keys of that node. Its client
-    /// takes the nodes for one server, so it gets all keys, from the beginning. `SCAN` may list a key twice.
+    /// Returns the position at which to continue the client's scan.
+    ///
+    /// A cursor from the cluster port of another node refers to the keys of that node. A client that sends it here
+    /// evidently treats all nodes as one server. Its scan therefore restarts from the beginning and covers all keys.
+    /// This is allowed, because `SCAN` may list a key twice.
     private static ScanCursor positionOf(ScanCursor cursor, ShownCluster shown) {
         SlotShare share = cursor.share();
         boolean isKnownHere = share == null || share.equals(SlotShare.ALL) || shown.isOwn(share);
@@ -86,7 +91,7 @@ final class Scan implements KeyWalk.Visitor {
         }
     }
 
-    /// The type of a key as `TYPE` shows it; null if the read has failed.
+    /// Returns the type of a key as `TYPE` shows it, or null if the read failed.
     private @Nullable String typeIn(Outcome outcome, Key key) {
         if (outcome instanceof Outcome.Described(var name, _)) {
             return name == null ? ReadCommands.wordOf(null) : name;
@@ -94,6 +99,7 @@ final class Scan implements KeyWalk.Visitor {
         return outcome instanceof Outcome.Read(var object) ? ReadCommands.wordOf(supplies.typeOf(key, object)) : null;
     }
 
+    /// Returns whether any key of this cluster can have the type `name`.
     private boolean isServed(String name) {
         boolean hasLeaders = !supplies.namespaces().current().all().stream().allMatch(Namespace::isLeaderless);
         return Arrays.stream(KeyType.values()).map(ReadCommands::wordOf).anyMatch(name::equals)
@@ -153,7 +159,7 @@ final class Scan implements KeyWalk.Visitor {
         return Reply.listing(Reply.bulk(next.toString()), new Reply.Listing(shown));
     }
 
-    /// Reads the keys of a page to find their types, and keeps those with the requested type.
+    /// Reads the keys of a page to find their types, and keeps the keys that have the requested type.
     private final class Sorting {
 
         private final String wanted;

@@ -5,26 +5,27 @@ import io.murmur.bytes.SlotHash;
 import io.murmur.server.redis.cluster.SlotShare;
 import org.jspecify.annotations.Nullable;
 
-/// A position among the keys that a scan lists, which are sorted by partition and hash. 0 is both the beginning and
-/// the end.
+/// The cursor of `SCAN`: a position among the keys, which are sorted by partition and hash. As in Redis, 0 means both
+/// the beginning and the end.
 ///
-/// Clients that store numbers as floating point (JavaScript) support 53 bits. Four layouts fit into them; with the
-/// first slot of the partition instead of its number, cursors stay valid if the number of partitions changes:
+/// Some clients, such as those in JavaScript, store numbers as floating point and so support only 53 bits. The first
+/// three layouts below fit into 53 bits. A cursor stores the first slot of the partition instead of the partition's
+/// number, so it stays valid if the number of partitions changes.
 ///
-/// | first bits | then | for |
+/// | prefix bits | remaining bits | the scan covers |
 /// |---|---|---|
-/// | 1 | 14 bits of slot, 38 of hash | all keys |
-/// | 001 | 14 of slot, 28 of hash, 4 for each node of the share | the share of a node, up to 16 members |
-/// | 010 | 14 of slot, 16 of hash, 10 for each node of the share | the share of a node, up to 1024 members |
-/// | none, 64 bits | 14 of slot, 50 of hash | all keys, from the first release |
+/// | 1 | 14 for the slot, 38 for the hash | all keys |
+/// | 001 | 14 for the slot, 28 for the hash, 2 × 4 for the [SlotShare] | one node's share, with up to 16 members |
+/// | 010 | 14 for the slot, 16 for the hash, 2 × 10 for the [SlotShare] | one node's share, with up to 1024 members |
+/// | none (64 bits) | 14 for the slot, 50 for the hash | all keys; the layout of the first release |
 ///
-/// Earlier releases know the first and the last layout only. They take the others for a position in the first partition
-/// that is not behind the real one, so they skip nothing. The last layout can be told apart unless there are more than
-/// 2048 partitions.
+/// Older releases know only the first and the last layout. They interpret the other two as a position in the first
+/// partition that is not past the real position, so they skip no keys. The last layout can be distinguished from the
+/// others unless there are more than 2048 partitions.
 ///
-/// @param share whose keys the scan lists; null at the beginning, where that is up to the port
-/// @param slot 0 to 16383, or [#END_SLOT]
-/// @param hash unsigned, with the precision of a cursor
+/// @param share the partitions that the scan covers; null at the beginning, where the port determines them
+/// @param slot a slot from 0 to 16383, or [#END_SLOT]
+/// @param hash an unsigned hash, truncated to the precision of the layout
 record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
 
     static final int END_SLOT = SlotHash.SLOTS;
@@ -40,7 +41,7 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
     private static final int FEW_NODES_BITS = 4;
     private static final int MANY_NODES_BITS = 10;
 
-    /// The last position at or before this one that a cursor can represent.
+    /// Returns the last position at or before the given one that a cursor can represent.
     static ScanCursor at(SlotShare share, int slot, long hash) {
         int cut = Long.SIZE - (share.equals(SlotShare.ALL) ? HASH_BITS_OF_ALL : BITS_BEHIND_SLOT - 2 * bitsOf(share));
         return new ScanCursor(share, slot, hash >>> cut << cut);
@@ -50,9 +51,9 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
         return Math.max(share.node(), share.without()) < 1 << FEW_NODES_BITS ? FEW_NODES_BITS : MANY_NODES_BITS;
     }
 
-    /// Parses the cursor of a client.
+    /// Parses the cursor that a client has sent.
     ///
-    /// @throws MalformedBytes when it is not a number of 64 bits
+    /// @throws MalformedBytes if the text is not an unsigned 64-bit number
     static ScanCursor parse(String text) {
         long bits;
         try {
@@ -82,7 +83,7 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
         return new ScanCursor(new SlotShare(nodes >>> nodeBits, nodes & ((1 << nodeBits) - 1)), slot, hash);
     }
 
-    /// Whether this is the end: no such slot exists.
+    /// Returns whether this cursor is past the last slot, which ends the scan.
     boolean isEnd() {
         return slot >= END_SLOT;
     }

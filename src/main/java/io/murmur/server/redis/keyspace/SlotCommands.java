@@ -14,9 +14,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// `CLUSTER COUNTKEYSINSLOT` and `GETKEYSINSLOT`. Keys are sorted by partition and hash, so these commands have to
-/// list the whole partition of the slot, and those of namespaces that keep their keys together. They are meant for
-/// tools.
+/// Executes `CLUSTER COUNTKEYSINSLOT` and `CLUSTER GETKEYSINSLOT`. These commands are slow and are meant for tools.
+/// Keys are sorted by partition and hash rather than by slot, so the commands must list the whole partition of the
+/// slot. They must also list all namespaces that keep their keys together in one group.
 final class SlotCommands {
 
     private static final int PAGE_KEYS = 2_000;
@@ -25,7 +25,8 @@ final class SlotCommands {
     private final ShownClusterCache cluster;
     private final Supplier<Collection<Integer>> mixed;
 
-    /// @param mixed partitions that have keys of any slot
+    /// @param mixed supplies the partitions that host a namespace with `together = on`, and so can have keys of any
+    ///     slot
     SlotCommands(ShownClusterCache cluster, Supplier<Collection<Integer>> mixed) {
         this.cluster = cluster;
         this.mixed = mixed;
@@ -44,6 +45,7 @@ final class SlotCommands {
         }
     }
 
+    /// Lists the partitions page by page for one command, and counts or collects the keys of its slot.
     private final class Walk {
 
         private final Call call;

@@ -13,7 +13,8 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.Locale;
 
-/// Publishes the keyspace events of commands in `active` and `passive` namespaces, from the node that took the command.
+/// Publishes the keyspace events of commands in leaderless (`active` and `passive`) namespaces. The node that
+/// received the command publishes them.
 public final class KeyEvents {
 
     private final Broker broker;
@@ -22,7 +23,7 @@ public final class KeyEvents {
         this.broker = broker;
     }
 
-    /// One write of a command was acknowledged.
+    /// Publishes the events for one acknowledged write of a command.
     public void written(Request request, ClientOperation.Put put, Outcome.Written outcome) {
         if (!broker.events().publishesAny()) {
             return;
@@ -42,8 +43,8 @@ public final class KeyEvents {
             case "pfadd" -> publishIf(hasChanged, '$', "pfadd", key);
             case "pfmerge" -> broker.keyEvent('$', "pfadd", key);
             case "flushall", "flushdb", "persist", "rename", "move", "copy", "restore", "restore-asking" -> {
-                // A flush has no events. The others may write several times or in vain, so they have theirs when they
-                // are answered.
+                // A flush has no events. The other commands may write several times, or write without any effect.
+                // Their events are published with their reply, in answered().
             }
             default -> wholeKeyWritten(key, put.mutation(), outcome.existed());
         }
@@ -62,10 +63,11 @@ public final class KeyEvents {
         }
     }
 
-    /// A command that has written was answered without an error.
+    /// Publishes the events of `RENAME`, `MOVE`, `PERSIST`, `COPY` and `RESTORE`. Called when a command that has
+    /// written gets a reply that is not an error.
     ///
-    /// @param first the key of its first write: the target of a command that copies
-    /// @param last the key of its last write: the source of a command that moves
+    /// @param first the key of the command's first write, which is the target if the command copies or moves a key
+    /// @param last the key of the command's last write, which is the source if the command moves a key
     public void answered(Request request, Reply reply, Key first, Key last) {
         if (!broker.wantsEvents('g')) {
             return;

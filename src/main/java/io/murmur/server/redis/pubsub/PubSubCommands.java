@@ -18,16 +18,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// `SUBSCRIBE`, `PUBLISH`, `PUBSUB` and their forms for patterns and shard channels.
+/// Handles `SUBSCRIBE`, `UNSUBSCRIBE`, `PUBLISH` and `PUBSUB`, including their variants for patterns and shard
+/// channels. The [Broker] delivers the messages.
 public final class PubSubCommands {
 
-    /// The channel of a key's events is longer than the key by `__keyspace@15__:`.
+    /// The length of `__keyspace@15__:`. A channel name may exceed the limit for keys by this much, so that clients
+    /// can subscribe to the events of any key.
     private static final int PREFIX_BYTES = 16;
 
     private final Broker broker;
     private final int nameBytesMax;
-    /// Clients of Redis Cluster send `PUBSUB` to every node and add the answers up, so there a node tells of itself
-    /// only.
+    /// Whether `PUBSUB` reports the subscribers of all nodes. On the cluster port it reports only those of this node,
+    /// because Redis Cluster clients send `PUBSUB` to every node and add up the replies.
     private final boolean countsEverywhere;
 
     public PubSubCommands(Broker broker, ServerMode mode, int keyBytesMax) {
@@ -36,7 +38,7 @@ public final class PubSubCommands {
         this.countsEverywhere = mode == ServerMode.STANDALONE;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands.
     public void writeInto(CommandRegistry registry) {
         registry.serveAfterEarlier("SUBSCRIBE", call -> subscribe(call, Topic.Kind.CHANNEL))
                 .serveAfterEarlier("UNSUBSCRIBE", call -> unsubscribe(call, Topic.Kind.CHANNEL))
@@ -65,6 +67,8 @@ public final class PubSubCommands {
         change(call, subscriber -> subscriber.unsubscribe(kind, topics));
     }
 
+    /// Changes the subscriptions of a connection. Before the first change, the connection moves to a thread for
+    /// subscribers.
     private void change(Call call, Function<Subscriber, CompletionStage<List<Reply>>> change) {
         if (call.session().subscriber() == null) {
             call.await(call.session().link().moveToSubscribers(), _ -> confirm(call, change));

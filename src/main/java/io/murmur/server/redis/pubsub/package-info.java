@@ -1,4 +1,5 @@
-/// The commands of publish and subscribe. [io.murmur.pubsub.Broker] carries the messages. Entry: [PubSubCommands].
+/// The commands for publish and subscribe ([PubSubCommands]), and the keyspace events of leaderless namespaces
+/// ([KeyEvents]). [io.murmur.pubsub.Broker] delivers the messages.
 @NullMarked
 package io.murmur.server.redis.pubsub;
 

@@ -63,7 +63,7 @@ class SessionTokenTest {
     void refusesTheTokenOfAnotherCluster() {
         byte[] token = SessionToken.encode("another", session());
         assertEquals(
-                "the session token is of another cluster",
+                "the session token belongs to another cluster",
                 assertThrows(MalformedBytes.class, () -> decode(token)).getMessage());
         assertThrows(MalformedBytes.class, () -> SessionToken.decode("another", new Partitions(16), token));
     }
