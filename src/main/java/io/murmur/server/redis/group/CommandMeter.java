@@ -4,17 +4,18 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.trace.Span;
 import java.util.List;
 
-/// Counts and times commands on keys of `raft` namespaces. Called on any thread.
+/// Counts and times the commands that [GroupSender] sends to Raft and Paxos groups. May be called from any thread.
 public interface CommandMeter {
 
-    /// A command is on its way to a leader.
+    /// Records that a command has been sent to its group.
     void begun();
 
-    /// It was answered, or nobody has answered in time.
+    /// Records that a command has received its reply, or has failed without one.
     ///
-    /// @param outcome a failure if there was no answer; what the command said does not matter
+    /// @param outcome a failure if no reply arrived or a disk was full. Any other reply counts as success, even an
+    ///     error
     void ended(boolean isRead, Outcome outcome, long nanos);
 
-    /// Where the time went between the server and the leader, and there.
+    /// Records how long each stage of a command took, from this node to the leader and back.
     void spent(boolean isRead, List<Span> path);
 }

@@ -22,7 +22,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the requests of a namespace whose commands and transactions may use keys of several groups.
+/// Builds the [CrossGroup] operation for a command or transaction whose keys may be in several Raft groups. Such
+/// operations are allowed only in a namespace that has a commit protocol (two-phase or three-phase commit).
 final class CrossGroupCommands {
 
     private final Arguments arguments;
@@ -31,14 +32,16 @@ final class CrossGroupCommands {
         this.arguments = arguments;
     }
 
-    /// Whether transactions may use the keys of both groups.
+    /// Returns whether one command or transaction may use keys of both groups. That requires both to be in the same
+    /// namespace, and that namespace to have a commit protocol.
     static boolean joins(GroupPlan plan, GroupId one, @Nullable GroupId other) {
         return other != null
                 && plan.namespaceOf(one).commit() != CommitProtocol.OFF
                 && plan.namespaceOf(one).equals(plan.namespaceOf(other));
     }
 
-    /// The keys that a command names, including one that `MOVE` or `COPY` puts into another database.
+    /// Returns the keys of a command. If `MOVE` or `COPY` writes to another database, the list includes the target
+    /// key in that database.
     List<Key> keysOf(CommandFacts facts, Request request, int database) {
         List<Key> keys = new ArrayList<>();
         GroupRouter.placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
@@ -47,16 +50,16 @@ final class CrossGroupCommands {
         for (int at = 3; facts.name().equals("COPY") && at + 1 < request.size(); at++) {
             named = request.is(at, "DB") ? at + 1 : named;
         }
-        // The command itself refuses a number that is not valid.
+        // An invalid database number is ignored here. The command reports it when it executes.
         if (named > 0 && request.text(named).matches("[0-9]|1[0-5]")) {
             keys.add(arguments.key(request, isMove ? 1 : 2, (int) request.number(named)));
         }
         return keys;
     }
 
-    /// The operation for one command.
+    /// Builds the operation for a single command.
     static CrossGroup of(Call call, CommandFacts facts, List<Key> keys, GroupPlan plan) {
-        // The stored reply of KV.ONCE is written, whatever the command does.
+        // KV.ONCE stores the reply, so the operation is a write even if the wrapped command only reads.
         Sequenced sequenced = Sequenced.in(call.sent());
         boolean isOnce = sequenced != null || call.sent().is(0, OnceCommands.NAME);
         Map<Key, GroupId> places = placesOf(keys.stream(), plan);
@@ -73,10 +76,10 @@ final class CrossGroupCommands {
                 call instanceof InnerCall && !isOnce);
     }
 
-    /// The operation for a transaction, which may turn out to have one group only.
+    /// Builds the operation for a transaction. The result may turn out to involve only one group.
     ///
-    /// @param database of its first command
-    /// @return null if a key has left the namespace since it was named
+    /// @param database the database that is selected when the first command executes
+    /// @return null if a key has moved to another namespace since it was queued or watched
     @Nullable
     CrossGroup of(
             List<Transaction.Queued> commands,

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The server's part of `KV.FENCE`. It routes the wrapped command like any other, and its group gets the whole
-/// request.
+/// Handles `KV.FENCE token command [argument...]` on the client's node. This class validates the wrapped command and
+/// routes it like any other command. The group receives the whole request and checks the fencing token.
 public final class FencedCommands {
 
     private static final Reply.Failure NOT_FENCED = new Reply.Failure(
@@ -39,7 +39,7 @@ public final class FencedCommands {
     private final Supplier<@Nullable GroupPlan> plans;
     private final Arguments arguments;
 
-    /// @param plans gives null if the server has no groups
+    /// @param plans supplies the current plan of the groups, or null if the server has no groups
     public FencedCommands(
             CommandRegistry registry, CommandTable table, Supplier<@Nullable GroupPlan> plans, Arguments arguments) {
         this.registry = registry;
@@ -48,12 +48,13 @@ public final class FencedCommands {
         this.arguments = arguments;
     }
 
-    /// Registers the command.
+    /// Registers the handler of `KV.FENCE`.
     public void register() {
         registry.serveInTransaction(LockCommands.FENCE, new GroupRouter.Routed(this::fence));
     }
 
-    /// Whether a request is fenced, perhaps within `KV.ONCE`. It then writes, whatever the wrapped command does.
+    /// Returns whether a request is a `KV.FENCE`, either by itself or wrapped in `KV.ONCE`. Such a request is a write
+    /// even if the wrapped command only reads.
     static boolean isFenced(Request sent) {
         return sent.is(sent.is(0, OnceCommands.NAME) ? OnceCommands.COMMAND_AT : 0, LockCommands.FENCE);
     }
@@ -65,14 +66,15 @@ public final class FencedCommands {
             call.answer(session.refuse(NOT_FENCED));
             return;
         } else if (table.find(call.request().at(1)) != null) {
-            // Otherwise a forgotten token would be reported as an unknown command.
+            // A command name stands where the token belongs. Without this check, the client would get a misleading
+            // "unknown command" error.
             call.answer(NO_TOKEN);
             return;
         }
         Request fenced = call.request().from(LockCommands.FENCED_COMMAND_AT);
         CommandRegistry.Entry entry = registry.entryOf(fenced, session);
         CommandFacts facts = entry.facts();
-        // An entry without facts answers with an error of its own.
+        // An entry without facts belongs to an invalid or forbidden request, and its handler replies with the error.
         Reply fault = facts == null ? null : faultOf(entry, facts, fenced, session, plan);
         if (fault == null) {
             entry.handler().handle(new InnerCall(call, fenced, call.sent(), (reply, _) -> reply));
@@ -81,6 +83,7 @@ public final class FencedCommands {
         }
     }
 
+    /// Returns the error if the wrapped command cannot be fenced or the user lacks permission, or else null.
     private @Nullable Reply faultOf(
             CommandRegistry.Entry entry, CommandFacts facts, Request fenced, Session session, GroupPlan plan) {
         List<Integer> places = GroupRouter.placesOfKeys(facts, fenced);

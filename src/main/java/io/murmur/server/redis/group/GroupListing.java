@@ -31,12 +31,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Lets commands that go through all keys, such as `SCAN`, `DBSIZE` and `FLUSHALL`, find those of `raft` namespaces
-/// too. It lists and counts the keys of a group together with the partition that is its home, and answers a read with
-/// the type and the expiry time of the key. Thread-safe.
+/// Makes the keys of Raft and Paxos groups visible to commands that iterate over all keys, such as `SCAN`, `DBSIZE`
+/// and `FLUSHALL`. Those commands submit leaderless [ClientOperation]s. This class wraps the leaderless
+/// implementation and extends it:
+///
+/// - Listing or counting a partition includes the keys of the groups that live on that partition (see [GroupPlan]).
+/// - Reading a key of a group returns only its type and expiry time.
+/// - Deleting a key of a group sends a command to that group.
+///
+/// Thread-safe.
 public final class GroupListing implements ClientOperations {
 
-    /// An estimate reads so many rows of each group of a spread namespace.
+    /// The number of rows that an estimated count reads from each group of a spread namespace.
     private static final int SAMPLE_ROWS = 32;
 
     private final ClientOperations others;
@@ -44,7 +50,7 @@ public final class GroupListing implements ClientOperations {
     private final ClientCommands commands;
     private final AtomicLong connections = new AtomicLong();
 
-    /// @param others carries out operations on keys of other namespaces
+    /// @param others executes the operations on keys of leaderless namespaces
     public GroupListing(ClientOperations others, Supplier<GroupPlan> plans, ClientCommands commands) {
         this.others = others;
         this.plans = plans;
@@ -109,7 +115,7 @@ public final class GroupListing implements ClientOperations {
         });
     }
 
-    /// The page in the reply to a [GroupOperation.ListKeys].
+    /// Converts the reply to a [GroupOperation.ListKeys] into a page of keys.
     public static Outcome listedIn(List<Reply> parts) {
         List<Key> keys = new ArrayList<>();
         for (Reply part : parts.subList(2, parts.size())) {
@@ -118,6 +124,8 @@ public final class GroupListing implements ClientOperations {
         return new Outcome.Listed(keys, numberIn(parts.get(0)), isLast(parts));
     }
 
+    /// Counts the keys of a group from `fromHash` on, page by page, and adds the total to `sum`. An estimate reads
+    /// only one page.
     private void count(
             GroupId group, ClientOperation.Count count, long fromHash, KeyCounts before, int timeout, Sum sum) {
         boolean mayEstimate = count.mayEstimate();
@@ -125,7 +133,8 @@ public final class GroupListing implements ClientOperations {
         var request = new GroupOperation.CountKeys(fromHash, rows, count.databases());
         ask(group, 0, request, timeout, (reply, failure) -> {
             if (reply instanceof Reply.Listing(var parts)) {
-                // Rows stand in the order of a hash, so the first ones tell by how far they reach how many there are.
+                // Rows are sorted by hash. So the fraction of the hash range that the first page covers is an
+                // estimate of the fraction of all rows that it contains.
                 double share = mayEstimate && !isLast(parts)
                         ? (numberIn(parts.get(0)) >>> 1) * 0x1p-63 * rows / (rows - 1)
                         : 1;
@@ -153,7 +162,7 @@ public final class GroupListing implements ClientOperations {
         return ((Reply.Truth) parts.get(1)).value();
     }
 
-    /// Reads or deletes a key. Nothing else is done to keys that were listed.
+    /// Reads or deletes a key of a group. These are the only operations that commands apply to listed keys.
     private void execute(GroupId group, ClientOperation.OfKey operation, int timeout, OutcomeReceiver receiver) {
         Key key = operation.key();
         int database = key.database();
@@ -175,7 +184,8 @@ public final class GroupListing implements ClientOperations {
         } else if (operation instanceof ClientOperation.Put put && put.mutation() instanceof Mutation.Delete) {
             delete(group, KeyCommands.FLUSH_KEY, key, timeout, receiver);
         } else {
-            // A command that does not know this kind of namespace. It must not write beside the log.
+            // The calling command does not support Raft or Paxos keys. Reject it, because its write would bypass the
+            // group's log.
             receiver.answered(new Outcome.Failed(Failure.WRONG_TYPE), null);
         }
     }
@@ -188,7 +198,8 @@ public final class GroupListing implements ClientOperations {
             } else if (reply instanceof Reply.Failure(var code, _)
                     && code.equals("NOTSUPPORTED")
                     && !command.equals("DEL")) {
-                // A leader of an earlier version knows only DEL, which causes a keyspace event.
+                // A leader that runs an older release supports only DEL. The drawback of DEL is that it causes a
+                // keyspace event.
                 delete(group, "DEL", key, timeout, receiver);
             } else {
                 receiver.answered(new Outcome.Failed(failure), null);
@@ -201,14 +212,16 @@ public final class GroupListing implements ClientOperations {
                 type instanceof Reply.Simple(var name) && !name.equals("none") ? name : null, expiresAt);
     }
 
-    /// Takes an answer, or else why there is none.
+    /// Receives the reply of a group. `failure` is the error to report if the reply is null or is not the expected
+    /// one.
     @FunctionalInterface
     private interface Taker {
         void take(@Nullable Reply reply, Failure failure);
     }
 
     private void ask(GroupId group, int database, GroupOperation operation, int timeout, Taker taker) {
-        // No connection has such a number, so nobody waits in line.
+        // Each request gets its own negative connection id. No client connection has such an id, so the request never
+        // waits for earlier requests of the same connection.
         long connection = -connections.incrementAndGet();
         var call = new GroupRequest(0, connection, database, operation);
         commands.submit(group, call, timeout, new ClientCommands.Receiver() {
@@ -232,7 +245,7 @@ public final class GroupListing implements ClientOperations {
         });
     }
 
-    /// Adds up counts. Thread-safe.
+    /// Adds up the counts of several sources, and passes on the total or the first failure. Thread-safe.
     private static final class Sum {
 
         private final Consumer<Outcome> then;

@@ -30,16 +30,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Sends requests to groups in the order of their connection, measures them, and turns failures into error replies.
+/// Sends the requests of client connections to Raft and Paxos groups. [GroupRouter] has chosen the group before.
+///
+/// For each request, this class:
+///
+/// 1. waits until the earlier commands of the connection allow it to start (see `GroupOrder`),
+/// 2. submits it to [ClientCommands], which passes it to the shard (the thread that runs all groups of this node),
+/// 3. records its latency, and turns a timeout or an overload into an error reply, and
+/// 4. delivers the reply on the connection's event loop.
 public final class GroupSender {
 
     private static final Reply MAY_HAVE_RUN = new Reply.Failure(
             "UNKNOWN",
-            "the command may or may not have been carried out; look at the key on this connection before you repeat"
-                    + " it");
+            "the command may or may not have been executed; read the key on this connection before you"
+            + " retry it");
+    /// Commands that can access keys that are not among their arguments. The group checks the user's permissions for
+    /// those keys while it executes the command.
     private static final List<String> CHOOSING_KEYS =
             List.of("EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "SORT", "SORT_RO");
-    /// Stands for any answer.
+    /// The outcome that [CommandMeter] is given for every command that received a reply.
     private static final Outcome ANSWERED = new Outcome.Counted(0);
 
     private final Supplier<GroupPlan> plans;
@@ -49,8 +58,8 @@ public final class GroupSender {
     private final NodeId self;
     private final int timeoutMillis;
 
-    /// @param cluster as clients of this port see it
-    /// @param timeoutMillis after which clients are told that no replica has answered
+    /// @param cluster the cluster as the clients of this port see it
+    /// @param timeoutMillis how long a request waits for the group's reply before the client gets an error
     public GroupSender(
             Supplier<GroupPlan> plans,
             ClientCommands commands,
@@ -65,17 +74,18 @@ public final class GroupSender {
         this.timeoutMillis = timeoutMillis;
     }
 
-    /// The groups as they are now.
+    /// Returns the current plan, which maps keys to groups.
     GroupPlan plan() {
         return plans.get();
     }
 
-    /// Whether all members know sequenced operations.
+    /// Returns whether all members support `KV.ONCE` with a sequence number.
     boolean hasSequencedOnce() {
         return cluster.hasSequencedOnce();
     }
 
-    /// The request of a client, with its permissions if they have to be checked while it runs.
+    /// Builds the request that a group receives for a client's operation. The request includes the user's permissions
+    /// if the group must check them during execution.
     static GroupRequest requestOf(Call call, GroupOperation operation) {
         Session session = call.session();
         User user = session.checked();
@@ -94,12 +104,19 @@ public final class GroupSender {
         return CHOOSING_KEYS.stream().anyMatch(name -> request.is(0, name));
     }
 
-    /// Sends a script or transaction, which may contain a flush.
+    /// Sends a script or transaction. It may contain `FLUSHDB` or `FLUSHALL`, in which case [GuardedFlush] has to
+    /// send it a second time.
     void sendGuarded(Call call, GroupId group, GroupRequest sent, Consumer<Reply> then) {
         GuardedFlush.Sender sender = (attempt, answered) -> send(call, group, false, attempt, answered);
         new GuardedFlush(call, sent, sender, cluster, plans.get(), then).begin();
     }
 
+    /// Sends a request to a group as soon as the earlier commands of the connection allow it. Must be called on the
+    /// connection's event loop.
+    ///
+    /// @param isRead whether the request changes nothing, so that it may overlap with other reads and is safe to
+    ///     retry
+    /// @param then receives the group's reply or an error, on the connection's event loop
     void send(Call call, GroupId group, boolean isRead, GroupRequest sent, Consumer<Reply> then) {
         Session session = call.session();
         long read = System.nanoTime();
@@ -115,7 +132,7 @@ public final class GroupSender {
             commands.submit(group, sent, timeoutMillis, new ClientCommands.Receiver() {
                 @Override
                 public void answered(Reply reply, Served served) {
-                    // How long a client has chosen to wait says nothing of the cluster.
+                    // The time that a blocking command waits is the client's choice, so it does not count as latency.
                     long nanos = sent.mayBlock() ? served.nanos() : System.nanoTime() - began;
                     meter.ended(
                             isRead,
@@ -158,11 +175,15 @@ public final class GroupSender {
         });
     }
 
-    /// @param path where the time went before it was here
+    /// A reply on its way back to the connection's event loop.
+    ///
+    /// @param path how long each stage took until this node had the reply
     private record Answer(Reply reply, List<Span> path) {}
 
-    /// @param nanos the whole time. What neither the leader nor the network has taken was spent in this node's
-    ///     queues
+    /// Splits the latency of a request into its stages.
+    ///
+    /// @param nanos the total latency. The part that neither the leader nor the network accounts for was spent in
+    ///     this node's queues
     private List<Span> wayTo(Served served, long nanos) {
         List<Span> path = new ArrayList<>();
         Span.add(path, Stage.COORDINATOR_QUEUE, self, Math.max(0, nanos - served.nanos() - served.linkNanos()));

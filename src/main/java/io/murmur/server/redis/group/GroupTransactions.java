@@ -27,17 +27,17 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// `WATCH` and `EXEC` on keys of groups. All keys of a transaction, watched ones included, must be in one group, or in
-/// one namespace that commits across groups.
+/// Executes `WATCH` and `EXEC` on keys of Raft groups. All keys of a transaction, including the watched keys, must be
+/// in one group, or in one namespace that has a commit protocol.
 public final class GroupTransactions {
 
     static final Reply WATCH_INSIDE = Reply.error("WATCH inside MULTI is not allowed");
 
     private static final String UNWATCHABLE =
-            "Transaction discarded, nothing of it was done: a watched key is in a namespace without protocol = raft,"
-                    + " where nobody can tell whether it has changed.";
+            "Transaction discarded, not executed: a watched key is in a namespace without"
+            + " protocol = raft, where changes to a key cannot be detected.";
     private static final Reply PROTOCOL_CHANGED = new Reply.Failure(
-            "EXECABORT", "Transaction discarded, nothing of it was done: the protocol of its namespace has changed.");
+            "EXECABORT", "Transaction discarded, not executed: the protocol of its namespace has changed.");
     private static final Reply WITHOUT_KEYS = new Reply.Failure(
             "NOTSUPPORTED", "with KV.ONCE and WATCH, a transaction needs a command with a key; not executed");
     private static final long WATCHED_BYTES_MAX = 2 << 20;
@@ -54,20 +54,23 @@ public final class GroupTransactions {
         this.sender = sender;
     }
 
-    /// Whether the cluster has any group.
+    /// Returns whether the cluster has at least one group.
     boolean isInUse() {
         return !sender.plan().isEmpty();
     }
 
-    /// See [GroupSender#hasSequencedOnce].
+    /// Returns whether all members support `KV.ONCE` with a sequence number.
     boolean hasSequencedOnce() {
         return sender.hasSequencedOnce();
     }
 
+    /// Records the current plan in a new transaction, so that `EXEC` can detect a change of the plan.
     void begin(Transaction transaction) {
         transaction.beginUnder(sender.plan());
     }
 
+    /// Executes `WATCH`: reads the current version of each key from its group, and stores the versions in the
+    /// session. If any group fails, none of the keys is added.
     void watch(Call call, GroupId group, List<Key> keys) {
         Session session = call.session();
         if (session.transaction() != null) {
@@ -77,7 +80,7 @@ public final class GroupTransactions {
         WatchedKeys before = session.watched();
         if (before.isUnwatchable()) {
             call.answer(new Reply.Failure(
-                    "CROSSSLOT", "a key without a leader is watched already." + session.unwatchable()));
+                    "CROSSSLOT", "this connection already watches a key that has no leader." + session.unwatchable()));
             return;
         } else if (before.group() != null && isApart(before.group(), group)) {
             call.answer(NamespaceErrors.apart(sender.plan(), before.group(), group));
@@ -116,19 +119,23 @@ public final class GroupTransactions {
                 }));
     }
 
+    /// Returns whether one transaction cannot use keys of both groups.
     private boolean isApart(GroupId one, GroupId other) {
         return !one.equals(other) && !CrossGroupCommands.joins(sender.plan(), one, other);
     }
 
-    /// The answer to `EXEC` after a `WATCH` of keys without a leader.
+    /// Returns the error for an `EXEC` that follows a `WATCH` of keys without a leader.
     static Reply unwatchable(Session session) {
         return new Reply.Failure("EXECABORT", UNWATCHABLE + session.unwatchable());
     }
 
-    /// Executes a transaction, unless a watched key has changed. If `call` is a `KV.ONCE`, the group of the first key
-    /// keeps the reply, and `DISCARD` ends the operation without executing it.
+    /// Executes a transaction, unless a watched key has changed.
     ///
-    /// @param then receives the outcome if the transaction was sent; if it was refused here, `call` is answered
+    /// `call` is either `EXEC` or a `KV.ONCE` that wraps `EXEC` or `DISCARD`. With `KV.ONCE`, the group of the first
+    /// key stores the reply for retries. `KV.ONCE ... DISCARD` ends the operation without executing it.
+    ///
+    /// @param then receives the reply if the transaction was sent. If this method rejects the transaction, it replies
+    ///     to `call` directly
     void execute(Call call, Transaction transaction, WatchedKeys watched, Consumer<Reply> then) {
         if (watched.isUnwatchable()) {
             call.answer(unwatchable(call.session()));
@@ -136,18 +143,19 @@ public final class GroupTransactions {
         }
         User user = call.session().checked();
         for (Transaction.Queued queued : transaction.commands()) {
-            // Permissions may have changed since it was queued.
+            // The user's permissions may have changed since the command was queued.
             Refusal refusal = user == null ? null : user.refusal(queued.facts(), queued.request());
             if (refusal != null) {
                 call.answer(new Reply.Failure(
-                        "EXECABORT", "Transaction discarded, nothing of it was done: NOPERM " + refusal.sentence()));
+                        "EXECABORT", "Transaction discarded, not executed: NOPERM " + refusal.sentence()));
                 return;
             }
         }
-        // An empty transaction has no effect that a retry could repeat.
+        // An empty transaction has no effect, so its retries need no protection.
         boolean isOnce = call.request().size() > 1 && !transaction.commands().isEmpty();
         if (isOnce && transaction.group() == null && watched.group() != null) {
-            // A retry has no watched keys, so it would look for the reply in another group.
+            // Only the watched keys determine the group here. A retry has no watched keys, so it would look for the
+            // stored reply in another group.
             call.answer(WITHOUT_KEYS);
             return;
         }
@@ -188,12 +196,14 @@ public final class GroupTransactions {
         }
     }
 
-    /// Whether a request is `KV.ONCE ... DISCARD`, and not one of the forms of `EXEC`.
+    /// Returns whether the request that ends a transaction is `KV.ONCE ... DISCARD` rather than a form of `EXEC`.
     static boolean discards(Request end) {
         return end.is(end.size() - 1, "DISCARD");
     }
 
-    /// Null if the keys can no longer be in one transaction.
+    /// Builds the operation for a transaction: a [CrossGroup] if its keys are in several groups, or else a
+    /// transaction of one group. Returns null if the namespaces have changed so that the keys cannot be in one
+    /// transaction.
     private @Nullable GroupOperation operationOf(
             Session session,
             Transaction transaction,
@@ -203,7 +213,7 @@ public final class GroupTransactions {
             @Nullable Sequenced once) {
         GroupPlan plan = sender.plan();
         if (!plan.isTogether(group) && !isSurelyIn(group, transaction, watched, plan)) {
-            // The setting may have changed since the commands were queued.
+            // The namespace's commit setting may have changed since the commands were queued.
             CrossGroup across = crossGroup.of(
                     transaction.commands(), watched.keys(), session.database(), plan.namespaceOf(group), plan);
             if (across == null || (across.groups().size() > 1 && across.protocol() == CommitProtocol.OFF)) {
@@ -216,13 +226,16 @@ public final class GroupTransactions {
         if (once != null) {
             commands.addFirst(once.opening());
         } else if (commands.isEmpty()) {
-            // An empty transaction still tells whether watched keys have changed.
+            // Even an empty transaction must report whether a watched key has changed, so send a command that does
+            // nothing.
             commands.add(Request.of("PING"));
         }
         return new GroupOperation.Transaction(commands, watched.keys());
     }
 
-    /// Without `commit`, commands on keys of other groups were refused when they were queued.
+    /// Returns whether all keys of the transaction are known to be in `group` without examining each command. In a
+    /// namespace without a commit protocol, [GroupRouter] has already rejected commands on keys of other groups,
+    /// provided that the plan has not changed since `MULTI`.
     private static boolean isSurelyIn(GroupId group, Transaction transaction, WatchedKeys watched, GroupPlan plan) {
         return plan.namespaceOf(group).commit() == CommitProtocol.OFF
                 && transaction.isRoutedBy(plan)

@@ -18,16 +18,20 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the reply to a script or transaction. If the leader has refused it for a flush without a [FlushPermit], this
-/// class looks for keys of other namespaces, and sends it again if there are none. Only the default namespace can be
-/// flushed in that way.
+/// Sends a script or transaction that may contain `FLUSHDB` or `FLUSHALL`.
+///
+/// A leader can delete only the keys of its own namespace. It therefore rejects such a flush unless the request has a
+/// [FlushPermit]. After that rejection, this class searches the affected databases for keys of other namespaces. If
+/// there are none, it sends the request again with a permit. Otherwise the client gets an error. Only the default
+/// namespace can be flushed in this way.
 final class GuardedFlush {
 
     private static final Reply OVERTAKEN = new Reply.Failure(
             "TRYAGAIN",
-            "a script that flushes a database must be answered before the next command is sent; nothing was done");
+            "wait for the reply to a script that flushes a database before you send the next command;"
+            + " nothing was done");
 
-    /// Sends commands to the leader that got the first attempt.
+    /// Sends a request to the group that received the first attempt.
     @FunctionalInterface
     interface Sender {
         void send(GroupRequest commands, Consumer<Reply> then);
@@ -39,10 +43,12 @@ final class GuardedFlush {
     private final ShownClusterCache cluster;
     private final GroupPlan plan;
     private final Consumer<Reply> then;
+    /// The number of commands that the connection had started at the first attempt.
     private final long commands;
+    /// The databases for which a permit was requested, with one bit for each.
     private int permitted;
 
-    /// @param then gets the last reply of the leader
+    /// @param then receives the final reply
     GuardedFlush(
             Call call,
             GroupRequest sent,
@@ -81,6 +87,9 @@ final class GuardedFlush {
                 .begin();
     }
 
+    /// Continues after the search for keys of other namespaces.
+    ///
+    /// @param other the first such key, or null if there is none
     private void searched(@Nullable Key other) {
         if (other != null) {
             then.accept(new Reply.Failure(
@@ -89,7 +98,8 @@ final class GuardedFlush {
                             + plan.namespaceOf(other).name()
                             + " has keys there; nothing was done. Send the command by itself"));
         } else if (call.session().commands() != commands) {
-            // Sent again, it would take effect after a later command of its connection.
+            // The connection has started another command meanwhile. A second attempt would take effect after that
+            // command, which would break their order.
             call.answer(OVERTAKEN);
         } else {
             List<Request> requests = new ArrayList<>(sent.commands());
@@ -100,6 +110,7 @@ final class GuardedFlush {
         }
     }
 
+    /// Removes the reply to the permit command, which the client did not send.
     private Reply withoutPermit(Reply reply) {
         if (!(reply instanceof Reply.Listing(var replies))) {
             return reply;

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Executes `MGET`, `EXISTS`, `TOUCH`, `DEL` or `UNLINK` as one command for each key, and combines the replies. It
-/// stops at the first error. For the event loop of the connection.
+/// Executes `MGET`, `EXISTS`, `TOUCH`, `DEL` or `UNLINK` on several keys of `paxos` namespaces. It sends one command
+/// for each key and combines the replies, so the command is not atomic. It stops at the first error. Used only on the
+/// connection's event loop.
 final class KeyByKey {
 
     private static final int READS_AT_ONCE = 32;
@@ -24,7 +25,7 @@ final class KeyByKey {
     private static final Reply TOO_LARGE = new Reply.Failure(
             "TOOLARGE", "the values of these keys exceed " + (REPLY_BYTES_MAX >> 20) + " MiB; read fewer at once");
     private static final Reply PARTLY_DONE = new Reply.Failure(
-            "UNKNOWN", "some of the keys were deleted, and the others may not have been; repeat the command");
+            "UNKNOWN", "some of the keys were deleted, but others may still exist; retry the command");
 
     private final Call call;
     private final List<Key> keys;
@@ -44,6 +45,8 @@ final class KeyByKey {
         this.isRead = facts.flags().contains("readonly");
     }
 
+    /// Sends the next commands, or replies to the client if all are done. Reads overlap, but deletes run one at a
+    /// time.
     void proceed() {
         while (failure == null && replies.size() < keys.size() && open < (isRead ? READS_AT_ONCE : 1)) {
             int index = replies.size();

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Makes one page of keys of those that several sources have for the same range of hashes. Thread-safe.
+/// Merges pages of keys from several sources into one page. All pages start at the same hash. Thread-safe.
 ///
-/// A source may have stopped early. So the page ends where the first one did; what others have behind that comes
-/// with the next page.
+/// A source may stop before the end of its keys. The merged page therefore ends at the lowest hash at which any
+/// source stopped. Keys beyond that hash are dropped here, and are listed again in the next page.
 public final class MergedPages {
 
     private final int sources;
@@ -25,6 +25,8 @@ public final class MergedPages {
         this.then = then;
     }
 
+    /// Adds the page or the failure of one source. After the last source, passes on the merged page, or a failure if
+    /// any source has failed.
     public void add(Outcome outcome) {
         Outcome whole;
         synchronized (this) {

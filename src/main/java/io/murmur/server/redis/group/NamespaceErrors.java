@@ -11,13 +11,14 @@ import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;
 import java.util.List;
 
-/// Errors that a command gets because of the namespace of a key. Each one names that namespace, since a client sees
-/// only a prefix, and keys without one belong to `default`.
+/// Builds the errors that a command gets because of the namespace of a key. The errors name that namespace, because
+/// it is not obvious to the client: the client sees only a key prefix, and keys without a configured prefix belong to
+/// `default`.
 public final class NamespaceErrors {
 
     private NamespaceErrors() {}
 
-    /// The error for a command that needs a leader, on keys that have none.
+    /// Returns the error for a command that needs a `raft` or `paxos` namespace, but was sent for leaderless keys.
     public static Reply needsLeader(CommandFacts facts, Call call, DataSupplies supplies) {
         List<Integer> places = GroupRouter.placesOfKeys(facts, call.request());
         return places.isEmpty()
@@ -25,7 +26,8 @@ public final class NamespaceErrors {
                 : supplies.withNamespace(facts.refusal(), call.request(), places.getFirst());
     }
 
-    /// The error for keys that are in different groups, or of which only one has a leader.
+    /// Returns the `CROSSSLOT` error for two keys that one command or transaction cannot use together. Either they
+    /// are in different groups, or only one of them is in a group.
     static Reply apart(Namespace one, Namespace other) {
         if (one.equals(other)) {
             return Transaction.SPREAD;
@@ -51,7 +53,7 @@ public final class NamespaceErrors {
     static Reply notServed(CommandFacts facts, Namespace namespace) {
         return new Reply.Failure(
                 "NOTSUPPORTED",
-                facts.name() + " is not served in namespaces with protocol = "
+                facts.name() + " is not supported in namespaces with protocol = "
                         + namespace.protocol().word() + ". Use a key of another namespace. "
                         + namespace.sentenceForErrors());
     }

@@ -20,11 +20,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Executes the commands of one transaction that are about the server or the connection, such as `INFO`, and puts
-/// their replies between those of the leader. They run one at a time, and only if the leader has executed the rest.
+/// Builds the reply to `EXEC` for a transaction that also has commands about the server or the connection, such as
+/// `INFO`. The client's node executes those commands itself, one at a time, and only after the leader has executed
+/// the other commands. This class inserts their replies among the leader's replies.
 ///
-/// To their handlers this is the [Call]. An error of one becomes its reply: the transaction has taken effect by then,
-/// so `EXEC` itself must not fail. Runs on the event loop of the connection.
+/// The handlers of those commands receive this object as their [Call]. If such a command fails, the error becomes its
+/// element of the reply. `EXEC` itself must not fail, because the transaction has already taken effect.
+///
+/// Used only on the connection's event loop.
 final class NodeReplies implements Call {
 
     private static final long BYTES_MAX = 16L << 20;
@@ -49,9 +52,9 @@ final class NodeReplies implements Call {
         this.commands = commands;
     }
 
-    /// Answers `EXEC`.
+    /// Executes the commands about the server, and then replies to `EXEC`.
     ///
-    /// @param outcome the leader's replies, or why it has not executed the transaction
+    /// @param outcome the leader's replies, or the reply that says why the leader did not execute the transaction
     void addTo(Reply outcome) {
         if (!commands.isEmpty() && outcome instanceof Reply.Listing(var elements)) {
             ofLeader = elements.iterator();
@@ -61,7 +64,8 @@ final class NodeReplies implements Call {
         }
     }
 
-    /// Most handlers answer at once. A loop keeps the stack flat however many there are.
+    /// Executes commands until one has to wait or all are done. Most handlers reply at once, so this method uses a
+    /// loop: recursion through [#answer] could overflow the stack.
     private void advance() {
         isAdvancing = true;
         while (answered == started && started < commands.size()) {
@@ -114,7 +118,7 @@ final class NodeReplies implements Call {
 
     @Override
     public void answerAndClose(Reply reply) {
-        throw new IllegalStateException(request().text(0) + " closes the connection, so no transaction can have it");
+        throw new IllegalStateException(request().text(0) + " closes the connection, so it cannot be in a transaction");
     }
 
     @Override

@@ -18,21 +18,25 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The server's part of `KV.ONCE`. It routes the wrapped command like any other. Without a sequence number the group
-/// gets the whole request, and with one it gets a [Sequenced] operation.
+/// Handles `KV.ONCE id [SEQ n] command [argument...]` on the client's node. `KV.ONCE` makes a command take effect
+/// only once, even if the client retries it.
+///
+/// This class validates the request and routes the wrapped command like any other command. Without a sequence number,
+/// the group receives the whole request. With a sequence number, it receives a [Sequenced] operation.
 final class OnceCommands {
 
     static final String NAME = "KV.ONCE";
     static final Reply NOT_ONCE = new Reply.Failure(
             "NOTSUPPORTED",
             "KV.ONCE is for single commands on keys of namespaces with protocol = raft or paxos; not executed."
-                    + " Elsewhere KV.SET and KV.DEL take an ID.");
+                    + " In other namespaces, use KV.SET or KV.DEL with the ID option.");
 
-    /// The position of the command if there is no sequence number.
+    /// The position of the wrapped command in a request without a sequence number.
     static final int COMMAND_AT = 2;
 
     private static final int SEQUENCED_COMMAND_AT = 4;
     private static final int ID_BYTES_MAX = 256;
+    /// The position of the first option in `XREADGROUP GROUP group consumer ...`.
     private static final int FIRST_GROUP_OPTION = 4;
     private static final Reply BAD_ID =
             Reply.error("the operation id is empty, or longer than " + ID_BYTES_MAX + " bytes; not executed");
@@ -47,7 +51,7 @@ final class OnceCommands {
     private final CommandRegistry registry;
     private final BooleanSupplier hasSequences;
 
-    /// @param hasSequences whether all members know sequenced operations
+    /// @param hasSequences whether all members support `KV.ONCE` with a sequence number
     OnceCommands(CommandRegistry registry, BooleanSupplier hasSequences) {
         this.registry = registry;
         this.hasSequences = hasSequences;
@@ -64,7 +68,7 @@ final class OnceCommands {
         Request inner = request.from(isSequenced ? SEQUENCED_COMMAND_AT : COMMAND_AT);
         CommandRegistry.Entry entry = registry.entryOf(inner, call.session());
         CommandFacts facts = entry.facts();
-        // An entry without facts answers with an error of its own.
+        // An entry without facts belongs to an invalid or forbidden request, and its handler replies with the error.
         if (facts != null && !(entry.handler() instanceof GroupRouter.Routed)) {
             call.answer(NOT_ONCE);
         } else if (facts != null && isSequenced && blocks(facts, inner)) {
@@ -75,6 +79,7 @@ final class OnceCommands {
         }
     }
 
+    /// Returns whether a command may block. `XREAD` and `XREADGROUP` block only with the option `BLOCK`.
     private static boolean blocks(CommandFacts facts, Request command) {
         if (!facts.name().startsWith("XREAD")) {
             return facts.flags().contains("blocking");
@@ -84,7 +89,7 @@ final class OnceCommands {
                 .anyMatch(at -> command.is(at, "BLOCK"));
     }
 
-    /// The error for a `KV.ONCE` that ends a transaction; null if it is valid and permitted.
+    /// Checks a `KV.ONCE` that ends a transaction. Returns the error, or null if the request is valid and permitted.
     @Nullable
     Reply faultOfEnd(Request request, Session session) {
         User user = session.checked();
@@ -108,7 +113,7 @@ final class OnceCommands {
         return hasSequences.getAsBoolean() ? null : NOT_YET;
     }
 
-    /// A transaction without a sequence number has the number 0.
+    /// Returns the sequence number of a request. A transaction without a sequence number gets the number 0.
     private static long numberOf(Request request) {
         if (!request.is(COMMAND_AT, "SEQ")) {
             return 0;
@@ -120,8 +125,8 @@ final class OnceCommands {
         return number;
     }
 
-    /// The operation of a valid request. Each user has its own ids, so that no user can read the replies of another
-    /// one, or supersede its operations.
+    /// Builds the [Sequenced] operation for a request that has been validated. The user's name becomes part of the
+    /// id, so that a user can neither read the replies of another user nor supersede that user's operations.
     static Sequenced operationOf(Call call, List<Request> commands) {
         String user = call.session().user().name();
         byte[] id = new BytesWriter(1 + call.request().at(1).length)

@@ -11,16 +11,17 @@ import io.murmur.server.redis.session.Session;
 import io.murmur.shard.GroupPlan;
 import java.util.List;
 
-/// What `paxos` namespaces do with commands that one register cannot execute. A few commands on several keys are
-/// executed key by key, as in leaderless namespaces. All others, and transactions, are refused.
+/// Handles transactions and commands with several keys in `paxos` namespaces. Paxos decides each key independently,
+/// so these cannot be atomic. A few commands are executed one key at a time ([KeyByKey]), as in leaderless
+/// namespaces. All other commands with several keys, and all transactions, are rejected.
 final class PaxosCommands {
 
     private static final List<String> KEY_BY_KEY = List.of("DEL", "UNLINK", "EXISTS", "TOUCH", "MGET");
 
     private PaxosCommands() {}
 
-    /// Whether a command on these keys needs [#entryOf]: all are in `paxos` namespaces, and they differ or are part of
-    /// a transaction.
+    /// Returns whether [#entryOf] must handle a command with these keys. That is the case if all keys are in `paxos`
+    /// namespaces, and the command either has several different keys or is part of a transaction.
     static boolean takes(GroupPlan plan, List<Key> keys, Session session) {
         if (!plan.namespaceOf(keys.getFirst()).isPaxos()) {
             return false;
@@ -41,7 +42,7 @@ final class PaxosCommands {
         }
         CommandHandler handler = call -> {
             if (call instanceof InnerCall) {
-                // KV.ONCE and KV.FENCE promise something about the whole command.
+                // KV.ONCE and KV.FENCE give a guarantee for the whole command, which separate commands cannot keep.
                 call.answer(refusal);
             } else {
                 new KeyByKey(call, facts, keys, plan, sender).proceed();

@@ -15,25 +15,28 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Makes the reply to a [Sequenced] operation final. A group stores most replies when it executes the commands. It
-/// stores nothing if they are aborted, or if a watched key has changed, and a delayed copy of the operation could then
-/// succeed. So this class has the group store such a reply before the client gets it. If a copy has succeeded first,
-/// the client gets the reply of that copy.
+/// Makes sure that all attempts of a [Sequenced] operation (`KV.ONCE` with a sequence number) get the same reply.
 ///
-/// @param group keeps the reply
-/// @param sent the operation, as the group or its coordinator gets it
+/// A group normally stores the reply when it executes the commands. But it stores nothing if the commands are aborted
+/// or a watched key has changed. A delayed duplicate of the operation could then still succeed after the client has
+/// seen a failure. To prevent that, this class asks the group to store such a reply before the client gets it. If a
+/// duplicate has succeeded first, the client gets the reply of that duplicate instead.
+///
+/// @param group the group that stores the reply
+/// @param sent the request that was sent to the group or to the transaction coordinator
 record Settlement(GroupSender sender, Call call, GroupId group, GroupRequest sent) {
 
-    /// For operations that cannot be in a `paxos` namespace.
+    /// The key argument for operations that cannot be in a `paxos` namespace. Only Paxos needs the key.
     static final byte[] NO_KEY = {};
 
-    /// The codes of [Aborted], except for `TRYAGAIN`.
+    /// The error codes of [Aborted], except for `TRYAGAIN`.
     private static final List<String> ABORTED = List.of("TOOLARGE", "CROSSSLOT", "NOTSUPPORTED", "NOSCRIPT");
 
-    /// Returns the receiver for the reply to the operation, which need not be a sequenced one.
+    /// Wraps `then` so that the reply is stored first if necessary. Returns `then` itself if the request is not a
+    /// sequenced operation.
     ///
-    /// @param key see [Sequenced#settling]
-    /// @param then gets the final reply, or an error that asks for a retry
+    /// @param key supplies the key that selects the Paxos register, see [Sequenced#settling]
+    /// @param then receives the final reply, or an error that tells the client to retry
     Consumer<Reply> before(Supplier<byte[]> key, Consumer<Reply> then) {
         Request first = sent.commands().getFirst();
         if (!first.is(0, Sequenced.RUN)) {

@@ -11,21 +11,25 @@ import java.util.Collections;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// `MULTI`, `EXEC` and related commands. A transaction on keys of `raft` namespaces is executed at `EXEC`, and may
-/// also ask about the server ([NodeReplies]). Any other is accepted command by command, and refused there as a whole.
+/// Handles `MULTI`, `EXEC`, `DISCARD`, `WATCH` and `UNWATCH`.
 ///
-/// Clients send a transaction without waiting for replies. If `MULTI` were refused at once, the following commands
-/// would be executed one by one, and again with each retry of the transaction.
+/// A transaction on keys of `raft` namespaces is executed at `EXEC` by [GroupTransactions]. It may also contain
+/// commands about the server ([NodeReplies]). Any other transaction is queued as usual, and `EXEC` then rejects it as
+/// a whole.
+///
+/// `MULTI` itself is accepted even if the transaction cannot succeed, because clients send a transaction without
+/// waiting for replies. If `MULTI` were rejected, the following commands would be executed one by one, and again with
+/// each retry of the transaction.
 public final class TransactionCommands {
 
     private final @Nullable GroupTransactions groups;
 
-    /// @param groups null if there are no `raft` namespaces
+    /// @param groups executes transactions on Raft groups; null if there are no `raft` namespaces
     public TransactionCommands(@Nullable GroupTransactions groups) {
         this.groups = groups;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands and of `KV.ONCE`.
     public void writeInto(CommandRegistry registry) {
         OnceCommands once = new OnceCommands(registry, () -> groups == null || groups.hasSequencedOnce());
         registry.serveInTransaction("MULTI", this::begin)
@@ -51,7 +55,8 @@ public final class TransactionCommands {
         call.answer(Replies.OK);
     }
 
-    /// `EXEC`, or a `KV.ONCE` in its place. Whatever the reply is, the connection leaves the transaction.
+    /// Handles `EXEC`, or a `KV.ONCE` that ends the transaction. The connection leaves the transaction regardless of
+    /// the reply.
     private void execute(Call call, CommandRegistry registry, OnceCommands once) {
         Session session = call.session();
         Transaction open = session.transaction();
@@ -82,27 +87,31 @@ public final class TransactionCommands {
         }
     }
 
-    /// The answer in numbered databases: an error for each command. After a single one, phpredis makes a new
-    /// connection without selecting its database again, and would go on with the keys of others in database 0.
+    /// Returns the reply to a rejected `EXEC` in a database other than 0: an array with an error for each command.
+    /// After a single error, phpredis reconnects without selecting its database again. It would then use the keys of
+    /// other applications in database 0.
     private static Reply eachRefused(Transaction open, Reply refusal) {
         return new Reply.Listing(Collections.nCopies(open.queued(), refusal));
     }
 
-    /// Also succeeds after a refused `EXEC`, which has discarded the commands already. The cluster client of
-    /// phpredis sends it then, and does not read an error: it would take the rest of one for the answer to its next
-    /// command, and return each value for the key that is asked next.
+    /// Handles `DISCARD`. It also succeeds after a rejected `EXEC`, although that has already discarded the commands.
+    ///
+    /// The cluster client of phpredis sends `DISCARD` in that situation, and does not read an error reply to its end.
+    /// It would take the rest of the error as the reply to its next command, and from then on return the value of one
+    /// key for another.
     private static void discard(Call call) {
         Session session = call.session();
         boolean isDiscarded = session.transaction() != null || session.wasRefusedAtExec();
         if (session.transaction() != null) {
-            // Outside a transaction the keys stay watched: the client still relies on them at its next EXEC.
+            // Outside a transaction, the keys stay watched because the client still relies on them at its next EXEC.
             session.watch(WatchedKeys.NONE);
         }
         session.endTransaction(false);
         call.answer(isDiscarded ? Replies.OK : Reply.error("DISCARD without MULTI"));
     }
 
-    /// For keys that nobody watches, because they cannot be in a transaction.
+    /// Handles a `WATCH` that [GroupRouter] did not take, because its keys cannot be in a transaction. The reply is
+    /// `OK`, but the next `EXEC` fails.
     private static void watch(Call call) {
         boolean isInside = call.session().transaction() != null;
         if (!isInside) {
