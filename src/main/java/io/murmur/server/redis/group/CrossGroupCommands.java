@@ -44,7 +44,7 @@ final class CrossGroupCommands {
     /// key in that database.
     List<Key> keysOf(CommandFacts facts, Request request, int database) {
         List<Key> keys = new ArrayList<>();
-        GroupRouter.placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
+        CommandKeys.positionsOf(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
         boolean isMove = facts.name().equals("MOVE");
         int named = isMove ? 2 : 0;
         for (int at = 3; facts.name().equals("COPY") && at + 1 < request.size(); at++) {

@@ -50,7 +50,7 @@ public final class FencedCommands {
 
     /// Registers the handler of `KV.FENCE`.
     public void register() {
-        registry.serveInTransaction(LockCommands.FENCE, new GroupRouter.Routed(this::fence));
+        registry.serveInTransaction(LockCommands.FENCE, new GroupHandlers.Routed(this::fence));
     }
 
     /// Returns whether a request is a `KV.FENCE`, either by itself or wrapped in `KV.ONCE`. Such a request is a write
@@ -86,7 +86,7 @@ public final class FencedCommands {
     /// Returns the error if the wrapped command cannot be fenced or the user lacks permission, or else null.
     private @Nullable Reply faultOf(
             CommandRegistry.Entry entry, CommandFacts facts, Request fenced, Session session, GroupPlan plan) {
-        List<Integer> places = GroupRouter.placesOfKeys(facts, fenced);
+        List<Integer> places = CommandKeys.positionsOf(facts, fenced);
         if (places.isEmpty()) {
             return NOT_FENCED;
         }
@@ -99,7 +99,7 @@ public final class FencedCommands {
             return new Reply.Failure(NOT_FENCED.code(), NOT_FENCED.sentence() + " " + namespace.sentenceForErrors());
         } else if (!namespace.together() && keys.stream().anyMatch(key -> key.slot() != first.slot())) {
             return namespace.isPaxos() ? ONE_KEY : APART;
-        } else if (!(entry.handler() instanceof GroupRouter.Routed)) {
+        } else if (!(entry.handler() instanceof GroupHandlers.Routed)) {
             return NOT_FENCED;
         }
         User user = session.checked();

@@ -1,58 +1,58 @@
 package io.murmur.server.redis.group;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.namespace.Namespace;
-import io.murmur.consensus.group.CrossGroup;
 import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.GroupRequest;
 import io.murmur.engine.Engine;
-import io.murmur.engine.Sequenced;
 import io.murmur.engine.lock.LockCommands;
-import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
-import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownClusterCache;
-import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.CommandRegistry.Entry;
 import io.murmur.server.redis.command.CommandRoute;
-import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.data.Arguments;
-import io.murmur.server.redis.data.FailureReplies;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the group of a command's keys, and takes over the command if there is one. It refuses commands whose keys are
-/// in several groups unless their namespace commits across groups, and queues those of a transaction.
+/// Decides which Raft or Paxos group executes a command. [CommandRegistry] offers each command to this class before it
+/// uses the handler that is registered for the command.
+///
+/// An ordinary command such as `SET` has one key, and goes to the group of that key: see [#route]. The other methods
+/// handle commands with several keys or none, `WATCH`, and the commands of a transaction.
+///
+/// This class only decides. The result is an [Entry] whose handler, from [GroupHandlers], sends, queues or rejects the
+/// command. A result of null means that no group is involved, as for a key of a leaderless namespace.
+///
+/// If several errors apply to a command, the order of the checks determines which one the client gets.
 public final class GroupRouter implements CommandRoute {
 
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
-    private static final String WATCH = "WATCH";
+
+    /// The position of the first option in `COPY source destination ...`.
+    private static final int COPY_OPTIONS_AT = 3;
 
     private final GroupSender sender;
-    private final GroupTransactions transactions;
-    private final Engine engine = new Engine(0);
+    private final GroupHandlers handlers;
     private final Arguments arguments;
     private final CrossGroupCommands crossGroup;
     private final ShownClusterCache cluster;
 
-    /// @param cluster as clients of this port see it
+    /// Used only to look up which commands the groups can execute.
+    private final Engine engine = new Engine(0);
+
+    /// @param cluster the cluster as the clients of this port see it
     public GroupRouter(
             GroupSender sender, GroupTransactions transactions, Arguments arguments, ShownClusterCache cluster) {
         this.sender = sender;
-        this.transactions = transactions;
+        this.handlers = new GroupHandlers(sender, transactions);
         this.arguments = arguments;
         this.crossGroup = new CrossGroupCommands(arguments);
         this.cluster = cluster;
@@ -65,258 +65,240 @@ public final class GroupRouter implements CommandRoute {
     }
 
     @Override
-    public CommandRegistry.@Nullable Entry entryOf(CommandFacts facts, Request request, Session session) {
+    public @Nullable Entry entryOf(CommandFacts facts, Request request, Session session) {
         GroupPlan plan = sender.plan();
-        if (plan.hasReserved()
-                && placesOfKeys(facts, request).stream()
-                        .anyMatch(at -> plan.isReserved(arguments.key(request, at, 0)))) {
-            return refusal(facts, NamespaceErrors.reserved(plan.reserved()));
+        Reply notYetAvailable = notYetAvailableError(facts, request, plan);
+        if (notYetAvailable != null) {
+            return GroupHandlers.reject(facts, notYetAvailable);
         }
-        if (!cluster.hasLocks() && LockCommands.NAMES.contains(facts.name())) {
-            return refusal(facts, LockCommands.NOT_YET);
+        if (session.transaction() != null || isWatch(facts)) {
+            recordKeyWithoutLeader(facts, request, session, plan);
         }
-        if (session.transaction() != null || facts.name().equals(WATCH)) {
-            noteLeaderless(facts, request, session, plan);
-        }
-        return plan.isEmpty() ? null : entryOf(facts, request, session, plan);
+        return plan.isEmpty() ? null : route(facts, request, session, plan);
     }
 
-    /// `EXEC` refuses such keys later, and names their namespace.
-    private void noteLeaderless(CommandFacts facts, Request request, Session session, GroupPlan plan) {
-        placesOfKeys(facts, request).stream()
-                .map(at -> plan.namespaceOf(arguments.key(request, at, 0)))
-                .filter(namespace -> namespace.isLeaderless() || namespace.isPaxos())
-                .findFirst()
-                .ifPresent(namespace -> session.noteLeaderless(namespace.sentenceForErrors()));
+    /// Routes a command by its keys. The first branch is the path of an ordinary `SET` or `GET`.
+    private @Nullable Entry route(CommandFacts facts, Request request, Session session, GroupPlan plan) {
+        List<Key> keys = keysOf(facts, request, session);
+        if (keys.size() == 1 && isOrdinary(facts, request, session)) {
+            GroupId group = plan.groupOf(keys.getFirst());
+            return group == null ? null : handlers.sendToGroup(facts, request, group);
+        }
+        return keys.isEmpty()
+                ? routeWithoutKeys(facts, request, session, plan)
+                : routeWithChecks(facts, request, keys, session, plan);
     }
 
-    private CommandRegistry.@Nullable Entry entryOf(
-            CommandFacts facts, Request request, Session session, GroupPlan plan) {
-        boolean isKnown = facts.state() == CommandState.RAFT || (facts.isServed() && engine.knows(request.at(0)));
-        if (facts.name().equals(OnceCommands.NAME)) {
-            // Its keys are those of another command, so a transaction could not tell where they are.
-            return session.transaction() != null ? refusal(facts, OnceCommands.NOT_ONCE) : null;
-        }
-        Transaction open = session.transaction();
-        if (open != null && facts.name().equals("SELECT") && !exists(request.number(1))) {
-            return refusal(facts, NO_SUCH_DATABASE);
-        }
-        int database = open == null ? session.database() : open.database();
-        List<Key> keys = new ArrayList<>();
-        placesOfKeys(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
-        if (keys.isEmpty()) {
-            return isKnown ? withoutKeys(facts, request, session) : null;
-        }
-        if (facts.name().equals(WATCH)
-                && open == null
-                && plan.namespaceOf(keys.getFirst()).isPaxos()) {
-            // As for leaderless keys, EXEC fails and names the namespace.
+    /// Returns whether a command with one key needs no further checks. `MOVE` needs them because it also writes to
+    /// another database.
+    private boolean isOrdinary(CommandFacts facts, Request request, Session session) {
+        return session.transaction() == null && !isWatch(facts) && !isMove(facts) && groupsSupport(facts, request);
+    }
+
+    /// Routes any command with keys that is not ordinary: one with several keys, `WATCH`, `MOVE`, a command in a
+    /// transaction, or a command that groups do not support.
+    private @Nullable Entry routeWithChecks(
+            CommandFacts facts, Request request, List<Key> keys, Session session, GroupPlan plan) {
+        Key first = keys.getFirst();
+        if (isWatch(facts)
+                && session.transaction() == null
+                && plan.namespaceOf(first).isPaxos()) {
+            // As for leaderless keys, WATCH succeeds, and the next EXEC fails with an error that names the namespace.
             return null;
-        } else if (PaxosCommands.takes(plan, keys, session)) {
+        }
+        if (PaxosCommands.takes(plan, keys, session)) {
             return PaxosCommands.entryOf(facts, keys, session, plan, sender);
         }
-        GroupId group = plan.groupOf(keys.getFirst());
+        GroupId group = plan.groupOf(first);
         if (group != null && keys.stream().allMatch(key -> CrossGroupCommands.joins(plan, group, plan.groupOf(key)))) {
-            return isKnown || facts.name().equals(WATCH)
-                    ? anySlots(facts, request, group, crossGroup.keysOf(facts, request, database), open, plan)
-                    : notServed(facts, plan.namespaceOf(group));
+            return routeWithCommitProtocol(facts, request, group, session, plan);
         }
+        Reply differentGroups = differentGroupsError(keys, group, plan);
+        if (differentGroups != null) {
+            return GroupHandlers.reject(facts, differentGroups);
+        }
+        return group == null ? null : routeWithinGroup(facts, request, keys, group, session, plan);
+    }
+
+    /// Routes a command whose keys are all in `group`, in a namespace without a commit protocol.
+    private @Nullable Entry routeWithinGroup(
+            CommandFacts facts, Request request, List<Key> keys, GroupId group, Session session, GroupPlan plan) {
+        Namespace namespace = plan.namespaceOf(group);
+        Reply crossSlot = namespace.together() ? null : crossSlotError(facts, request, keys, namespace);
+        if (crossSlot != null) {
+            return GroupHandlers.reject(facts, crossSlot);
+        }
+        GroupId transactionGroup = groupOfTransaction(session);
+        if (transactionGroup != null && !transactionGroup.equals(group)) {
+            return GroupHandlers.reject(facts, NamespaceErrors.apart(plan, transactionGroup, group));
+        }
+        if (isWatch(facts)) {
+            return handlers.watch(facts, group, keys);
+        }
+        if (!groupsSupport(facts, request)) {
+            return rejectUnsupported(facts, namespace);
+        }
+        return session.transaction() != null
+                ? GroupHandlers.queue(facts, group)
+                : handlers.sendToGroup(facts, request, group);
+    }
+
+    /// Routes a command whose keys are all in one namespace with a commit protocol. They may be in any of its groups.
+    ///
+    /// @param group the group of the first key
+    private @Nullable Entry routeWithCommitProtocol(
+            CommandFacts facts, Request request, GroupId group, Session session, GroupPlan plan) {
+        if (!isWatch(facts) && !groupsSupport(facts, request)) {
+            return rejectUnsupported(facts, plan.namespaceOf(group));
+        }
+        List<Key> keys = crossGroup.keysOf(facts, request, databaseOf(session));
+        GroupId transactionGroup = groupOfTransaction(session);
+        if (transactionGroup != null && !CrossGroupCommands.joins(plan, group, transactionGroup)) {
+            return GroupHandlers.reject(facts, NamespaceErrors.apart(plan, transactionGroup, group));
+        }
+        if (isWatch(facts)) {
+            return handlers.watch(facts, group, keys);
+        }
+        if (session.transaction() != null) {
+            // The transaction keeps its first group, which identifies the namespace. EXEC finds the groups of all keys.
+            return GroupHandlers.queue(facts, transactionGroup == null ? group : transactionGroup);
+        }
+        return keys.stream().allMatch(key -> group.equals(plan.groupOf(key)))
+                ? handlers.sendToGroup(facts, request, group)
+                : handlers.sendAcrossGroups(facts, group, keys, plan);
+    }
+
+    /// Routes a command without keys. It involves a group only if it is part of a transaction, a script, or `SCRIPT`.
+    private @Nullable Entry routeWithoutKeys(CommandFacts facts, Request request, Session session, GroupPlan plan) {
+        boolean isInTransaction = session.transaction() != null;
+        Reply invalid = isInTransaction ? queuingError(facts, request) : null;
+        if (invalid != null) {
+            return GroupHandlers.reject(facts, invalid);
+        }
+        // The handler of KV.ONCE routes the command that it wraps.
+        if (isOnce(facts) || !groupsSupport(facts, request)) {
+            return null;
+        }
+        GroupId group = plan.groupWithoutKeys();
+        if (group == null && facts.group().equals("scripting") && facts.keys().hasAny()) {
+            return GroupHandlers.reject(facts, NamespaceErrors.scriptWithoutKeys());
+        }
+        if (isInTransaction) {
+            return group == null ? null : GroupHandlers.queue(facts, null);
+        }
+        if (facts.state() != CommandState.RAFT) {
+            return null;
+        }
+        if (facts.isSubcommand()) {
+            return handlers.sendToAllGroups(facts);
+        }
+        return facts.keys().hasAny() && group != null ? handlers.sendToGroup(facts, request, group) : null;
+    }
+
+    /// Returns the error for a command that has to wait for a change of the cluster, or else null. Either the
+    /// namespace of a key is being added or changed, or the command uses locks before all members support them.
+    private @Nullable Reply notYetAvailableError(CommandFacts facts, Request request, GroupPlan plan) {
+        if (plan.hasReserved()
+                && CommandKeys.positionsOf(facts, request).stream()
+                        .anyMatch(at -> plan.isReserved(arguments.key(request, at, 0)))) {
+            return NamespaceErrors.reserved(plan.reserved());
+        }
+        return !cluster.hasLocks() && LockCommands.NAMES.contains(facts.name()) ? LockCommands.NOT_YET : null;
+    }
+
+    /// Returns the error for a command without keys that a transaction cannot queue, or else null.
+    private @Nullable Reply queuingError(CommandFacts facts, Request request) {
+        if (isOnce(facts)) {
+            // The keys of KV.ONCE belong to the command that it wraps, so a transaction could not find their group.
+            return OnceCommands.NOT_ONCE;
+        }
+        return facts.name().equals("SELECT") && !databaseExists(request.number(1)) ? NO_SUCH_DATABASE : null;
+    }
+
+    /// Returns the error for the last key that cannot be used together with the first key, or null if there is none.
+    ///
+    /// @param group the group of the first key; null if that key is leaderless
+    private static @Nullable Reply differentGroupsError(List<Key> keys, @Nullable GroupId group, GroupPlan plan) {
         for (int i = keys.size() - 1; i > 0; i--) {
-            Key other = keys.get(i);
-            GroupId its = plan.groupOf(other);
-            if (!Objects.equals(its, group) && (group == null || !CrossGroupCommands.joins(plan, group, its))) {
-                return refusal(
-                        facts, NamespaceErrors.apart(plan.namespaceOf(keys.getFirst()), plan.namespaceOf(other)));
+            GroupId otherGroup = plan.groupOf(keys.get(i));
+            boolean isCompatible = Objects.equals(otherGroup, group)
+                    || (group != null && CrossGroupCommands.joins(plan, group, otherGroup));
+            if (!isCompatible) {
+                return NamespaceErrors.apart(plan.namespaceOf(keys.getFirst()), plan.namespaceOf(keys.get(i)));
             }
         }
-        if (group == null) {
-            return null;
-        }
-        Reply fault = plan.isTogether(group) ? null : faultOfSpread(facts, request, keys, plan.namespaceOf(group));
-        if (fault == null
-                && open != null
-                && open.group() != null
-                && !open.group().equals(group)) {
-            fault = NamespaceErrors.apart(plan, open.group(), group);
-        }
-        if (fault != null) {
-            return refusal(facts, fault);
-        } else if (facts.name().equals(WATCH)) {
-            return new CommandRegistry.Entry(
-                    facts, facts.shownName(), call -> transactions.watch(call, group, keys), true, false);
-        } else if (!isKnown) {
-            return notServed(facts, plan.namespaceOf(group));
-        }
-        return open != null ? queued(facts, group) : plain(facts, request, group);
+        return null;
     }
 
-    /// A command of a namespace that commits across groups.
-    private CommandRegistry.Entry anySlots(
-            CommandFacts facts,
-            Request request,
-            GroupId group,
-            List<Key> keys,
-            @Nullable Transaction open,
-            GroupPlan plan) {
-        GroupId earlier = open == null ? null : open.group();
-        if (earlier != null && !CrossGroupCommands.joins(plan, group, earlier)) {
-            return refusal(facts, NamespaceErrors.apart(plan, earlier, group));
-        } else if (facts.name().equals(WATCH)) {
-            return new CommandRegistry.Entry(
-                    facts, facts.shownName(), call -> transactions.watch(call, group, keys), true, false);
-        } else if (open != null) {
-            // The first group stands for the namespace. EXEC finds the groups of all keys.
-            return queued(facts, earlier == null ? group : earlier);
-        } else if (keys.stream().allMatch(key -> group.equals(plan.groupOf(key)))) {
-            return plain(facts, request, group);
-        }
-        boolean mayBlock = facts.flags().contains("blocking");
-        CommandHandler handler = call -> {
-            CrossGroup operation = CrossGroupCommands.of(call, facts, keys, plan);
-            GroupRequest sent = GroupSender.requestOf(call, operation);
-            boolean blocks = mayBlock && !(call instanceof InnerCall);
-            sender.send(
-                    call,
-                    group,
-                    operation.isRead(),
-                    blocks ? sent.blocking() : sent,
-                    answering(call, facts, group, sent));
-        };
-        return new CommandRegistry.Entry(facts, facts.shownName(), new Routed(handler), mayBlock, false);
-    }
-
-    private boolean exists(long database) {
-        return database >= 0 && database < cluster.databases();
-    }
-
-    static List<Integer> placesOfKeys(CommandFacts facts, Request request) {
-        try {
-            // Sharded channels stand where keys do, and belong to no namespace.
-            return facts.group().equals("pubsub") ? List.of() : facts.keys().in(request);
-        } catch (MalformedBytes miscounted) {
-            // The command itself says better what is wrong.
-            return List.of();
-        }
-    }
-
-    private CommandRegistry.@Nullable Entry withoutKeys(CommandFacts facts, Request request, Session session) {
-        GroupId group = sender.plan().groupWithoutKeys();
-        if (group == null && facts.group().equals("scripting") && facts.keys().hasAny()) {
-            return refusal(facts, NamespaceErrors.scriptWithoutKeys());
-        } else if (session.transaction() != null) {
-            return group == null ? null : queued(facts, null);
-        } else if (facts.state() != CommandState.RAFT) {
-            return null;
-        } else if (facts.isSubcommand()) {
-            return new CommandRegistry.Entry(facts, facts.shownName(), this::sendToAll, true, false);
-        }
-        return facts.keys().hasAny() && group != null ? plain(facts, request, group) : null;
-    }
-
-    /// `SCRIPT`: each group has scripts of its own.
-    private void sendToAll(Call call) {
-        GroupPlan plan = sender.plan();
-        List<Reply> replies = new ArrayList<>();
-        if (plan.isEmpty()) {
-            // The last namespace with a leader has lost it since the command was read.
-            call.answer(FailureReplies.of(Failure.TRY_AGAIN));
-        }
-        for (GroupId group : plan.replicas().keySet()) {
-            // Like reads they may run beside each other, and be repeated.
-            sender.send(
-                    call,
-                    group,
-                    true,
-                    GroupSender.requestOf(call, new GroupOperation.Command(call.request())),
-                    reply -> {
-                        replies.add(reply);
-                        if (replies.size() == plan.replicas().size()) {
-                            call.answer(replies.stream().reduce(reply, GroupRouter::ofBoth));
-                        }
-                    });
-        }
-    }
-
-    /// An error of either counts, and a script exists if both have it.
-    private static Reply ofBoth(Reply one, Reply other) {
-        if (one instanceof Reply.Listing(var first) && other instanceof Reply.Listing(var second)) {
-            return new Reply.Listing(IntStream.range(0, first.size())
-                    .mapToObj(at -> ofBoth(first.get(at), second.get(at)))
-                    .toList());
-        }
-        return other instanceof Reply.Failure || other.equals(Replies.ZERO) ? other : one;
-    }
-
-    /// The rules of Redis Cluster, so that what works does not depend on how many groups there are.
-    private static @Nullable Reply faultOfSpread(
+    /// Applies the rules of Redis Cluster to a namespace that is spread over several groups: all keys must be in one
+    /// slot and one database. Keys that merely share a group are rejected too, so that the result does not depend on
+    /// the number of groups. Returns the error, or null if the command is allowed.
+    private static @Nullable Reply crossSlotError(
             CommandFacts facts, Request request, List<Key> keys, Namespace namespace) {
         for (Key key : keys) {
             if (key.slot() != keys.getFirst().slot()) {
                 return Transaction.SPREAD;
             }
         }
-        boolean namesDatabase = facts.name().equals("MOVE");
-        for (int i = 3; facts.name().equals("COPY") && i < request.size(); i++) {
+        boolean namesDatabase = isMove(facts);
+        for (int i = COPY_OPTIONS_AT; facts.name().equals("COPY") && i < request.size(); i++) {
             namesDatabase |= request.is(i, "DB");
         }
         return namesDatabase ? NamespaceErrors.otherDatabase(namespace) : null;
     }
 
-    private static CommandRegistry.@Nullable Entry notServed(CommandFacts facts, Namespace namespace) {
-        return facts.isServed() ? refusal(facts, NamespaceErrors.notServed(facts, namespace)) : null;
+    /// Rejects a command that groups cannot execute. Returns null if no namespace supports the command, because the
+    /// registry has its own error for that case.
+    private static @Nullable Entry rejectUnsupported(CommandFacts facts, Namespace namespace) {
+        return facts.isServed() ? GroupHandlers.reject(facts, NamespaceErrors.notServed(facts, namespace)) : null;
     }
 
-    static CommandRegistry.Entry refusal(CommandFacts facts, Reply reply) {
-        return entry(facts, call -> call.answer(call.session().refuse(reply)));
+    /// Records in the session the namespace of the first key that has no leader. `EXEC` will reject the transaction
+    /// because of that key, and its error names the namespace.
+    private void recordKeyWithoutLeader(CommandFacts facts, Request request, Session session, GroupPlan plan) {
+        CommandKeys.positionsOf(facts, request).stream()
+                .map(at -> plan.namespaceOf(arguments.key(request, at, 0)))
+                .filter(namespace -> namespace.isLeaderless() || namespace.isPaxos())
+                .findFirst()
+                .ifPresent(namespace -> session.noteLeaderless(namespace.sentenceForErrors()));
     }
 
-    private static CommandRegistry.Entry queued(CommandFacts facts, @Nullable GroupId group) {
-        return entry(
-                facts, call -> call.answer(call.session().queue(new Transaction.Queued(facts, call.request()), group)));
+    private List<Key> keysOf(CommandFacts facts, Request request, Session session) {
+        int database = databaseOf(session);
+        List<Key> keys = new ArrayList<>();
+        CommandKeys.positionsOf(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
+        return keys;
     }
 
-    private CommandRegistry.Entry plain(CommandFacts facts, Request request, GroupId group) {
-        boolean isRead = facts.flags().contains("readonly");
-        boolean mayBlock = facts.flags().contains("blocking");
-        CommandHandler handler = call -> {
-            GroupRequest sent = GroupSender.requestOf(call, new GroupOperation.Command(call.sent()));
-            if (facts.name().equals("EVAL") || facts.name().equals("EVALSHA")) {
-                sender.sendGuarded(call, group, sent, answering(call, facts, group, sent));
-                return;
-            }
-            // Within another command nobody waits, as in a transaction.
-            sender.send(
-                    call,
-                    group,
-                    isRead
-                            && !FencedCommands.isFenced(call.sent())
-                            && !call.sent().is(0, Sequenced.RUN),
-                    mayBlock && !(call instanceof InnerCall) ? sent.blocking() : sent,
-                    answering(call, facts, group, sent));
-        };
-        return new CommandRegistry.Entry(
-                facts, facts.shownName(), new Routed(handler), mayBlock || Transaction.mayFlush(request), false);
+    /// Returns the database of the next command. In a transaction, a queued `SELECT` may have changed it.
+    private static int databaseOf(Session session) {
+        Transaction transaction = session.transaction();
+        return transaction == null ? session.database() : transaction.database();
     }
 
-    private Consumer<Reply> answering(Call call, CommandFacts facts, GroupId group, GroupRequest sent) {
-        return new Settlement(sender, call, group, sent).before(() -> firstKey(facts, call.request()), call::answer);
+    /// Returns the group of the commands that are already queued, or null if there is none.
+    private static @Nullable GroupId groupOfTransaction(Session session) {
+        Transaction transaction = session.transaction();
+        return transaction == null ? null : transaction.group();
     }
 
-    private static byte[] firstKey(CommandFacts facts, Request request) {
-        List<Integer> places = placesOfKeys(facts, request);
-        return places.isEmpty() ? Settlement.NO_KEY : request.at(places.getFirst());
+    private boolean groupsSupport(CommandFacts facts, Request request) {
+        return facts.state() == CommandState.RAFT || (facts.isServed() && engine.knows(request.at(0)));
     }
 
-    private static CommandRegistry.Entry entry(CommandFacts facts, CommandHandler handler) {
-        return new CommandRegistry.Entry(facts, facts.shownName(), new Routed(handler), false, false);
+    private boolean databaseExists(long database) {
+        return database >= 0 && database < cluster.databases();
     }
 
-    /// Marks what is handled here.
-    record Routed(CommandHandler handler) implements CommandHandler {
+    private static boolean isWatch(CommandFacts facts) {
+        return facts.name().equals("WATCH");
+    }
 
-        @Override
-        public void handle(Call call) {
-            handler.handle(call);
-        }
+    private static boolean isMove(CommandFacts facts) {
+        return facts.name().equals("MOVE");
+    }
+
+    private static boolean isOnce(CommandFacts facts) {
+        return facts.name().equals(OnceCommands.NAME);
     }
 }

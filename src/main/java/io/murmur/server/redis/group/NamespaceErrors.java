@@ -20,7 +20,7 @@ public final class NamespaceErrors {
 
     /// Returns the error for a command that needs a `raft` or `paxos` namespace, but was sent for leaderless keys.
     public static Reply needsLeader(CommandFacts facts, Call call, DataSupplies supplies) {
-        List<Integer> places = GroupRouter.placesOfKeys(facts, call.request());
+        List<Integer> places = CommandKeys.positionsOf(facts, call.request());
         return places.isEmpty()
                 ? facts.refusal()
                 : supplies.withNamespace(facts.refusal(), call.request(), places.getFirst());

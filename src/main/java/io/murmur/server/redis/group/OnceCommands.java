@@ -69,7 +69,7 @@ final class OnceCommands {
         CommandRegistry.Entry entry = registry.entryOf(inner, call.session());
         CommandFacts facts = entry.facts();
         // An entry without facts belongs to an invalid or forbidden request, and its handler replies with the error.
-        if (facts != null && !(entry.handler() instanceof GroupRouter.Routed)) {
+        if (facts != null && !(entry.handler() instanceof GroupHandlers.Routed)) {
             call.answer(NOT_ONCE);
         } else if (facts != null && isSequenced && blocks(facts, inner)) {
             call.answer(BLOCKING);

@@ -34,11 +34,11 @@ final class PaxosCommands {
             CommandFacts facts, List<Key> keys, Session session, GroupPlan plan, GroupSender sender) {
         Namespace namespace = plan.namespaceOf(keys.getFirst());
         if (session.transaction() != null) {
-            return GroupRouter.refusal(facts, NamespaceErrors.noTransactions(namespace));
+            return GroupHandlers.reject(facts, NamespaceErrors.noTransactions(namespace));
         }
         Reply refusal = NamespaceErrors.severalKeys(facts, namespace);
         if (!KEY_BY_KEY.contains(facts.name())) {
-            return GroupRouter.refusal(facts, refusal);
+            return GroupHandlers.reject(facts, refusal);
         }
         CommandHandler handler = call -> {
             if (call instanceof InnerCall) {
@@ -48,6 +48,6 @@ final class PaxosCommands {
                 new KeyByKey(call, facts, keys, plan, sender).proceed();
             }
         };
-        return new CommandRegistry.Entry(facts, facts.shownName(), new GroupRouter.Routed(handler), true, false);
+        return GroupHandlers.routed(facts, handler, true);
     }
 }

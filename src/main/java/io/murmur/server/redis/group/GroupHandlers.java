@@ -1,0 +1,176 @@
+package io.murmur.server.redis.group;
+
+import io.murmur.consensus.group.CrossGroup;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.GroupRequest;
+import io.murmur.engine.Sequenced;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.machine.Key;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandHandler;
+import io.murmur.server.redis.command.CommandRegistry.Entry;
+import io.murmur.server.redis.command.InnerCall;
+import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.session.Transaction;
+import io.murmur.shard.GroupPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Creates the handlers that execute the decisions of [GroupRouter]. Each method returns an [Entry], and nothing is
+/// sent until the connection calls the handler of that entry. An ordinary `SET` uses [#sendToGroup].
+final class GroupHandlers {
+
+    /// Marks the handler of a command that [GroupRouter] has taken. `KV.ONCE` and `KV.FENCE` may wrap only such
+    /// commands.
+    record Routed(CommandHandler handler) implements CommandHandler {
+
+        @Override
+        public void handle(Call call) {
+            handler.handle(call);
+        }
+    }
+
+    private final GroupSender sender;
+    private final GroupTransactions transactions;
+
+    GroupHandlers(GroupSender sender, GroupTransactions transactions) {
+        this.sender = sender;
+        this.transactions = transactions;
+    }
+
+    /// Returns an entry that sends a command to the one group that has all its keys.
+    Entry sendToGroup(CommandFacts facts, Request request, GroupId group) {
+        boolean runsAlone = mayBlock(facts) || Transaction.mayFlush(request);
+        return routed(facts, call -> send(call, facts, group), runsAlone);
+    }
+
+    private void send(Call call, CommandFacts facts, GroupId group) {
+        GroupRequest request = GroupSender.requestOf(call, new GroupOperation.Command(call.sent()));
+        Consumer<Reply> onReply = replyHandler(call, facts, group, request);
+        if (isWritingScript(facts)) {
+            sender.sendGuarded(call, group, request, onReply);
+        } else {
+            sender.send(call, group, isRead(call, facts), blockingIfAllowed(request, call, facts), onReply);
+        }
+    }
+
+    /// Returns an entry that executes a command atomically on several groups, with the commit protocol of their
+    /// namespace.
+    ///
+    /// @param group the group of the first key
+    Entry sendAcrossGroups(CommandFacts facts, GroupId group, List<Key> keys, GroupPlan plan) {
+        CommandHandler handler = call -> {
+            CrossGroup operation = CrossGroupCommands.of(call, facts, keys, plan);
+            GroupRequest request = GroupSender.requestOf(call, operation);
+            Consumer<Reply> onReply = replyHandler(call, facts, group, request);
+            sender.send(call, group, operation.isRead(), blockingIfAllowed(request, call, facts), onReply);
+        };
+        return routed(facts, handler, mayBlock(facts));
+    }
+
+    /// Returns an entry that sends a subcommand of `SCRIPT` to every group, because each group stores its own scripts.
+    Entry sendToAllGroups(CommandFacts facts) {
+        return new Entry(facts, facts.shownName(), this::broadcast, true, false);
+    }
+
+    private void broadcast(Call call) {
+        GroupPlan plan = sender.plan();
+        if (plan.isEmpty()) {
+            // The last namespace with groups has changed its protocol since the command was routed.
+            call.answer(FailureReplies.of(Failure.TRY_AGAIN));
+            return;
+        }
+        List<Reply> replies = new ArrayList<>();
+        Consumer<Reply> onReply = reply -> {
+            replies.add(reply);
+            if (replies.size() == plan.replicas().size()) {
+                call.answer(replies.stream().reduce(reply, GroupHandlers::combine));
+            }
+        };
+        for (GroupId group : plan.replicas().keySet()) {
+            GroupRequest request = GroupSender.requestOf(call, new GroupOperation.Command(call.request()));
+            // These requests are sent as reads, because they may overlap and are safe to retry.
+            sender.send(call, group, true, request, onReply);
+        }
+    }
+
+    /// Combines the replies of two groups to `SCRIPT`. An error from either group is the result, and a script exists
+    /// only if both groups have it.
+    private static Reply combine(Reply one, Reply other) {
+        if (one instanceof Reply.Listing(var first) && other instanceof Reply.Listing(var second)) {
+            return new Reply.Listing(IntStream.range(0, first.size())
+                    .mapToObj(at -> combine(first.get(at), second.get(at)))
+                    .toList());
+        }
+        return other instanceof Reply.Failure || other.equals(Replies.ZERO) ? other : one;
+    }
+
+    /// Returns an entry that executes `WATCH`.
+    ///
+    /// @param group the group of the first key
+    Entry watch(CommandFacts facts, GroupId group, List<Key> keys) {
+        return new Entry(facts, facts.shownName(), call -> transactions.watch(call, group, keys), true, false);
+    }
+
+    /// Returns an entry that adds a command to the open transaction.
+    ///
+    /// @param group the group of the command's keys; null if it has no keys
+    static Entry queue(CommandFacts facts, @Nullable GroupId group) {
+        CommandHandler handler =
+                call -> call.answer(call.session().queue(new Transaction.Queued(facts, call.request()), group));
+        return routed(facts, handler, false);
+    }
+
+    /// Returns an entry that rejects a command with `error`.
+    static Entry reject(CommandFacts facts, Reply error) {
+        return routed(facts, call -> call.answer(call.session().refuse(error)), false);
+    }
+
+    /// Returns an entry whose handler is marked as [Routed].
+    ///
+    /// @param runsAlone whether the command must not overlap with other commands of its connection
+    static Entry routed(CommandFacts facts, CommandHandler handler, boolean runsAlone) {
+        return new Entry(facts, facts.shownName(), new Routed(handler), runsAlone, false);
+    }
+
+    /// Returns the callback that passes the group's reply to the client. Only for `KV.ONCE` with a sequence number,
+    /// [Settlement] may have the group store the reply first.
+    private Consumer<Reply> replyHandler(Call call, CommandFacts facts, GroupId group, GroupRequest request) {
+        return new Settlement(sender, call, group, request).before(() -> firstKey(facts, call.request()), call::answer);
+    }
+
+    private static byte[] firstKey(CommandFacts facts, Request request) {
+        List<Integer> positions = CommandKeys.positionsOf(facts, request);
+        return positions.isEmpty() ? Settlement.NO_KEY : request.at(positions.getFirst());
+    }
+
+    /// Returns whether a command changes nothing. Even a read-only command writes if it is wrapped in `KV.FENCE`, which
+    /// stores the token, or in `KV.ONCE` with a sequence number, which stores the reply.
+    private static boolean isRead(Call call, CommandFacts facts) {
+        return facts.flags().contains("readonly")
+                && !FencedCommands.isFenced(call.sent())
+                && !call.sent().is(0, Sequenced.RUN);
+    }
+
+    /// Allows the request of a blocking command, such as `BLPOP`, to wait for data. A command that is wrapped in
+    /// another command never waits, just as in a transaction.
+    private static GroupRequest blockingIfAllowed(GroupRequest request, Call call, CommandFacts facts) {
+        return mayBlock(facts) && !(call instanceof InnerCall) ? request.blocking() : request;
+    }
+
+    private static boolean mayBlock(CommandFacts facts) {
+        return facts.flags().contains("blocking");
+    }
+
+    private static boolean isWritingScript(CommandFacts facts) {
+        return facts.name().equals("EVAL") || facts.name().equals("EVALSHA");
+    }
+}
