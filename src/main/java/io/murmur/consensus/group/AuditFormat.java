@@ -18,7 +18,8 @@ import io.murmur.machine.Value;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Messages between replicas that are compared, as bytes.
+/// Encodes and decodes the messages with which `bin/murmur verify` compares replicas ([OfAudit]). [GroupFormat] calls
+/// this class after it has handled the byte that marks such a message.
 final class AuditFormat {
 
     private static final int ASK_DIGESTS = 1;
@@ -91,7 +92,7 @@ final class AuditFormat {
                         GroupFormat.readKey(in));
             case ASK_HELD -> new AskHeld(question, StepFormat.readList(in, one -> Key.ofOwned(one.bytes())));
             case HELD -> new Held(question, readStanding(in), StepFormat.readList(in, AuditFormat::readHeld));
-            default -> throw new MalformedBytes("no message about the rows of a replica has the number " + kind);
+            default -> throw new MalformedBytes("unknown type of audit message: " + kind);
         };
     }
 
@@ -102,7 +103,7 @@ final class AuditFormat {
             case 0 -> Condition.WHOLE;
             case 1 -> Condition.FETCHING;
             case 2 -> Condition.UNREADABLE;
-            default -> throw new MalformedBytes("no replica is in condition " + code);
+            default -> throw new MalformedBytes("unknown replica condition: " + code);
         };
         @Nullable NodeId leader = in.u8() == 0 ? null : new NodeId(in.i64());
         return new Standing(applied, condition, leader);

@@ -14,40 +14,52 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The blocking commands of a node's clients, such as `BLPOP`. Not thread-safe.
+/// The caller's side of blocking commands such as `BLPOP`: tracks the commands for which this node's clients are
+/// waiting. [WaitingLines] is the leader's side. Not thread-safe.
 ///
-/// Such a command is a series of attempts. Each is an ordinary command, which takes effect once or is answered that
-/// there is nothing. The next one follows when the leader [wakes][WaitingLines] it, when the leader changes, and now
-/// and then since messages may be lost. Its time ends between attempts only, so nothing is taken for a client that
-/// was told nil. No attempt begins for one that has left, or whose node has ended; one that is under way by then
-/// may still take an element.
+/// A blocking command is a series of attempts. Each attempt is an ordinary command, which either takes effect once or
+/// gets the reply that there is no data yet. This class starts the next attempt in three cases:
+///
+/// - the leader wakes the client, because one of its keys has changed,
+/// - the group has a new leader,
+/// - a few seconds have passed, because the leader's message may have been lost.
+///
+/// A command times out only between two attempts. An element is therefore never removed for a client that has
+/// received nil. No attempt starts after the client has disconnected or its node has stopped, but an attempt that is
+/// in flight at that time may still remove an element.
 public final class BlockedCalls {
-    /// Without being woken a command is tried again after this time at the latest.
+    /// The longest time between two attempts of a command that the leader does not wake.
     static final int AGAIN_MILLIS_MAX = 6_000;
 
+    /// The interval at which [#tick] checks the waiting commands.
     private static final int LOOK_MILLIS = 50;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /// No answer of a blocking command begins like this.
+    /// The first element of the reply to an attempt that found no data. No real reply of a blocking command starts
+    /// with this element.
     private static final Reply NOTHING_YET = new Reply.Truth(false);
 
-    /// Makes an attempt.
+    /// Sends one attempt of a blocking command to the group.
     @FunctionalInterface
     public interface Attempts {
         void make(GroupRequest call, GroupMessage.Waiter waiter, int timeoutMillis, CallerStep step);
     }
 
+    /// A blocking command whose client is waiting.
     private static final class Waiting {
         private final long sinceNanos;
         private final int attemptMillis;
         private GroupRequest call;
+        /// The timeout that the client asked for, as reported by the leader. It is 0 if there is none or it is not
+        /// known yet.
         private long timeoutMillis;
         private long againNanos;
 
-        /// Who has answered the last attempt; null while one is under way.
+        /// The leader and the timing of the reply to the last attempt, or null while an attempt is in flight.
         private @Nullable Served served;
 
-        /// The leader may wake it before the answer to its attempt is here.
+        /// Whether the next attempt is due. The leader's wake-up message can arrive before its reply to the current
+        /// attempt.
         private boolean isWoken;
 
         private Waiting(GroupRequest call, int attemptMillis, long sinceNanos) {
@@ -67,7 +79,8 @@ public final class BlockedCalls {
         this.attempts = attempts;
     }
 
-    /// What the leader answers to an attempt that has found nothing.
+    /// Builds the leader's reply to an attempt that found no data. The reply lists [#NOTHING_YET], the client's
+    /// timeout, and the arguments of the command for the next attempt.
     public static Reply replyTo(Blocked blocked) {
         List<Reply> parts = new ArrayList<>(List.of(NOTHING_YET, Reply.number(blocked.timeoutMillis())));
         for (int i = 0; i < blocked.again().size(); i++) {
@@ -80,15 +93,20 @@ public final class BlockedCalls {
         return waiting.isEmpty();
     }
 
+    /// Registers a blocking command and sends its first attempt.
+    ///
+    /// @param attemptMillis the timeout of each single attempt
     public void begin(GroupRequest call, int attemptMillis, CallerStep step) {
         lookNanos = waiting.isEmpty() ? step.now().nanos() : lookNanos;
         waiting.put(call.id(), new Waiting(call, attemptMillis, step.now().nanos()));
         attempts.make(call, new GroupMessage.Waiter(call.id(), 0), attemptMillis, step);
     }
 
-    /// An attempt was answered.
+    /// Handles the reply to an attempt. Passes a real reply on to the client, and otherwise lets the command wait for
+    /// its next attempt.
     ///
-    /// @param wasResent then the answer may come from the log, and the leader does not know who waits
+    /// @param wasResent whether the attempt was sent more than once. The reply may then come from the log, in which
+    ///     case the leader has not registered the waiting client. The next attempt therefore starts immediately
     public void answered(long id, Reply reply, Served served, boolean wasResent, CallerStep step) {
         Waiting one = Objects.requireNonNull(waiting.get(id));
         if (!(reply instanceof Reply.Listing(var parts))
@@ -103,16 +121,18 @@ public final class BlockedCalls {
                 parts.stream().skip(2).map(part -> ((Reply.Bulk) part).bytes()).toArray(byte[][]::new))));
         one.served = served;
         one.isWoken |= wasResent;
-        // Clients that came together are not all tried at the same moment.
+        // Spread the retries, so that clients that arrived together do not all retry at the same moment.
         one.againNanos =
                 step.now().nanosAfterMillis(AGAIN_MILLIS_MAX - Math.floorMod(id * LOOK_MILLIS, AGAIN_MILLIS_MAX / 2));
         goOn(one, step);
     }
 
+    /// Forgets a command without replying to its client.
     public void end(long id) {
         waiting.remove(id);
     }
 
+    /// Handles the leader's message that the command can now succeed.
     public void wake(long id, CallerStep step) {
         Waiting one = waiting.get(id);
         if (one != null) {
@@ -121,9 +141,9 @@ public final class BlockedCalls {
         }
     }
 
-    /// Ends or repeats the commands that have waited long enough.
+    /// Ends the commands that have timed out, and retries those whose next attempt is due.
     ///
-    /// @param leader to whom commands are sent now
+    /// @param leader the replica to which this node currently sends commands
     public void tick(NodeId leader, CallerStep step) {
         if (!waiting.isEmpty() && step.now().hasReached(lookNanos)) {
             lookNanos = step.now().nanosAfterMillis(LOOK_MILLIS);
@@ -134,6 +154,7 @@ public final class BlockedCalls {
         }
     }
 
+    /// Ends the command, starts its next attempt, or leaves it waiting.
     private void goOn(Waiting one, CallerStep step) {
         Served served = one.served;
         long id = one.call.id();

@@ -4,9 +4,10 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.NodeId;
 
-/// A process that sends commands for its clients.
+/// Identifies a *caller*: one process of a node, which sends the commands of its clients to a group. A restart of the
+/// node creates a new caller.
 ///
-/// @param start greater for each later process of the same node
+/// @param start the start number of the process. Each later process of the same node has a higher one
 public record Caller(NodeId node, long start) {
 
     void writeTo(BytesWriter out) {

@@ -2,15 +2,15 @@ package io.murmur.consensus.group;
 
 import io.murmur.machine.Safeguards;
 
-/// Times of a [GroupCaller].
+/// The timeouts of a [GroupCaller].
 ///
-/// @param pauseMillis before commands are sent again that nobody could run
-/// @param patienceMillis after which another replica is asked
-/// @param busyMillisMax by how much the timeout of a command grows at most while its leader is busy
-/// @param safeguards all of them, except in tests
+/// @param pauseMillis the delay before the caller resends commands that no replica could execute
+/// @param patienceMillis how long the caller waits for a silent leader before it asks the other replicas
+/// @param busyMillisMax the most by which a command's timeout is extended while the leader is busy
+/// @param safeguards the enabled safety rules. Only tests disable any
 public record CallerSettings(int pauseMillis, int patienceMillis, int busyMillisMax, Safeguards safeguards) {
 
-    /// Settings whose timeouts do not grow.
+    /// Creates settings that do not extend timeouts for a busy leader.
     public CallerSettings(int pauseMillis, int patienceMillis, Safeguards safeguards) {
         this(pauseMillis, patienceMillis, 0, safeguards);
     }

@@ -6,44 +6,45 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
 
-/// What a [GroupCaller] sees and does in one step.
+/// The environment of a [Requester] such as [GroupCaller] during one step, that is, while it handles one input. It
+/// provides the time and the reachability of nodes, and accepts messages to replicas and replies to clients.
 public interface CallerStep {
 
     Now now();
 
-    /// When the reply that is being handled reached this node.
+    /// Returns the time at which the reply that is being handled reached this node.
     default long replyArrivedNanos() {
         return now().nanos();
     }
 
-    /// Learns when the messages of this step leave the node.
+    /// Returns an object that records when the messages of this step leave the node.
     default Departure departure() {
         Departure atOnce = new Departure();
         atOnce.leave(now().nanos());
         return atOnce;
     }
 
-    /// Whether a node was heard from lately.
+    /// Returns whether this node has recently received a message from `node`.
     boolean isReachable(NodeId node);
 
-    /// Whether replies of a node are late because it, or this node, is busy with other commands.
+    /// Returns whether replies from `node` are late because that node or this one is busy with other commands.
     default boolean isDelayed(NodeId node) {
         return false;
     }
 
     void send(NodeId to, Message message);
 
-    /// The answer to a request.
+    /// Delivers the reply to the client's request with this id.
     void answer(long id, Reply reply, Served served);
 
-    /// A request was not answered in time.
+    /// Reports that the request with this id got no reply in time.
     ///
-    /// @param mayHaveRun whether it may take effect, now or later
+    /// @param mayHaveRun whether the request may have taken effect, or may still take effect
     void giveUp(long id, boolean mayHaveRun);
 
-    /// Whether the client of a blocking command is still there.
+    /// Returns whether the client of a blocking command is still connected and waiting.
     boolean isAwaited(long id);
 
-    /// Tells the subscribers of this node.
+    /// Delivers a published message or a keyspace event to the subscribers on this node.
     void deliver(Notice notice);
 }

@@ -13,14 +13,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What one batch of commands has changed: the payload of a log entry.
+/// The payload of a log entry: the effects of one batch of commands. The log stores these effects, and never the
+/// commands themselves.
 ///
-/// @param wallMillis the time at which the batch ran. See [LogTime]
-/// @param items the new items, null for deleted keys
-/// @param notices for subscribers. They are in the log so that the next leader tells them if this one cannot
+/// @param wallMillis the time at which the batch was executed, see [LogTime]
+/// @param items the new item of each changed key, or null for a deleted key
+/// @param results the replies that a later leader needs if a caller retries its commands
+/// @param notices published messages and keyspace events. They are in the log so that the next leader can send them
+///     to the subscribers if this leader fails first
 record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Result> results, List<Notice> notices) {
 
-    /// The payload of the first entry of a leader.
+    /// The meaning of an empty payload, such as that of a leader's first entry.
     static final Change NOTHING = new Change(0, Collections.emptyMap(), List.of(), List.of());
 
     Value encoded() {
@@ -41,12 +44,13 @@ record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Result> resu
         return Value.ofOwned(out.toByteArray());
     }
 
-    /// The time of the log with this entry, which may have none of its own.
+    /// Returns the group's time after this entry. An entry with an empty payload has no time, and leaves it at
+    /// `beforeMillis`.
     long timeAfter(long beforeMillis) {
         return wallMillis == 0 ? beforeMillis : wallMillis;
     }
 
-    /// The time alone.
+    /// Decodes only the time of a payload. Returns 0 for an empty payload.
     static long wallMillisOf(Value payload) {
         return payload.length() == 0 ? 0 : new BytesReader(payload.bytes()).i64();
     }

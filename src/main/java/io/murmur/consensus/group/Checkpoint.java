@@ -9,14 +9,16 @@ import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.machine.Safeguards;
 
-/// What is stored with the rows of a group, in the same write: up to where they include the log, and what of
-/// the state is in no row.
+/// The state of a replica that is not in any row, including the log position of the rows. It is stored with the rows
+/// in one atomic write. After a restart, the replica replays the log from this position.
 ///
-/// @param ballot term and vote, which may stand in a part of the node's log that is gone
-/// @param index of the last log entry that the rows include
-/// @param indexTerm its term
-/// @param wallMillis the time of the last batch up to there
-/// @param results answers that callers may ask for again; nobody changes them any more
+/// @param ballot the term and the vote. They are stored here because their log record may be in a part of the node's
+///     log that has been released
+/// @param membership whether the replica is a voter or a learner
+/// @param index the index of the last log entry that the rows include
+/// @param indexTerm the term of that entry
+/// @param wallMillis the time of the last batch up to that entry
+/// @param results the replies that callers may request again by retrying. Must not be modified
 public record Checkpoint(
         RaftRecord.Ballot ballot,
         Membership membership,
@@ -28,14 +30,14 @@ public record Checkpoint(
     private static final int MEMBER = 1;
     private static final int HAS_EARLY_TERM = 2;
 
-    /// Of a replica without rows.
+    /// Returns the checkpoint of a replica that has no rows.
     ///
-    /// @param isMember whether the group is as new as the replica
+    /// @param isMember true if the group is as new as the replica, so that the replica cannot have missed anything
     public static Checkpoint nothing(boolean isMember) {
         return new Checkpoint(new RaftRecord.Ballot(0, null), Membership.first(isMember), 0, 0, 0, new ResultMemory());
     }
 
-    /// The log behind the rows, before the node's log is replayed.
+    /// Returns an empty Raft log that starts after this checkpoint. The node's log is then replayed into it.
     public LogState log(Safeguards safeguards) {
         return LogState.behindCheckpoint(ballot, index, indexTerm, membership, safeguards);
     }
@@ -54,7 +56,7 @@ public record Checkpoint(
 
     public static Checkpoint readFrom(BytesReader in) {
         if (!(RaftFormat.readRecord(in) instanceof RaftRecord.Ballot ballot)) {
-            throw new MalformedBytes("the state of a partition does not begin with its term");
+            throw new MalformedBytes("the checkpoint of a group does not start with its term");
         }
         int flags = in.u8();
         Membership membership =

@@ -12,12 +12,18 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A command or transaction whose keys are in several groups. It never leaves the client's node, which coordinates it.
+/// A command or transaction whose keys are in several groups. The client's node coordinates it, and sends each group
+/// [TransactionStep]s. This record itself is never sent to another node.
 ///
-/// @param isExec whether the reply lists the results of the commands. Otherwise there is one command
+/// @param protocol two-phase or three-phase commit
+/// @param keyed the commands with their keys
+/// @param isExec true for an `EXEC`, whose reply lists the results of all commands. If false, there is a single
+///     command
+/// @param watched the keys of a preceding `WATCH`
 /// @param places the group of each key that is named or watched, and of the row of a [Sequenced] operation
-/// @param isRead whether all commands only read
-/// @param awaitsCommit whether the reply waits for the last round, so that the breakdown of its latency shows that too
+/// @param isRead whether all commands are read-only
+/// @param awaitsCommit whether the reply waits for the last round of the commit protocol, so that the latency
+///     breakdown includes that round
 public record CrossGroup(
         CommitProtocol protocol,
         List<Keyed> keyed,
@@ -28,10 +34,10 @@ public record CrossGroup(
         boolean awaitsCommit)
         implements GroupOperation {
 
-    /// A command, and the keys that it names in the order of its arguments.
+    /// A command with the keys that it names, in the order of its arguments.
     public record Keyed(Request command, List<Key> keys) {}
 
-    /// The participants, in ascending order.
+    /// Returns the participating groups in ascending order.
     public List<GroupId> groups() {
         return places.values().stream().distinct().sorted().toList();
     }
@@ -44,7 +50,7 @@ public record CrossGroup(
         return watched.stream().filter(one -> groupOf(one.key()).equals(group)).toList();
     }
 
-    /// The keys by group.
+    /// Returns the keys of each participating group.
     public SortedMap<GroupId, List<Key>> keysByGroup() {
         SortedMap<GroupId, List<Key>> keys = new TreeMap<>();
         places.forEach((key, group) ->
@@ -52,9 +58,10 @@ public record CrossGroup(
         return keys;
     }
 
-    /// The same transaction as a sequenced operation.
+    /// Returns a copy of this transaction that runs as a sequenced operation, which takes effect only once if the
+    /// client retries it.
     ///
-    /// @param group keeps the reply
+    /// @param group the group that stores the reply
     public CrossGroup under(Sequenced sequenced, GroupId group) {
         List<Keyed> all = new ArrayList<>(keyed);
         all.addFirst(new Keyed(sequenced.opening(), List.of()));
@@ -63,7 +70,7 @@ public record CrossGroup(
         return new CrossGroup(protocol, all, isExec, watched, more, false, awaitsCommit);
     }
 
-    /// The same operation with another form of its only command.
+    /// Returns a copy of this operation in which `command` replaces the single command. The keys stay the same.
     public CrossGroup with(Request command) {
         List<Keyed> only = List.of(new Keyed(command, keyed.getFirst().keys()));
         return new CrossGroup(protocol, only, isExec, watched, places, isRead, awaitsCommit);

@@ -3,24 +3,28 @@ package io.murmur.consensus.group;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.resp.Request;
 
-/// What a backup asks the leader of a group: `KV.CUT step id argument...`, where `id` names the cut. See [Cuts].
+/// The steps with which a backup takes and reads a consistent cut of a group. The backup sends them to the group's
+/// leader as `KV.CUT step id argument...`, where `id` identifies the cut. [Cuts] executes them.
 public enum CutStep {
-    /// Waits for the two-phase transactions that are prepared, since their clients may have got a reply.
+    /// Waits until the prepared two-phase transactions have ended, because their clients may already have a reply.
     DRAIN,
-    /// Keeps the cut from expiring. Its reply also shows that the group has a leader.
+    /// Keeps the cut from expiring. The reply also shows that the group has a leader.
     KEEP,
-    /// Holds back the commits of transactions across groups until [#FREEZE]. Replies with a random mark.
+    /// Delays the commits of transactions across groups until [#FREEZE]. Replies with a random number, the *mark*,
+    /// which identifies this hold.
     HOLD,
     /// Freezes the rows, and replies with a [FrozenGroup].
     FREEZE,
-    /// Adds the changes of prepared transactions to the frozen rows. The argument has their ids.
+    /// Adds the changes of prepared transactions to the frozen rows. The argument contains the ids of these
+    /// transactions.
     COMMIT,
-    /// Replies with the last key of the page behind the key in the argument, or of the first page without one, and
-    /// with its rows. Small collections are preceded by their pages. The reply is nil behind the last page.
+    /// Reads the page of rows after the key in the argument, or the first page if there is no argument. Replies with
+    /// the last key of the page and its rows, or with nil after the last page. The row of a small collection is
+    /// preceded by the rows that hold its elements.
     PAGE,
-    /// Replies with the rows of the first of the keys in the argument, as many as fit into a page.
+    /// Replies with the rows of the keys in the argument, from the first key on, as many as fit into one page.
     ROWS,
-    /// Like [#PAGE], for the rows of fences.
+    /// Works like [#PAGE], but reads the rows that hold the fences of keys.
     FENCES,
     /// Releases the frozen rows.
     END;
@@ -28,7 +32,7 @@ public enum CutStep {
     /// The name of the command.
     public static final String COMMAND = "KV.CUT";
 
-    /// The error code of a leader that does not have the cut. The backup then makes a new one.
+    /// The error code with which a leader reports that it does not have the cut. The backup then takes a new cut.
     public static final String LOST = "CUTLOST";
 
     static CutStep of(Request command) {

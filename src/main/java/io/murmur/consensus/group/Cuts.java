@@ -24,18 +24,20 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The cuts that a leader keeps for backups. A *cut* is the frozen rows of some groups, in which each transaction
-/// across groups is whole or absent. Belongs to a leader for one term. Not thread-safe.
+/// Holds the consistent cuts that a leader keeps for running backups, and executes each [CutStep]. A *cut* consists
+/// of the frozen rows of several groups, and contains each transaction across groups either completely or not at all.
+/// Each [LeaderTerm] has one instance. Not thread-safe.
 ///
-/// A backup first has all groups hold back their commits, and then freezes each. A transaction is thus either
-/// committed in its home group before any group is frozen, or in no frozen group. In the first case the home group
-/// still remembers it, unless all participants have applied it. See `src/docs/design-backup.md`.
+/// A backup first tells all groups to delay their commits, and then freezes each group. A transaction commits first
+/// in its [home group][TransactionHeader#home]. So either the home group committed it before any group was frozen, or
+/// no frozen group has committed it. In the first case the home group still remembers the commit, unless all
+/// participants have applied it, and the backup can add it to the other groups. See `src/docs/design-backup.md`.
 final class Cuts {
 
-    /// Commits wait for so long at the most. Their coordinators give up a second later.
+    /// The longest time for which commits are delayed. Their coordinators time out one second later.
     private static final int HOLD_MILLIS = 2_000;
 
-    /// The cut of a backup that was killed is released after this time.
+    /// The time after which an unused cut is released, for example because the backup was killed.
     private static final int UNUSED_MILLIS = 300_000;
 
     private static final int CUTS_MAX = 4;
@@ -43,14 +45,18 @@ final class Cuts {
     private static final int PAGE_BYTES = 128 << 10;
     private static final int ARGUMENT_AT = 3;
 
+    /// This group's part of one cut. It delays commits until it is frozen.
     private static final class Cut {
         private final long mark;
         private long endNanos;
+        /// The frozen rows, or null before [CutStep#FREEZE].
         private @Nullable FrozenRows rows;
+        /// The transactions that were open in this group when it was frozen.
         private List<Participation> open = List.of();
         private Reply frozen = Replies.NULL;
 
-        /// About as many rows as fit into a page, so that few are read in vain.
+        /// The number of rows to read for the next page. It follows the number that fitted into the last page, so
+        /// that few rows are read and then not used.
         private int pageRows = PAGE_ROWS;
 
         private Cut(long mark, long endNanos) {
@@ -63,9 +69,11 @@ final class Cuts {
     private final Supplier<FrozenRows> newest;
     private final Safeguards safeguards;
 
-    /// By id, the oldest first.
+    /// The cuts by id, oldest first.
     private final LinkedHashMap<String, Cut> cuts = new LinkedHashMap<>();
 
+    /// Creates an instance without cuts.
+    ///
     /// @param newest freezes the rows with all changes that the leader has made, committed or not
     Cuts(LockTable locks, Supplier<FrozenRows> newest, Safeguards safeguards) {
         this.locks = locks;
@@ -73,7 +81,8 @@ final class Cuts {
         this.safeguards = safeguards;
     }
 
-    /// Whether an operation has to be sent again later, because it would apply or forget a commit.
+    /// Returns whether the leader must decline an operation, because it could apply or forget a commit while a cut
+    /// delays commits. The caller resends the operation later.
     boolean holdsBack(GroupOperation operation, Now now) {
         return !cuts.isEmpty()
                 && (operation instanceof TransactionStep.Decide
@@ -83,8 +92,10 @@ final class Cuts {
                 && cuts.values().stream().anyMatch(cut -> cut.rows == null && !now.hasReached(cut.endNanos));
     }
 
-    /// @param arrived the [LockTable#sequence] when the command arrived
-    /// @throws KeyLocked if the command has to wait
+    /// Executes a `KV.CUT` command and returns its reply.
+    ///
+    /// @param arrived the value of [LockTable#sequence] when the command arrived
+    /// @throws KeyLocked if the command has to wait for a transaction
     Reply answer(Request command, long arrived, Workspace keys, Now now) {
         expire(now);
         try {
@@ -92,7 +103,7 @@ final class Cuts {
         } catch (MalformedBytes fault) {
             return Reply.error(String.valueOf(fault.getMessage()));
         } catch (IllegalArgumentException | IndexOutOfBoundsException defect) {
-            // A damaged collection must not end one leader after the other.
+            // A corrupt collection must fail only this command. Otherwise it would crash one leader after another.
             throw new CommandDefect(CutStep.COMMAND, defect);
         }
     }
@@ -188,6 +199,7 @@ final class Cuts {
         return Replies.OK;
     }
 
+    /// Reads one page of the frozen rows, as described at [CutStep#PAGE].
     private static Reply page(Cut cut, @Nullable Key after, int databases) {
         FrozenRows rows = rowsOf(cut);
         BytesWriter out = new BytesWriter(PAGE_BYTES / 4);
@@ -213,6 +225,7 @@ final class Cuts {
         return last == null ? Replies.NULL : Reply.listing(Reply.bulk(last.bytes()), Reply.bulk(out.toByteArray()));
     }
 
+    /// Encodes a row and returns its approximate size in bytes.
     private static long write(Key key, Item item, BytesWriter out) {
         item.writeTo(out.bytes(key.bytes()));
         return key.length() + item.weight();
@@ -236,7 +249,7 @@ final class Cuts {
         return !cuts.isEmpty();
     }
 
-    /// Ends holds and cuts whose time is over.
+    /// Releases the cuts that have expired, whether they are frozen or still delay commits.
     void expire(Now now) {
         if (cuts.isEmpty()) {
             return;

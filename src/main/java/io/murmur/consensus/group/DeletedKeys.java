@@ -4,8 +4,11 @@ import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
 
-/// Which keys were deleted lately, for clients that watch a key which does not exist: it may come and go before
-/// their `EXEC`. Belongs to a leader for one term. Mutable.
+/// Remembers the most recently deleted keys, and the log index of each deletion. Each [LeaderTerm] has one instance.
+/// Not thread-safe.
+///
+/// A client can `WATCH` a key that does not exist. If the key is created and deleted again before the `EXEC`, no row
+/// shows that it has changed. [KeyVersions] detects such a change with this class.
 final class DeletedKeys {
 
     private static final int KEYS_MAX = 10_000;
@@ -14,14 +17,17 @@ final class DeletedKeys {
 
     private final ArrayDeque<Deleted> inOrder = new ArrayDeque<>();
     private final LookupTable<Key, Long> last = new LookupTable<>();
-    /// What was deleted up to this entry is forgotten.
+    /// The log index up to which deletions are unknown, because they precede this term or have been evicted.
     private long floor;
 
-    /// @param floor the last entry before the term
+    /// Creates an empty instance.
+    ///
+    /// @param floor the index of the last entry before this term
     DeletedKeys(long floor) {
         this.floor = floor;
     }
 
+    /// Records that the entry at `index` deletes a key. Evicts the oldest deletion if there are too many.
     void add(Key key, long index) {
         inOrder.add(new Deleted(key, index));
         last.put(key, index);
@@ -35,12 +41,12 @@ final class DeletedKeys {
         }
     }
 
-    /// The lowest index for which [#isUntouchedSince] can be true.
+    /// Returns the lowest index for which [#isUntouchedSince] can return true.
     long floor() {
         return floor;
     }
 
-    /// Whether a key was surely not deleted behind an entry.
+    /// Returns true if the key was certainly not deleted after the entry at `index`.
     boolean isUntouchedSince(long index, Key key) {
         Long deleted = last.get(key);
         return index >= floor && (deleted == null || deleted <= index);

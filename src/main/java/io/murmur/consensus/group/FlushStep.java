@@ -4,27 +4,28 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
-/// A step of `FLUSHDB` or `FLUSHALL` at the leader of a group, see [Flushes]. Nodes send it as
-/// `KV.FLUSHSTEP kind token argument`; clients cannot.
+/// One step of `FLUSHDB` or `FLUSHALL`, which [Flushes] executes at the leader of a group. Nodes send it as
+/// `KV.FLUSHSTEP kind token argument`. Clients cannot send this command.
 ///
-/// @param token the leader's reply to [Kind#BEGIN]
+/// @param token identifies the flush. It is the leader's reply to [Kind#BEGIN]
+/// @param argument a number whose meaning depends on `kind`
 public record FlushStep(Kind kind, long token, long argument) implements GroupOperation {
 
     public static final String COMMAND = "KV.FLUSHSTEP";
 
-    /// The reply of a leader that does not know the token, because it is new or the flush was too slow.
+    /// The reply of a leader that does not know the token, because the leader is new or the flush has expired.
     public static final Reply LOST = new Reply.Simple("LOST");
 
-    /// The steps in their order.
+    /// The steps of a flush, in the order in which they are sent.
     public enum Kind {
-        /// Replies with a token. The argument is the set of databases.
+        /// Starts a flush and replies with its token. The argument is the set of databases to flush.
         BEGIN,
         /// Refuses new transactions across groups until [#MARK], and waits until the open ones have ended.
         HOLD,
         /// Marks all keys that exist now as old.
         MARK,
-        /// Deletes a page of old keys, from the hash in the argument on. Replies with their number and, unless the
-        /// flush is complete, with the hash of the next page.
+        /// Deletes one page of old keys, starting at the hash in the argument. Replies with the number of deleted
+        /// keys and, unless the flush is complete, with the hash at which the next page starts.
         PAGE,
         /// Abandons the flush.
         END

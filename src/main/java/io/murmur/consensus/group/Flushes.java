@@ -11,16 +11,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The flushes that are running in a group. Belongs to a leader for one term. Not thread-safe.
+/// Tracks the `FLUSHDB` and `FLUSHALL` commands that are running in a group, and executes each [FlushStep]. Each
+/// [LeaderTerm] has one instance. Not thread-safe.
 ///
-/// A flush deletes its keys page by page, while other commands run. `RENAME` or `LMOVE` could carry old data to a page
-/// that the flush has passed. So the flush first notes the end of the log. A row up to that index is *old*, and a
-/// command that looks it up deletes it, as if it had expired. Newer rows therefore hold no old data, and are kept.
+/// A flush deletes its keys page by page, while other commands run. `RENAME` or `LMOVE` could move old data to a page
+/// that the flush has already passed. So the flush first records the last index of the log. A row that was written up
+/// to that index is *old*, and a command that looks it up deletes it, as if it had expired. Newer rows therefore
+/// contain no old data, and the flush keeps them.
 ///
 /// This state is only in memory. After a change of leader, the client's node starts the flush again.
 final class Flushes {
 
-    /// Transactions wait this long at most for a flush whose node has failed.
+    /// The longest time for which a flush blocks transactions. The limit matters if the node that runs the flush
+    /// fails.
     private static final int HOLD_MILLIS = 3_000;
 
     /// A flush is abandoned if its next step does not arrive within this time.
@@ -31,16 +34,19 @@ final class Flushes {
     private static final int PAGE_BYTES = 256 << 10;
     private static final long UNMARKED = -1;
 
-    /// What a step needs of the leader. Both methods delay the reply until the entries concerned are committed.
+    /// The leader's log as a step sees it. Calling either method delays the step's reply until the entries that the
+    /// result depends on are committed.
     interface Leader {
+        /// Returns the index of the last entry in the log.
         long lastIndex();
 
-        /// Whether the log has a newer state of a key than the committed rows have.
+        /// Returns whether an uncommitted entry changes the key.
         boolean isSuperseded(Key key);
     }
 
     private static final class Flush {
         private final int databases;
+        /// The log index up to which rows are old, or [Flushes#UNMARKED] before [FlushStep.Kind#MARK].
         private long oldIndex = UNMARKED;
         private boolean isHolding;
         private long endNanos;
@@ -55,7 +61,7 @@ final class Flushes {
     private final Rows rows;
     private final LockTable locks;
 
-    /// By token.
+    /// The running flushes by token.
     private final Map<Long, Flush> flushes = new LinkedHashMap<>();
 
     Flushes(RaftReplica raft, Rows rows, LockTable locks) {
@@ -68,29 +74,35 @@ final class Flushes {
         return flushes.isEmpty();
     }
 
+    /// Returns whether a flush currently blocks new transactions across groups.
     boolean holdsTransactions() {
         return !isIdle() && flushes.values().stream().anyMatch(flush -> flush.isHolding);
     }
 
-    /// Whether a flush has to delete the row that the entry `index` has written.
+    /// Returns whether a running flush has to delete a row.
+    ///
+    /// @param index the index of the entry that wrote the row
     boolean isOld(Key key, long index) {
         return index != KeyVersions.NO_ROW
                 && flushes.values().stream().anyMatch(flush -> isOld(flush, index) && key.isIn(flush.databases));
     }
 
-    /// After `murmur recover`, rows from an unfinished snapshot can have indexes beyond the log.
+    /// Returns whether a row with this index is old for a flush. An index beyond the log also counts as old: after
+    /// `murmur recover`, rows from an unfinished snapshot can have such an index.
     private boolean isOld(Flush flush, long index) {
         return flush.oldIndex != UNMARKED && (index <= flush.oldIndex || index > raft.lastIndex() + 1);
     }
 
-    /// Abandons the flushes whose time is over.
+    /// Abandons the flushes whose next step has not arrived in time.
     void expire(Now now) {
         if (!isIdle()) {
             flushes.values().removeIf(flush -> now.hasReached(flush.endNanos));
         }
     }
 
-    /// @throws KeyLocked if the step has to wait
+    /// Executes a step and returns its reply.
+    ///
+    /// @throws KeyLocked if the step has to wait for a transaction
     Reply answer(FlushStep step, Workspace keys, Leader leader, Now now) {
         Flush flush = flushes.get(step.token());
         return switch (step.kind()) {
@@ -107,7 +119,7 @@ final class Flushes {
 
     private Reply begin(int databases, Workspace keys, Now now) {
         if (!keys.surroundings().hasTransactionTime()) {
-            throw new Aborted("NOTSUPPORTED", "not all nodes know " + FlushStep.COMMAND + "; nothing was done");
+            throw new Aborted("NOTSUPPORTED", "not all nodes support " + FlushStep.COMMAND + "; nothing was done");
         } else if (flushes.size() == FLUSHES_MAX) {
             throw new Aborted("TRYAGAIN", "too many flushes are running; nothing was done");
         }
@@ -138,7 +150,8 @@ final class Flushes {
         return Replies.OK;
     }
 
-    /// All old rows are committed, because the reply to the mark has waited for them.
+    /// Deletes the old rows of one page. It is enough to read the committed rows: the reply to [FlushStep.Kind#MARK]
+    /// waited until all old rows were committed.
     private Reply deletePage(Flush flush, FlushStep step, Workspace keys, Leader leader, Now now) {
         flush.endNanos = now.nanosAfterMillis(UNUSED_MILLIS);
         List<KeyedRow> page = rows.after(new WantedRows(Key.beforeHash(step.argument()), PAGE_ROWS, flush.databases));
@@ -150,12 +163,13 @@ final class Flushes {
                 keys.discard(one.key(), one.row().item());
                 deleted++;
             }
-            // Each collection that is deleted frees up to a page of children.
+            // Deleting a collection also changes the rows of its child pages, so limit the changes as well.
             if (keys.changes().size() >= 2 * PAGE_ROWS || keys.changedBytes() >= PAGE_BYTES) {
                 break;
             }
         }
-        // Keys can have equal hashes, so the next page begins at the last hash if this one has made progress.
+        // Several keys can have the same hash. If this page deleted a key, the next page therefore starts at the last
+        // hash again.
         if (deleted > 0 || (!page.isEmpty() && lastHash != -1)) {
             return Reply.listing(Reply.number(deleted), Reply.number(deleted > 0 ? lastHash : lastHash + 1));
         }

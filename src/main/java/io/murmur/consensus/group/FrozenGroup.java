@@ -8,11 +8,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The reply of a group to [CutStep#FREEZE].
+/// The reply of a group to [CutStep#FREEZE]. It describes the group at the moment at which a backup froze its rows.
 ///
-/// @param mark the reply to the [CutStep#HOLD] that lasted until then
-/// @param wallMillis the group's time, which decides what has expired
+/// @param mark the group's reply to the [CutStep#HOLD] that was in effect until the freeze
+/// @param wallMillis the group's time, which decides which keys have expired
 /// @param lastToken the last fencing token that the group has issued, or 0
+/// @param prepared the transactions that the group has prepared, but not yet committed or aborted
+/// @param committed the transactions that the group has committed as their home group, and still remembers
 public record FrozenGroup(
         long mark, long wallMillis, long lastToken, List<TransactionId> prepared, List<TransactionId> committed) {
 
@@ -28,7 +30,7 @@ public record FrozenGroup(
         ids.forEach(id -> id.writeTo(out));
     }
 
-    /// Reads the bytes of a reply.
+    /// Decodes the bytes of a reply.
     public static FrozenGroup of(byte[] reply) {
         BytesReader in = new BytesReader(reply);
         return new FrozenGroup(
@@ -39,8 +41,8 @@ public record FrozenGroup(
                 StepFormat.readList(in, TransactionId::readFrom));
     }
 
-    /// For each group of a cut, the argument of its [CutStep#COMMIT]: its prepared transactions that their home
-    /// groups have committed. It is empty if there are none.
+    /// Returns the argument of [CutStep#COMMIT] for each group of a cut. The argument lists the transactions that are
+    /// prepared in that group and committed in their home group. It is empty if there are none.
     public static List<Value> commitsOf(List<FrozenGroup> groups) {
         Set<TransactionId> committed = new LinkedHashSet<>();
         groups.forEach(group -> committed.addAll(group.committed()));

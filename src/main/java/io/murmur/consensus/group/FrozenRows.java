@@ -7,19 +7,20 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a group as they were at one moment: stored ones, and the changes that lie over them. Not thread-safe.
+/// A point-in-time view of the rows of a group, from which a backup reads. It consists of a snapshot of the stored
+/// rows, and of changes in memory that override them. Not thread-safe.
 public final class FrozenRows {
 
-    /// Stored rows that do not change any more.
+    /// An immutable snapshot of the stored rows.
     public interface Stored {
 
         @Nullable
         Row find(Key key);
 
-        /// See [Rows#after].
+        /// Returns a page of rows, like [Rows#after].
         List<KeyedRow> after(WantedRows page);
 
-        /// Lets the storage drop rows that have changed since.
+        /// Releases the snapshot, so that the storage engine can drop the old versions of changed rows.
         void release();
     }
 
@@ -30,9 +31,9 @@ public final class FrozenRows {
         this.stored = stored;
     }
 
-    /// Lays a change over the rows and over earlier changes.
+    /// Adds a change, which overrides the stored row and any earlier change of the key.
     ///
-    /// @param item null if the row was deleted
+    /// @param item the new item, or null if the row was deleted
     public void change(Key key, @Nullable Item item) {
         changes.put(key, item);
     }
@@ -46,10 +47,10 @@ public final class FrozenRows {
         return row == null ? null : row.item();
     }
 
-    /// The keys of some databases behind a key, from about `limit` rows. Only the last page is empty.
+    /// Returns the next page of about `limit` rows from the given databases. Only the last page is empty.
     ///
-    /// @param after null for the first page
-    /// @return null for a deleted row
+    /// @param after the key after which the page starts, or null for the first page
+    /// @return the item of each key, or null for a deleted row
     NavigableMap<Key, @Nullable Item> pageAfter(@Nullable Key after, int limit, int databases) {
         NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
         stored.after(new WantedRows(after, limit, databases))

@@ -18,18 +18,35 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Brings the commands of a node's clients to the leader of a group, and sends them again until they are
-/// answered. Not thread-safe.
+/// Sends the commands of a node's clients to the leader of one Raft group, and resends them until they get a reply or
+/// time out. This is the client's side of a group. [LeaderTerm] is the leader's side, and explains the protocol as a
+/// whole. Used only on the shard's thread.
 ///
-/// Commands of one connection are answered in their order. What is sent again is sent together with all that came
-/// later on its connection; answers that those have had by then do not count, since they may have run before it.
+/// ## Finding the leader
 ///
-/// The timeout of a command runs while nothing moves. It starts anew when the oldest open command is answered, and it
-/// rests while the leader is busy. A command that has timed out may still be on its way. The next commands are logged
-/// with a floor above its number, so it takes effect before them or never.
+/// Commands go to the *target*, the replica that this caller believes to be the leader. The target changes when it
+/// becomes unreachable, names another leader, or keeps declining commands. If the target is only silent, the caller
+/// first asks the other replicas which node leads.
+///
+/// ## Order
+///
+/// The caller numbers its commands, and a command is *open* until its client has a reply or a timeout. The commands
+/// of one connection get their replies in order. When a command is resent, all later commands of its connection are
+/// resent too. Any replies that these later commands already have are discarded, because they may have been executed
+/// before the resent command.
+///
+/// ## Timeouts
+///
+/// A command's timeout counts only time without progress. It restarts whenever the oldest open command gets a reply,
+/// and it is extended while the leader is busy.
+///
+/// A command that has timed out may still be in flight. Each command carries the caller's *floor*, the lowest number
+/// that is still open, and leaders drop commands below a floor that they know. After a timeout, the caller asks the
+/// leader to log the following commands, which puts the new floor into the log. The command that timed out therefore
+/// takes effect before them or never.
 public final class GroupCaller implements Requester {
 
-    /// A call without an answer. Those of one connection are linked.
+    /// A command whose client has no reply yet. The open commands of one connection form a doubly linked list.
     private static final class Open {
         private final GroupRequest call;
         private final GroupMessage.@Nullable Waiter waiter;
@@ -38,11 +55,15 @@ public final class GroupCaller implements Requester {
         private final int timeoutMillis;
         private @Nullable Open previous;
         private @Nullable Open next;
+        /// The number of times that the command has been sent.
         private int attempt;
+        /// Whether the latest attempt still counts. False while the command waits to be sent or resent.
         private boolean isSent;
+        /// Whether an earlier attempt may have been executed.
         private boolean mayHaveRun;
         private long sentNanos;
         private @Nullable Departure sentIn;
+        /// The leader's reply. It is kept here until the earlier commands of the connection have their replies.
         private @Nullable Reply reply;
         private @Nullable Served served;
 
@@ -60,64 +81,78 @@ public final class GroupCaller implements Requester {
         }
     }
 
+    /// Identifies a log entry.
     private record Entry(long term, long index) {}
 
-    /// Replicas keep an answer until a later command of its caller is logged. After one this large, that is seen to.
+    /// The reply size above which the caller sends [#RELEASE]. Replicas keep a logged reply in memory until a later
+    /// command of the same caller is logged.
     private static final long LARGE_ANSWER_BYTES = 128 << 10;
 
-    /// No client has its id or its connection.
+    /// A no-op that the leader logs, so that the replicas free a large reply. No client uses its request id or its
+    /// connection id.
     private static final GroupRequest RELEASE =
             new GroupRequest(Long.MIN_VALUE, Long.MIN_VALUE, 0, new GroupOperation.Command(Request.of("PING")));
 
+    /// The number of declines that name no other leader after which the caller tries the next replica.
     private static final int VAIN_MAX = 5;
+    /// The number of entries that are remembered to detect duplicate announcements.
     private static final int ANNOUNCED_MAX = 128;
     private static final long NANOS_PER_MILLI = 1_000_000;
-    /// After so many times its patience a caller sends a command again to a leader that answers others.
+    /// A command without a reply counts as lost after this multiple of the silence timeout. It is then resent, even
+    /// if the leader replies to other commands.
     private static final int LOST_AFTER = 3;
 
-    /// A start number that is taken over grows by up to this, so that two processes of a node choose different ones.
+    /// The most by which a new start number exceeds the required minimum. The offset comes from the old start number,
+    /// so that two processes of a node choose different numbers.
     private static final long START_SPREAD = 1 << 20;
 
     private Caller self;
 
     private final CallerSettings settings;
-    /// In the order of their numbers.
+    /// The open commands by number, in ascending order.
     private final LinkedHashMap<Long, Open> open = new LinkedHashMap<>();
 
     private final LookupTable<Long, Open> lastOfConnection = new LookupTable<>();
     private final BlockedCalls blocked;
 
-    /// The last entries whose notices were delivered.
+    /// The most recent entries whose notices were delivered to subscribers.
     private final TreeSet<Entry> announced =
             new TreeSet<>(Comparator.comparingLong(Entry::term).thenComparingLong(Entry::index));
 
     private List<NodeId> members;
+    /// The replica to which commands are sent.
     private NodeId target;
     private long lastNumber;
 
-    /// The number of a command whose large answer replicas may still keep; 0 if there is none.
+    /// The number of the last command whose large reply the replicas may still keep, or 0 if there is none.
     private long lastLarge;
 
+    /// Whether some commands wait to be resent at `againNanos`.
     private boolean isDeclined;
-    /// How often the target has declined without naming a leader.
+    /// The number of times that a target has declined without naming another reachable leader.
     private int vainly;
+    /// The earliest time for resending commands, or for asking the other replicas for the leader.
     private long againNanos;
-    /// When the target was heard last.
+    /// The time of the last message from the target.
     private long heardNanos;
 
-    /// When the oldest open command was last answered.
+    /// The time at which the oldest open command last got a reply.
     private long progressNanos;
 
-    /// When the target was last known to be busy, or `progressNanos` if that is later.
+    /// The time at which the target was last known to be busy, or `progressNanos` if that is later.
     private long busyNanos;
 
-    /// The greatest number that was answered. Leaders take the commands of a node in their order.
+    /// The highest number of a command that got a reply. A leader handles a node's commands in order, so an
+    /// unanswered command with a lower number may be lost.
     private long lastAnswered;
 
-    /// Commands are logged until one with a greater number is answered; 0 if no command has timed out since.
+    /// The highest command number at the time of the last timeout. All commands must be logged until one with a
+    /// higher number gets a reply. The field is then reset to 0.
     private long fence;
 
-    /// @param members the replicas of the group; the one that leads whenever it can is the first
+    /// Creates a caller without open commands.
+    ///
+    /// @param members the replicas of the group, with the preferred leader first
     public GroupCaller(Caller self, List<NodeId> members, CallerSettings settings) {
         this.self = self;
         this.members = List.copyOf(members);
@@ -148,6 +183,7 @@ public final class GroupCaller implements Requester {
         }
     }
 
+    /// Numbers a command, adds it to the list of its connection, and sends it.
     private void begin(GroupRequest call, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
         if (open.isEmpty()) {
             heardNanos = step.now().nanos();
@@ -155,7 +191,7 @@ public final class GroupCaller implements Requester {
             noteProgress(step);
         }
         Open one = new Open(call, waiter, ++lastNumber, step.now().nanos(), timeoutMillis);
-        // What may have run is logged, though it changes nothing.
+        // The leader logs a command that may have run even if it changes nothing. RELEASE relies on this.
         one.mayHaveRun = call.id() == RELEASE.id();
         Open previous = lastOfConnection.put(call.connection(), one);
         if (previous != null) {
@@ -166,7 +202,7 @@ public final class GroupCaller implements Requester {
         if (!step.isReachable(target)) {
             turnTo(nextTarget(step), step);
         }
-        // Behind one that has to be sent again it would be declined.
+        // If the previous command waits to be resent, the leader would decline this one. Both are sent later.
         if (previous == null || previous.isSent) {
             send(one, step);
         }
@@ -190,7 +226,8 @@ public final class GroupCaller implements Requester {
                         call.operation()));
     }
 
-    /// Whether an unanswered attempt, of this command or an earlier one, could otherwise run after it.
+    /// Returns whether the leader must log the command even if it only reads. This is the case if an unanswered
+    /// attempt, of this command or an earlier one, could otherwise be executed after it.
     private boolean mustBeLogged(Open one) {
         Safeguards safeguards = settings.safeguards();
         return one.mayHaveRun
@@ -259,8 +296,9 @@ public final class GroupCaller implements Requester {
         return leader.equals(self.node()) ? served : served.overLink(now - left, step.replyArrivedNanos() - left);
     }
 
-    /// Goes on under a start number above that of an earlier process. A leader would not recognise a command under
-    /// its new name, so only the refused one is sent again, and only if it has surely not run.
+    /// Switches to a start number above `start`, which an earlier process of this node has used. A leader would not
+    /// recognize a retry under the new start number. So only the refused command is resent, and only if it has
+    /// certainly not run and has no open predecessor. All other open commands fail.
     private void startAbove(long start, Open refused, CallerStep step) {
         refused.isSent = false;
         boolean isKept = !refused.mayHaveRun && refused.previous == null;
@@ -273,7 +311,9 @@ public final class GroupCaller implements Requester {
         sendOpen(step);
     }
 
-    /// A new leader repeats what it does not know to be announced. An entry that is too old to tell is dropped.
+    /// Delivers the notices of a committed entry to this node's subscribers, unless they were delivered before.
+    /// Duplicates occur because a new leader announces entries that its predecessor may have announced. An entry that
+    /// is older than all remembered ones is dropped.
     private void deliver(GroupMessage.Announced entry, CallerStep step) {
         Entry name = new Entry(entry.term(), entry.index());
         boolean isNew = announced.add(name)
@@ -284,9 +324,11 @@ public final class GroupCaller implements Requester {
         }
     }
 
+    /// Schedules the resending of declined commands, and changes the target if another replica is more likely to
+    /// lead.
     private void decline(NodeId from, @Nullable NodeId leader, CallerStep step) {
         if (isDeclined || !from.equals(target)) {
-            // What an earlier target declines late has to be sent again, too.
+            // A resend is already scheduled, or this is a late decline from an earlier target. Keep the target.
             isDeclined = true;
             return;
         }
@@ -298,17 +340,20 @@ public final class GroupCaller implements Requester {
         }
         againNanos = step.now().nanosAfterMillis(settings.pauseMillis());
         if (++vainly % VAIN_MAX == 0) {
-            // It may be unable to lead.
+            // The target may be unable to become the leader.
             target = nextTarget(step);
         }
     }
 
-    /// The call that a message is about; null if it is about an earlier attempt.
+    /// Returns the open command that a message refers to. Returns null if the command is no longer open, or if the
+    /// message refers to an attempt that no longer counts.
     private @Nullable Open find(Name name) {
         Open one = name.caller().equals(self) ? open.get(name.number()) : null;
         return one != null && one.attempt == name.attempt() && one.isSent ? one : null;
     }
 
+    /// Delivers the reply of `first` and the waiting replies after it, unless an earlier command of the connection is
+    /// still open.
     private void answerInOrder(Open first, CallerStep step) {
         Open one = first;
         while (one != null && one.previous == null && one.reply != null && one.served != null) {
@@ -323,7 +368,9 @@ public final class GroupCaller implements Requester {
         }
     }
 
-    /// @return the next one on the same connection
+    /// Removes a command from the open ones.
+    ///
+    /// @return the next command of the same connection, or null
     private @Nullable Open remove(Open one) {
         open.remove(one.number);
         if (one.next != null) {
@@ -337,13 +384,15 @@ public final class GroupCaller implements Requester {
                 lastOfConnection.put(one.call.connection(), one.previous);
             }
         }
-        // A removed command that has reached the old generation must not keep later ones from being collected.
+        // Unlink the command. If it is in the old generation, its reference would keep later commands from being
+        // garbage collected.
         Open next = one.next;
         one.next = null;
         return next;
     }
 
-    /// This call, and those behind it on its connection, are sent again.
+    /// Marks a command and all later commands of its connection for resending, and discards the replies of the later
+    /// ones.
     private static void sendAgain(Open first) {
         first.isSent = false;
         for (Open one = first.next; one != null; one = one.next) {
@@ -382,14 +431,15 @@ public final class GroupCaller implements Requester {
         }
     }
 
-    /// Commands time out in the order of their numbers, so the floor passes each of them at once.
+    /// Fails the commands that have timed out. Commands time out in the order of their numbers, so the floor
+    /// immediately rises above each of them.
     private void endOverdue(CallerStep step) {
         while (!open.isEmpty() && isOverdue(oldest(), step)) {
             Open next = giveUp(oldest(), step);
             if (next != null && next.reply != null) {
                 answerInOrder(next, step);
             } else if (next != null && next.isSent) {
-                // It was sent with a floor that still lets the abandoned command run.
+                // The next command was sent with a floor that still allows the abandoned command to run.
                 next.mayHaveRun = true;
                 sendAgain(next);
                 isDeclined = true;
@@ -405,7 +455,9 @@ public final class GroupCaller implements Requester {
                 && (now - busyNanos >= timeout || waited >= timeout + settings.busyMillisMax() * NANOS_PER_MILLI);
     }
 
-    /// @return the next one on the same connection
+    /// Abandons a command and reports the failure to its client.
+    ///
+    /// @return the next command of the same connection, or null
     private @Nullable Open giveUp(Open one, CallerStep step) {
         blocked.end(one.call.id());
         if (one.call.id() != RELEASE.id()) {
@@ -420,21 +472,24 @@ public final class GroupCaller implements Requester {
         return settings.patienceMillis() * NANOS_PER_MILLI;
     }
 
+    /// Returns how long the latest attempt has waited for its reply, without the time that is explained by the
+    /// leader's other work. Returns 0 if the command is not in flight.
     private long waitedNanos(Open one, CallerStep step) {
         long now = step.now().nanos();
-        // A command that was passed over does not wait in line at a busy leader: it may be lost.
+        // If a later command already has its reply, this one is not queued at a busy leader. It may be lost.
         long restedNanos = one.number < lastAnswered && one.attempt == 1 ? progressNanos : busyNanos;
         return one.isSent && one.reply == null ? Math.min(now - one.sentNanos, now - restedNanos) : 0;
     }
 
-    /// Whether the target has answered nothing for some time, though it was asked.
+    /// Returns whether the target has sent nothing for the silence timeout, although a command has been waiting for
+    /// that long.
     private boolean isSilent(CallerStep step) {
         return step.now().nanos() - heardNanos >= patienceNanos()
                 && open.values().stream().anyMatch(one -> waitedNanos(one, step) >= patienceNanos());
     }
 
-    /// Commands may be large, and the target may only be busy with them. So nobody else is sent them before he
-    /// leads.
+    /// Asks the other replicas which node leads. The commands are not sent to them, because commands can be large and
+    /// the target may only be busy executing them.
     private void seek(CallerStep step) {
         if (step.now().hasReached(againNanos)) {
             againNanos = step.now().nanosAfterMillis(settings.pauseMillis());
@@ -444,7 +499,7 @@ public final class GroupCaller implements Requester {
         }
     }
 
-    /// The first reachable replica behind the one that was asked.
+    /// Returns the next reachable replica after the target, or the target itself if there is none.
     private NodeId nextTarget(CallerStep step) {
         int from = members.indexOf(target);
         for (int i = 1; i <= members.size(); i++) {
@@ -456,6 +511,7 @@ public final class GroupCaller implements Requester {
         return target;
     }
 
+    /// Changes the target, and sends it all open commands that have no reply.
     private void turnTo(NodeId next, CallerStep step) {
         target = next;
         heardNanos = step.now().nanos();
@@ -468,6 +524,7 @@ public final class GroupCaller implements Requester {
         sendOpen(step);
     }
 
+    /// Sends all commands that wait to be sent or resent.
     private void sendOpen(CallerStep step) {
         isDeclined = false;
         for (Open one : open.values()) {

@@ -29,9 +29,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Messages of a group as bytes.
+/// The wire format of [GroupMessage]: encodes and decodes the messages between the callers and the replicas of a
+/// group. Nodes of different releases exchange these bytes, so existing encodings must not change.
 public final class GroupFormat {
 
+    // Message types: the first byte of each message.
     private static final int SUBMIT = 1;
     private static final int ANSWERED = 2;
     private static final int DECLINED = 3;
@@ -46,6 +48,7 @@ public final class GroupFormat {
     private static final int IN_DOUBT = 20;
     private static final int DECIDED = 21;
 
+    // Flag bits of Submit and Declined.
     private static final int MAY_HAVE_RUN = 1;
     private static final int IS_TRANSACTION = 2;
     private static final int IS_RESP3 = 4;
@@ -74,7 +77,7 @@ public final class GroupFormat {
             }
             case GroupMessage.Decided decided -> writeDecided(decided, out);
             case GroupMessage.Outdated(var name, var mayHaveRun, var start) -> {
-                // Written as the answer to attempt 0, which earlier versions ignore.
+                // Encoded as a reply to attempt 0, which earlier releases ignore. The sign carries mayHaveRun.
                 writeName(ANSWERED, new Name(name.caller(), name.number(), 0), out);
                 ReplyFormat.write(Reply.number(mayHaveRun ? -start : start), out);
                 out.varint(name.attempt());
@@ -148,6 +151,7 @@ public final class GroupFormat {
         watched.forEach(one -> out.bytes(one.key().bytes()).varint(one.version()));
     }
 
+    /// Writes a key that may be null.
     static void writeKey(@Nullable Key key, BytesWriter out) {
         out.u8(key == null ? 0 : 1);
         if (key != null) {
@@ -227,6 +231,7 @@ public final class GroupFormat {
         return new Range(after, upTo, rows, same);
     }
 
+    /// Writes the message type and the id of the attempt.
     private static void writeName(int kind, Name name, BytesWriter out) {
         out.u8(kind);
         name.caller().writeTo(out);
@@ -255,6 +260,7 @@ public final class GroupFormat {
         };
     }
 
+    /// Decodes the rest of a message that starts with the id of an attempt.
     private static GroupMessage readNamed(int kind, BytesReader in) {
         Name name = new Name(Caller.readFrom(in), in.varint(), in.count(Integer.MAX_VALUE));
         return switch (kind) {
@@ -270,13 +276,13 @@ public final class GroupFormat {
                 @Nullable NodeId leader = (flags & HAS_LEADER) != 0 ? new NodeId(in.i64()) : null;
                 yield new Declined(name, (flags & MAY_HAVE_RUN) != 0, leader);
             }
-            default -> throw new MalformedBytes("no message to a partition has the number " + kind);
+            default -> throw new MalformedBytes("unknown type of group message: " + kind);
         };
     }
 
     private static GroupMessage readOutdated(Name name, BytesReader in) {
         if (!(ReplyFormat.read(in) instanceof Reply.Whole(var start))) {
-            throw new MalformedBytes("the answer to attempt 0 has no start number");
+            throw new MalformedBytes("the reply to attempt 0 contains no start number");
         }
         Name attempt = new Name(name.caller(), name.number(), in.count(Integer.MAX_VALUE));
         return new GroupMessage.Outdated(attempt, start < 0, Math.abs(start));

@@ -12,33 +12,42 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// What callers and replicas of a group send each other.
+/// The messages of a group above the level of the Raft log. [GroupFormat] encodes them.
+///
+/// | purpose | request | replies |
+/// |---|---|---|
+/// | executing a command | [Submit] | [Answered], [Decided], [Declined], [Outdated] |
+/// | finding the leader | [Seek] | [Found] |
+/// | transferring a snapshot | [AskRows] | [Page] |
+/// | comparing replicas | [AskDigests], [AskHeld] | [Digests], [Held] |
+///
+/// [Woken], [Announced] and [InDoubt] are notifications, and have no reply.
 public sealed interface GroupMessage extends Message {
 
-    /// Which command of a caller it is about.
+    /// Identifies one attempt to execute a command.
     ///
-    /// @param number of the command, from 1 on
-    /// @param attempt how often it was sent, from 1 on
+    /// @param number the caller's sequence number for the command, starting at 1
+    /// @param attempt the number of times that the command has been sent, starting at 1
     record Name(Caller caller, long number, int attempt) {}
 
     /// A key that must not have changed since a `WATCH`.
     ///
-    /// @param version as `WATCH` was answered
+    /// @param version the key's version in the reply to the `WATCH`, see [KeyVersions]
     record Watched(Key key, long version) {}
 
-    /// The client of a blocking command.
+    /// The waiting client of a blocking command.
     ///
-    /// @param id the same for all attempts
-    /// @param waitedMillis since the first attempt. Who has waited longest is woken first
+    /// @param id identifies the blocking command. All its attempts have the same id
+    /// @param waitedMillis the time since the first attempt. The client that has waited longest is woken first
     record Waiter(long id, long waitedMillis) {}
 
-    /// Asks the leader to run commands.
+    /// Asks the leader to execute an operation.
     ///
-    /// @param floor the caller waits for no answer below this number
-    /// @param after the number of the previous command of the same connection; 0 if that was answered
-    /// @param mayHaveRun whether an attempt of this command, or of an earlier one, was left unanswered. The leader
-    ///     then logs the command even if it changes nothing
-    /// @param waiter who is to be woken if the command blocks; null if nobody waits
+    /// @param floor the lowest command number for which the caller still awaits a reply
+    /// @param after the number of the previous command of the same connection, or 0 if that command is no longer open
+    /// @param mayHaveRun whether an attempt of this command, or of an earlier one, got no reply. The leader then logs
+    ///     the command even if it changes nothing
+    /// @param waiter the client to wake if the command blocks, or null if no client waits
     record Submit(
             Name name,
             long floor,
@@ -49,76 +58,85 @@ public sealed interface GroupMessage extends Message {
             GroupOperation operation)
             implements GroupMessage {}
 
-    /// What a caller is told.
+    /// A message from a replica to a caller.
     sealed interface ToCaller extends GroupMessage {}
 
-    /// The answer to commands.
+    /// The leader's reply to a [Submit].
     ///
-    /// @param micros how long they were at the leader
-    /// @param queuedMicros see [Served]. It is 0, like `ranMicros`, while the cluster has nodes of earlier versions
+    /// @param micros the total time that the command spent at the leader
+    /// @param queuedMicros the part of `micros` in which the command waited, see [Served]. It is 0, like `ranMicros`,
+    ///     while the cluster has nodes of earlier releases
+    /// @param ranMicros the part of `micros` in which the command was executed
     record Answered(Name name, Reply reply, long micros, long queuedMicros, long ranMicros) implements ToCaller {
         public Answered(Name name, Reply reply, long micros) {
             this(name, reply, micros, 0, 0);
         }
     }
 
-    /// The answer of a Paxos proposer.
+    /// A Paxos proposer's reply to a [Submit].
     ///
-    /// @param micros how long the command was at the proposer. The other times are parts of it
+    /// @param micros the total time that the command spent at the proposer. The other times are parts of it
     record Decided(
             Name name, Reply reply, long micros, long ranMicros, long readMicros, long prepareMicros, long acceptMicros)
             implements ToCaller {}
 
-    /// Another replica leads, or none. The caller sends the commands again.
+    /// Tells a caller to resend its command, because this replica is not the leader or cannot accept the command yet.
     ///
-    /// @param mayHaveRun whether this attempt may have run or still run
-    /// @param leader whom to ask; null if the replica does not know
+    /// @param mayHaveRun whether this attempt may have taken effect, or may still take effect
+    /// @param leader the leader as far as the replica knows, or null if it knows none
     record Declined(Name name, boolean mayHaveRun, @Nullable NodeId leader) implements ToCaller {}
 
-    /// The command was refused because an earlier process of the caller's node had a greater start number. That
-    /// happens when the clocks were ahead at that start, and the node has lost its disk since.
+    /// Refuses a command because an earlier process of the caller's node had a higher start number. This happens if
+    /// the clocks were ahead when that process started, and the node has lost its disk since.
     ///
-    /// @param mayHaveRun whether a copy of this attempt may have run
-    /// @param start the number to exceed
+    /// @param mayHaveRun whether a duplicate of this attempt may have been executed
+    /// @param start the start number that the caller must exceed
     record Outdated(Name name, boolean mayHaveRun, long start) implements ToCaller {}
 
-    /// A blocking command should be tried again.
+    /// Tells a caller to retry a blocking command.
+    ///
+    /// @param waiter the id of the command's [Waiter]
     record Woken(long waiter) implements ToCaller {}
 
-    /// What a committed entry has for subscribers. All nodes get it, perhaps from two leaders.
+    /// The published messages and keyspace events of a committed entry. The leader sends them to all nodes. After a
+    /// change of leader, a node may receive them twice.
     record Announced(long index, long term, List<Notice> notices) implements ToCaller {
         public Announced {
             notices = List.copyOf(notices);
         }
     }
 
-    /// A transaction across groups has not ended in time. A leader tells its coordinator, or else its own node.
+    /// Reports a transaction across groups that has not ended in time. A leader sends it to the transaction's
+    /// coordinator, or to its own node if the coordinator is unreachable or stuck.
     ///
-    /// @param isBlocked whether only the coordinator or an operator can end it. All nodes are told that
+    /// @param isBlocked whether only the coordinator or an operator can end the transaction. In that case the message
+    ///     goes to all nodes
     record InDoubt(TransactionHeader header, boolean isBlocked) implements GroupMessage {}
 
-    /// Asks a replica who leads, since the leader leaves commands unanswered.
+    /// Asks a replica which node leads. A caller sends it when the leader does not reply to its commands.
     record Seek() implements GroupMessage {}
 
-    /// Answers [Seek].
+    /// The reply to [Seek].
     record Found(NodeId leader) implements ToCaller {}
 
-    /// Asks the leader for rows, since it has forgotten log entries that this replica lacks.
+    /// Asks the leader for the next page of a snapshot. A replica needs a snapshot if it lacks log entries that the
+    /// leader has discarded, or if its disk has lost data.
     ///
-    /// @param isMember whether it remembers its votes and entries
-    /// @param fetch random, so that no page is taken that was meant for an earlier state of this replica's disk
-    /// @param since the entry as of which it has all rows already; 0 if it may have none
-    /// @param taken the number of the last page it has taken; 0 before the first one
+    /// @param isMember false if the replica's disk may have lost votes or entries, see [SnapshotSender]
+    /// @param fetch a random id of the transfer. It keeps the replica from accepting a page that was meant for an
+    ///     earlier state of its disk
+    /// @param since the log index up to which the replica's rows are already complete, or 0 if it may have no rows
+    /// @param taken the number of the last page that the replica has applied, or 0 before the first page
     record AskRows(long term, boolean isMember, long fetch, long since, long taken) implements GroupMessage {}
 
-    /// Rows as they are at the leader now.
+    /// One page of a snapshot, with rows in their current state at the leader.
     ///
-    /// @param fetch of the question
-    /// @param number greater than that of earlier pages
-    /// @param previous the page that was taken before; this one says what has changed since
-    /// @param range rows that come for the first time; null if there are no more
-    /// @param changes of rows that came with earlier pages, null for deleted ones
-    /// @param end what else belongs to the state, when the rows are all there
+    /// @param fetch the id of the transfer, copied from the [AskRows]
+    /// @param number the number of this page, which is higher than that of earlier pages
+    /// @param previous the number of the page that the replica applied last. This page has the changes since then
+    /// @param range the next range of rows, or null if this page has only changes
+    /// @param changes the rows of earlier pages that have changed since, with null for a deleted row
+    /// @param end the state that is not in any row if this page completes the snapshot, and otherwise null
     record Page(
             long term,
             long fetch,
@@ -134,12 +152,12 @@ public sealed interface GroupMessage extends Message {
         }
     }
 
-    /// All rows between two keys.
+    /// All rows in a range of keys. The receiver deletes any other row that it has in the range.
     ///
-    /// @param after the key behind which they begin; null for the first one of all
-    /// @param upTo the last key; null if there are no more behind it
-    /// @param rows what has changed since the replica was away
-    /// @param same the keys of the others
+    /// @param after the key after which the range starts, or null if it starts at the first key
+    /// @param upTo the last key of the range, or null if the range has no upper bound
+    /// @param rows the rows that have changed since the replica's last entry
+    /// @param same the keys of the unchanged rows
     record Range(@Nullable Key after, @Nullable Key upTo, List<KeyedRow> rows, List<Key> same) {
 
         public Range {
@@ -148,23 +166,25 @@ public sealed interface GroupMessage extends Message {
         }
     }
 
-    /// The part of the state that is in no row.
+    /// The part of a snapshot that is not in any row.
     ///
-    /// @param index the last entry that the rows include. The log goes on behind it
-    /// @param indexTerm its term
+    /// @param index the index of the last entry that the rows include. The replica's log continues after it
+    /// @param indexTerm the term of that entry
+    /// @param wallMillis the group's time as of that entry
+    /// @param results the logged replies as of that entry
     record End(long index, long indexTerm, long wallMillis, ResultMemory results) {}
 
-    /// What is said when replicas are compared, whoever leads.
+    /// A message for comparing replicas. Each replica replies by itself, whether or not it is the leader.
     sealed interface OfAudit extends GroupMessage {}
 
-    /// Asks a replica for the digests of a page of its rows. What changes meanwhile may be in it as it was or as it
-    /// is.
+    /// Asks a replica for the digests of one page of its rows. A row that changes during the read may appear in its
+    /// old or its new state.
     ///
-    /// @param question the answer has the same number
-    /// @param after the key behind which the page begins; null for the first one of all
+    /// @param question the id of the request, which the reply repeats
+    /// @param after the key after which the page starts, or null for the first page
     record AskDigests(long question, @Nullable Key after) implements OfAudit {}
 
-    /// Asks a replica what some keys hold as of one entry.
+    /// Asks a replica for the contents of some keys, all as of the same log entry.
     record AskHeld(long question, List<Key> keys) implements OfAudit {
 
         public AskHeld {
@@ -172,7 +192,7 @@ public sealed interface GroupMessage extends Message {
         }
     }
 
-    /// What is told to who compares replicas.
+    /// A replica's reply to the node that compares the replicas.
     sealed interface ToAuditor extends OfAudit {
 
         long question();
@@ -180,9 +200,9 @@ public sealed interface GroupMessage extends Message {
         Standing standing();
     }
 
-    /// Answers [AskDigests].
+    /// The reply to [AskDigests].
     ///
-    /// @param upTo the last key that was looked at; null if there are no more
+    /// @param upTo the last key that the page covers, or null if there are no more keys
     record Digests(
             long question,
             Standing standing,
@@ -194,9 +214,9 @@ public sealed interface GroupMessage extends Message {
         }
     }
 
-    /// Answers [AskHeld].
+    /// The reply to [AskHeld].
     ///
-    /// @param rows of the first keys, as many as have room in a message but at least one
+    /// @param rows the rows of the first requested keys: as many as fit into a message, but at least one
     record Held(long question, Standing standing, List<HeldRow> rows) implements ToAuditor {
 
         public Held {
@@ -204,37 +224,39 @@ public sealed interface GroupMessage extends Message {
         }
     }
 
-    /// What a replica has.
+    /// Whether a replica's rows can be compared.
     enum Condition {
-        /// All rows as of an entry.
+        /// The replica has all rows as of some log entry.
         WHOLE,
-        /// Some rows, and it fetches the others.
+        /// The replica has only some rows, and is fetching the others.
         FETCHING,
-        /// Rows that it cannot read.
+        /// The replica cannot read its rows.
         UNREADABLE
     }
 
-    /// How far a replica is.
+    /// The progress and the condition of a replica.
     ///
-    /// @param applied the last entry that its rows include
-    /// @param leader who leads as far as it knows, and has applied all that was answered; null if it knows nobody
+    /// @param applied the index of the last entry that the replica's rows include
+    /// @param leader the leader as far as the replica knows, or null if it knows none. A leader names itself only
+    ///     after it has applied every entry that was acknowledged to a client
     record Standing(
             long applied, Condition condition, @Nullable NodeId leader) {}
 
-    /// A row in short.
+    /// The fingerprint of a row.
     ///
-    /// @param index of the entry that has put the row there
-    /// @param digest of its content and its end
+    /// @param index the index of the entry that wrote the row
+    /// @param digest a hash of the row's content and expiry time
     record RowDigest(Key key, long index, long digest) {}
 
-    /// What a key holds at a replica.
+    /// A summary of one key's value at a replica.
     ///
-    /// @param index of the entry that has put it there; 0 if the key does not exist, and then nothing else counts
-    /// @param digest of its content and its end
-    /// @param type as `TYPE` shows it
-    /// @param bytes how long it is
-    /// @param start its first bytes
-    /// @param expiresAt wall milliseconds, or [io.murmur.engine.keyspace.Item#NEVER]
+    /// @param index the index of the entry that wrote the row. It is 0 if the key does not exist, and the other
+    ///     components then have no meaning
+    /// @param digest a hash of the row's content and expiry time
+    /// @param type the type of the value, as `TYPE` reports it
+    /// @param bytes the length of the value
+    /// @param start the first bytes of the value
+    /// @param expiresAt the expiry time in wall-clock milliseconds, or [io.murmur.engine.keyspace.Item#NEVER]
     record HeldRow(long index, long digest, String type, long bytes, Value start, long expiresAt) {
 
         static final HeldRow NONE = new HeldRow(0, 0, "", 0, Value.EMPTY, 0);
@@ -243,7 +265,7 @@ public sealed interface GroupMessage extends Message {
             return index != 0;
         }
 
-        /// Whether the same entry has written the same.
+        /// Returns whether both rows were written by the same entry and have the same content.
         public boolean isSame(HeldRow other) {
             return index == other.index && digest == other.digest;
         }

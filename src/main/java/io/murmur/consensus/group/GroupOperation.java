@@ -7,7 +7,9 @@ import io.murmur.resp.Request;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a client asks of a group. Between nodes each kind is sent as commands, as released versions expect.
+/// An operation that a group executes as a unit: a client's command or transaction, or one step of a longer procedure
+/// such as a backup. Between nodes, operations are encoded as lists of Redis commands ([#commands]), because released
+/// versions expect that format.
 public sealed interface GroupOperation
         permits GroupOperation.Command,
                 GroupOperation.Transaction,
@@ -18,13 +20,13 @@ public sealed interface GroupOperation
                 TransactionStep,
                 CrossGroup {
 
-    /// One command for the engine, perhaps a script.
+    /// A single command for the engine. It may be a script.
     record Command(Request command) implements GroupOperation {}
 
     /// The commands between `MULTI` and `EXEC`.
     ///
-    /// @param watched keys that must not have changed since a `WATCH`; otherwise the reply is nil, and nothing
-    ///     changes
+    /// @param watched the keys that must not have changed since a `WATCH`. If one has changed, the reply is nil and
+    ///     no command is executed
     record Transaction(List<Request> commands, List<GroupMessage.Watched> watched) implements GroupOperation {
 
         public Transaction {
@@ -33,10 +35,10 @@ public sealed interface GroupOperation
         }
     }
 
-    /// A `WATCH` command. The reply has the version of each of its keys.
+    /// A `WATCH` command. The reply lists the version of each of its keys.
     record Watch(Request command) implements GroupOperation {
 
-        /// For keys of one database.
+        /// Creates a `WATCH` for keys that are all in the same database.
         public static Watch of(List<Key> keys) {
             Stream<byte[]> words = Stream.concat(
                     Stream.of(Value.of("WATCH").bytes()), keys.stream().map(Key::name));
@@ -44,17 +46,18 @@ public sealed interface GroupOperation
         }
     }
 
-    /// Goes through the keys of the group in the order of their hashes, see [KeyPages]. Clients cannot send it.
+    /// An operation that iterates over the keys of the group in the order of their hashes. [KeyPages] executes it.
+    /// Clients cannot send it directly.
     sealed interface Walk extends GroupOperation {
         long fromHash();
     }
 
-    /// Lists a page of the keys of a database.
+    /// Lists one page of the keys of a database.
     record ListKeys(long fromHash, long limit, long database) implements Walk {}
 
-    /// Counts the keys of each database in a number of rows.
+    /// Counts the keys of each database among the next `rows` rows.
     ///
-    /// @param databases the set of databases to look at. Leaders of release `b0c0f80f` look at all of them
+    /// @param databases the set of databases to count. Leaders of release `b0c0f80f` count all databases
     record CountKeys(long fromHash, long rows, int databases) implements Walk {
         public CountKeys(long fromHash, long rows) {
             this(fromHash, rows, Key.ALL_DATABASES);
@@ -64,7 +67,8 @@ public sealed interface GroupOperation
     /// A [CutStep] of a backup. Clients cannot send it.
     record Cut(Request command) implements GroupOperation {}
 
-    /// The commands of the operation. Except for steps of transactions, it is sent between nodes in this form.
+    /// Returns the commands of the operation. Every operation except a [TransactionStep] is sent between nodes in
+    /// this form.
     default List<Request> commands() {
         return switch (this) {
             case Command(var command) -> List.of(command);
@@ -92,14 +96,14 @@ public sealed interface GroupOperation
         };
     }
 
-    /// Reads an operation as it was sent.
+    /// Rebuilds an operation from the commands that another node has sent.
     ///
-    /// @throws MalformedBytes if that is no operation
+    /// @throws MalformedBytes if the arguments do not describe an operation
     static GroupOperation of(boolean isTransaction, List<GroupMessage.Watched> watched, List<Request> commands) {
         if (isTransaction) {
             return new Transaction(commands, watched);
         } else if (commands.size() != 1 || !watched.isEmpty()) {
-            throw new MalformedBytes("only a transaction has several commands or watched keys");
+            throw new MalformedBytes("only a transaction can have several commands or watched keys");
         }
         Request only = commands.getFirst();
         if (only.is(0, "WATCH")) {

@@ -21,17 +21,23 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// One replica of a group: its log, and the rows that follow from it. While it leads, a [LeaderTerm] runs
-/// commands. Not thread-safe.
+/// One replica of a Raft group: the replicated state machine that applies the committed entries of a [RaftReplica] to
+/// the group's [Rows]. Used only on the shard's thread.
 ///
-/// What arrives together is one batch: its changes make one log entry, which [#endBatch] appends and sends.
+/// The shard passes every input of the group to this class: commands, Raft messages, completed syncs and timer ticks.
+/// While the replica is the leader, it has a [LeaderTerm], which executes the commands. Otherwise it declines
+/// commands and names the leader. If it falls too far behind, it fetches a snapshot with a [SnapshotReceiver].
+///
+/// The commands that arrive together form one batch. Their changes become one log entry, which [#endBatch] appends
+/// and sends to the followers.
 public final class GroupReplica {
 
-    /// How many keys expire in one entry, without anybody asking for them.
+    /// The most keys that background expiry deletes in one entry.
     private static final int EXPIRED_MAX = 1_000;
 
-    /// A search for expired keys also clears the index of expiry times. A follower does that this much later, so
-    /// that it does not slow down its acknowledgements while the leader deletes many keys.
+    /// The delay with which a follower searches for expired keys. The search also cleans up the index of expiry
+    /// times. The delay keeps that work from slowing the follower's acknowledgements while the leader deletes many
+    /// keys.
     private static final int FOLLOWER_LAG_MILLIS = 10_000;
 
     private final RaftReplica raft;
@@ -39,22 +45,27 @@ public final class GroupReplica {
     private final Rows rows;
     private final GroupSettings settings;
     private final RandomGenerator random;
+    /// The logged replies as of the last applied entry.
     private ResultMemory results;
     private final SeenCommands seen = new SeenCommands();
+    /// The index of the last entry that the rows include.
     private long applied;
     private long appliedTerm;
-    /// The time of the last batch in the log, as far as it is known here. See [LogTime].
+    /// The time of the last batch that this replica has applied, see [LogTime].
     private long wallMillis;
-    /// The greatest value that `wallMillis` has had in this process.
+    /// The highest value that `wallMillis` has had in this process.
     private long greatestMillis;
+    /// The current or most recent snapshot transfer to this replica, or null.
     private @Nullable SnapshotReceiver snapshot;
-    /// Set while this replica leads.
+    /// The state of the current term while this replica is the leader, and otherwise null.
     private @Nullable LeaderTerm leaderTerm;
 
-    /// Whether the last call of [#expire] needed a leader and knew none.
+    /// Whether the last call of [#expire] needed a leader and knew of none.
     private boolean hasWantedLeader;
 
-    /// @param raft the log behind `state`
+    /// Creates a replica from its stored state.
+    ///
+    /// @param raft the Raft log, which continues after `state`
     /// @param rows the rows as of `state`
     public GroupReplica(
             RaftReplica raft,
@@ -74,7 +85,7 @@ public final class GroupReplica {
         this.results = state.results().copy();
     }
 
-    /// The log, for questions only: it changes through this class.
+    /// Returns the Raft log, for queries only. All changes to the log must go through this class.
     public RaftReplica log() {
         return raft;
     }
@@ -88,7 +99,7 @@ public final class GroupReplica {
         return raft.isLeader();
     }
 
-    /// How far it is, for who compares it with others.
+    /// Returns this replica's progress and condition, for comparing it with other replicas.
     public GroupMessage.Standing standing() {
         boolean isWhole = raft.isMember() && !raft.needsSnapshot() && !hasSnapshot();
         return new GroupMessage.Standing(
@@ -97,7 +108,8 @@ public final class GroupReplica {
                 raft.isLeader() && !raft.isReady() ? null : raft.leader());
     }
 
-    /// The greatest time of the batches that it has or had, committed or not; 0 if there is none.
+    /// Returns the latest time of any batch that this replica has or has had, committed or not. Returns 0 if there is
+    /// no such batch.
     public long newestMillis() {
         long newest = greatestMillis;
         for (long index = Math.max(applied, raft.baseIndex()) + 1; index <= raft.lastIndex(); index++) {
@@ -106,13 +118,14 @@ public final class GroupReplica {
         return newest;
     }
 
-    /// What the rows include now.
+    /// Returns the checkpoint that describes the current rows.
     public Checkpoint state() {
         Membership membership = hasSnapshot() ? raft.membership().regained() : raft.membership();
         return new Checkpoint(raft.ballot(), membership, applied, appliedTerm, wallMillis, results.copy());
     }
 
-    /// The rows as of `index` are on disk, with their state.
+    /// Continues after the rows as of `index` and their [Checkpoint] have reached the disk. Installs a fetched
+    /// snapshot if the checkpoint includes it, and otherwise compacts the log.
     public void checkpointed(long index, GroupStep step) {
         SnapshotReceiver current = snapshot;
         GroupMessage.End end = current == null ? null : current.end();
@@ -124,11 +137,12 @@ public final class GroupReplica {
         }
     }
 
+    /// Returns the number of log records written so far, for [#synced].
     public long written() {
         return raft.written();
     }
 
-    /// The first `mark` records of its log are on disk.
+    /// Continues after the first `mark` records of this replica's log have reached the disk.
     public void synced(long mark, GroupStep step) {
         raft.synced(mark, step);
         react(step);
@@ -143,11 +157,12 @@ public final class GroupReplica {
         return raft.needsTicks(step) || raft.needsSnapshot() || (leaderTerm != null && leaderTerm.needsTicks());
     }
 
+    /// Handles Raft's timeouts, and requests the next page if this replica needs a snapshot.
     public void tick(GroupStep step) {
         raft.tick(step);
         NodeId leader = raft.leader();
         if (raft.needsSnapshot() && leader != null) {
-            // Rows that are all here stay, whoever leads by now: the log goes on behind them.
+            // Keep a complete snapshot even if the leader has changed. The log continues after it.
             if (snapshot == null || (snapshot.term != raft.term() && !hasSnapshot())) {
                 snapshot = new SnapshotReceiver(raft.term(), random.nextLong(), rows, settings.safeguards(), step);
             }
@@ -159,9 +174,9 @@ public final class GroupReplica {
         react(step);
     }
 
-    /// See [RaftReplica#follow].
+    /// Adopts the group's replicas from a new partition map, see [RaftReplica#follow].
     public void follow(Replicas replicas, GroupStep step) {
-        // A leader appends an entry in each epoch, and the open batch counts on the next place in the log.
+        // A leader appends an entry in each new epoch, but the open batch has reserved the next log index.
         if (settings.safeguards().has(Safeguard.END_BATCH_BEFORE_EPOCH)) {
             endBatch(step);
         }
@@ -169,25 +184,26 @@ public final class GroupReplica {
         react(step);
     }
 
-    /// See [RaftReplica#hasCaughtUp].
+    /// Returns whether a move of the group may proceed to its next stage, see [RaftReplica#hasCaughtUp].
     public boolean hasCaughtUp(GroupStep step) {
         boolean has = raft.hasCaughtUp(step);
         react(step);
         return has;
     }
 
-    /// See [RaftReplica#seekLeader].
+    /// Asks the leader for the entries that this replica has missed, see [RaftReplica#seekLeader].
     public void seekLeader(boolean mayStand, GroupStep step) {
         raft.seekLeader(mayStand, step);
         react(step);
     }
 
-    /// See [RaftReplica#urgeElection].
+    /// Asks the other replicas to elect a leader, see [RaftReplica#urgeElection].
     public void urgeElection(GroupStep step) {
         raft.urgeElection(step);
     }
 
-    /// This node has no part in the log any more. Those who wait for it are sent elsewhere.
+    /// Stops serving, because this node is no longer a replica of the group. If it was the leader, the waiting
+    /// callers are told to resend their commands.
     public void leave(GroupStep step) {
         if (leaderTerm != null) {
             leaderTerm.resign(step);
@@ -195,22 +211,24 @@ public final class GroupReplica {
         }
     }
 
-    /// What a node answers that has no replica. It may have had one when another copy of the message came.
+    /// Returns the reply of a node that has no replica of the group. The reply says that the command may have run,
+    /// because the node may still have had a replica when a duplicate of the message arrived.
     public static Declined notHere(Submit submit) {
         return new Declined(submit.name(), true, null);
     }
 
-    /// See [RaftReplica#recover].
+    /// Starts a recovery from the loss of a majority, see [RaftReplica#recover].
     public void recover(Set<NodeId> left) {
         raft.recover(left);
     }
 
-    /// See [RaftReplica#recovered].
+    /// Records a recovery that has already filled this node, see [RaftReplica#recovered].
     public void recovered(Set<NodeId> left) {
         raft.recovered(left);
     }
 
-    /// Another replica asks for rows.
+    /// Handles another replica's request for a snapshot page. Ignores the request unless this replica leads in the
+    /// request's term.
     public void supply(NodeId from, AskRows ask, GroupStep step) {
         if (leaderTerm != null && ask.term() == leaderTerm.term()) {
             leaderTerm.supply(from, ask, step);
@@ -218,7 +236,7 @@ public final class GroupReplica {
         }
     }
 
-    /// Rows that this replica has asked for.
+    /// Applies a snapshot page that this replica has requested.
     public void take(Page page, GroupStep step) {
         SnapshotReceiver current = snapshot;
         if (current != null && raft.needsSnapshot() && current.term == raft.term()) {
@@ -234,12 +252,14 @@ public final class GroupReplica {
         }
     }
 
-    /// Whether all rows were fetched: then they are to be stored now with [#state], and [#checkpointed] goes on.
+    /// Returns whether a complete snapshot has been fetched but not yet stored. The owner must then store the rows
+    /// with [#state], and call [#checkpointed].
     public boolean hasSnapshot() {
         return snapshot != null && snapshot.end() != null;
     }
 
-    /// Commands of some node's clients.
+    /// Handles a command from a caller. The leader executes it, and any other replica declines it. A duplicate of an
+    /// earlier attempt is dropped.
     public void submit(Submit submit, GroupStep step) {
         Name name = submit.name();
         if (!seen.add(submit)) {
@@ -257,7 +277,8 @@ public final class GroupReplica {
         }
     }
 
-    /// A caller has heard nothing of the leader for some time.
+    /// Handles a caller's report that the leader has been silent. Probes the leader or starts an election, and
+    /// replies with the leader if one is known.
     public void seek(NodeId from, GroupStep step) {
         raft.want(true, step);
         NodeId leader = raft.leader();
@@ -266,17 +287,17 @@ public final class GroupReplica {
         }
     }
 
-    /// Whether commands wait for rows from disk.
+    /// Returns whether any command waits for rows from disk or for a lock.
     public boolean isHolding() {
         return leaderTerm != null && leaderTerm.isHolding();
     }
 
-    /// Whether a command waits for a page of rows.
+    /// Returns whether a command waits for a page of rows from disk.
     public boolean waitsForPage() {
         return leaderTerm != null && leaderTerm.waitsForPage();
     }
 
-    /// Rows are there that a command or another replica has waited for.
+    /// Continues the commands and snapshot transfers that were waiting for rows from disk.
     public void loaded(GroupStep step) {
         if (leaderTerm != null) {
             leaderTerm.loaded(step);
@@ -284,8 +305,9 @@ public final class GroupReplica {
         react(step);
     }
 
-    /// Deletes keys whose time is over and that nobody has asked for. Call it now and then, at every replica: those
-    /// that do not lead see to it that somebody does.
+    /// Deletes expired keys that no command has looked up. Must be called periodically on every replica. Only the
+    /// leader deletes keys, but a follower that finds expired keys or an open transaction makes sure that the group
+    /// has a leader.
     public void expire(GroupStep step) {
         if (leaderTerm != null && !leaderTerm.mayExpire(step)) {
             return;
@@ -297,7 +319,7 @@ public final class GroupReplica {
         boolean wantsLeader = leaderTerm == null && (!ended.isEmpty() || hasOrphanedLocks(step));
         if (wantsLeader) {
             if (hasWantedLeader && raft.leader() == null) {
-                // This replica may lack entries, so that it cannot win. The others may see no need for a leader.
+                // This replica may lack entries and be unable to win, while the others see no need for a leader.
                 raft.urgeElection(step);
             }
             raft.want(false, step);
@@ -314,7 +336,8 @@ public final class GroupReplica {
         return leader != null && step.isReachable(leader);
     }
 
-    /// Only a leader sees to it that a transaction ends whose coordinator has failed.
+    /// Returns whether the rows contain an open transaction while no leader is reachable. Only a leader can end a
+    /// transaction whose coordinator has failed.
     private boolean hasOrphanedLocks(GroupStep step) {
         return !followsReachableLeader(step)
                 && !raft.isLeader()
@@ -322,7 +345,7 @@ public final class GroupReplica {
                 && LockTable.hasOpen(rows);
     }
 
-    /// Appends and sends what the commands since the last call have changed.
+    /// Ends the open batch: appends its changes to the log as one entry, and sends the entry to the followers.
     public void endBatch(GroupStep step) {
         if (leaderTerm != null) {
             leaderTerm.watchLocks(step);
@@ -331,7 +354,8 @@ public final class GroupReplica {
         }
     }
 
-    /// Does what follows from a change of the log.
+    /// Brings this replica up to date with its Raft log. Ends or starts a [LeaderTerm] if the role has changed,
+    /// applies the newly committed entries, and sends the replies that have become due.
     private void react(GroupStep step) {
         boolean hasLed = leaderTerm != null;
         if (leaderTerm != null && (!raft.isLeader() || raft.term() != leaderTerm.term())) {
@@ -341,7 +365,8 @@ public final class GroupReplica {
         if (leaderTerm == null && raft.isLeader()) {
             leaderTerm = new LeaderTerm(raft, engine, rows, state(), settings, seen, random, step.now());
         }
-        // Fetched rows may be those of an earlier entry than the log here knows to be committed.
+        // Apply nothing while a fetched snapshot waits to be stored. It may be older than the commit index of the
+        // local log.
         while (!hasSnapshot() && applied < raft.commitIndex()) {
             apply(raft.entry(applied + 1), hasLed || leaderTerm != null, step);
         }
@@ -350,9 +375,13 @@ public final class GroupReplica {
         }
     }
 
-    /// @param invalidates whether to tell tracking clients. Every entry is committed by a leader, so followers need not
+    /// Applies a committed entry to the rows and to the logged replies.
+    ///
+    /// @param invalidates whether to invalidate the caches of tracking clients. Some leader commits each entry, so
+    ///     followers need not do this
     private void apply(LogEntry entry, boolean invalidates, GroupStep step) {
-        // Rows that are here already may go back with this entry, and be missed when the fetch goes on later.
+        // Abandon a partial snapshot. This entry could overwrite a fetched row with an older version, which the
+        // transfer would not correct when it resumes.
         if (snapshot != null && !snapshot.isWhole()) {
             snapshot = null;
         }

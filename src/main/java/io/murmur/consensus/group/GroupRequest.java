@@ -4,34 +4,34 @@ import io.murmur.engine.keyspace.Client;
 import io.murmur.resp.Request;
 import java.util.List;
 
-/// A request of a client to a group.
+/// A client's request to a group, as the client's node hands it to a [Requester].
 ///
-/// @param id identifies its reply
-/// @param connection on which it came
-/// @param mayBlock whether its client waits if the command finds nothing, see [BlockedCalls]
+/// @param id identifies the request when its reply is delivered
+/// @param connection identifies the client's connection. The requests of one connection take effect in order
+/// @param mayBlock whether the client waits if the command finds no data, see [BlockedCalls]
 public record GroupRequest(long id, long connection, Client client, boolean mayBlock, GroupOperation operation) {
 
-    /// One that does not block, of a client that may do everything.
+    /// Creates a non-blocking request for a client that has all permissions.
     public GroupRequest(long id, long connection, int database, GroupOperation operation) {
         this(id, connection, Client.in(database), false, operation);
     }
 
-    /// See [GroupOperation#commands].
+    /// Returns the commands of the operation, see [GroupOperation#commands].
     public List<Request> commands() {
         return operation.commands();
     }
 
-    /// The same request of a client that waits.
+    /// Returns a copy of this request whose client waits if the command finds no data.
     public GroupRequest blocking() {
         return new GroupRequest(id, connection, client, true, operation);
     }
 
-    /// The same request with another operation.
+    /// Returns a copy of this request with another operation.
     public GroupRequest with(GroupOperation other) {
         return new GroupRequest(id, connection, client, mayBlock, other);
     }
 
-    /// The same request with another id.
+    /// Returns a copy of this request with another id.
     public GroupRequest numbered(long number) {
         return new GroupRequest(number, connection, client, mayBlock, operation);
     }

@@ -4,15 +4,16 @@ import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.machine.Safeguards;
 
-/// Limits of a [GroupReplica], and what its commands see.
+/// The limits of a [GroupReplica], and the environment in which it executes commands.
 ///
-/// @param changeBytesMax how much one command or transaction may change. A log entry has the changes of one batch,
-///     and must fit into a message
-/// @param runMillisMax how long one command or transaction may run
-/// @param safeguards all of them, except in tests
+/// @param changeBytesMax the most bytes that one command or transaction may change. The changes of a batch form one
+///     log entry, which must fit into a message
+/// @param runMillisMax the longest time that one command or transaction may run
+/// @param surroundings the information about the group and the cluster that commands need
+/// @param safeguards the enabled safety rules. Only tests disable any
 public record GroupSettings(long changeBytesMax, int runMillisMax, Surroundings surroundings, Safeguards safeguards) {
 
-    /// Settings with the default limit of time.
+    /// Creates settings with the default time limit for commands.
     public GroupSettings(long changeBytesMax, Surroundings surroundings, Safeguards safeguards) {
         this(changeBytesMax, WorkLimits.DEFAULT.millis(), surroundings, safeguards);
     }

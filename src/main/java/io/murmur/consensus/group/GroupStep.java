@@ -2,45 +2,46 @@ package io.murmur.consensus.group;
 
 import io.murmur.consensus.raft.RaftStep;
 
-/// What a [GroupReplica] sees and does in one step with commands.
+/// The environment of a [GroupReplica] during one step, that is, while it handles one input. It extends [RaftStep]
+/// with background reads, clocks for latency measurements, and the limits of the shard's batch.
 public interface GroupStep extends RaftStep {
 
-    /// Has rows read from disk; [GroupReplica#loaded] says when they are there.
+    /// Starts to read rows from disk in the background. [GroupReplica#loaded] is called when they are in memory.
     void load(WantedRows wanted);
 
-    /// False if [#load] has ended for these rows.
+    /// Returns whether a [#load] of these rows is still in progress.
     default boolean isLoading(WantedRows wanted) {
         return false;
     }
 
-    /// When the message that is being handled reached this node.
+    /// Returns the time at which the message that is being handled reached this node.
     default long arrivedNanos() {
         return now().nanos();
     }
 
-    /// How long the last sync of this node's log took. Messages that lay unread meanwhile count as having arrived
-    /// before it.
+    /// Returns the duration of the last sync of this node's log. Messages that waited unread during that sync count
+    /// as having arrived before it.
     default long lastSyncNanos() {
         return 0;
     }
 
-    /// Sends a message to all nodes, this one included.
+    /// Sends the notices of a committed entry to all nodes, including this one.
     void announce(GroupMessage.Announced announced);
 
-    /// A command has added about so much to the open batch.
+    /// Reports that a command has added about this number of bytes to the open batch.
     default void grew(long bytes) {}
 
-    /// Whether the rate at which this node copies groups allows another page of rows.
+    /// Returns whether this node's rate limit for copying groups allows another snapshot page.
     default boolean mayCopy() {
         return true;
     }
 
-    /// The monotonic time. Unlike [#now] it goes on during the step, while a long command runs.
+    /// Returns the monotonic time. Unlike [#now], it advances during the step, for example while a long command runs.
     default long runningNanos() {
         return now().nanos();
     }
 
-    /// Whether another command may run before the log is written.
+    /// Returns whether the shard's batch has capacity for another command before the log is written.
     default boolean hasRoom() {
         return true;
     }

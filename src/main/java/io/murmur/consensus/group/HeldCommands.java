@@ -8,43 +8,55 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The commands that wait for rows from disk or for a lock, and those that follow them on their connections. Other
-/// connections do not wait. Belongs to a leader for one term. Mutable.
+/// Holds the commands that a leader cannot execute yet, because they wait for rows from disk or for a lock. The later
+/// commands of the same connection queue behind a waiting command, so that they stay in order. Other connections do
+/// not wait. Each [LeaderTerm] has one instance. Not thread-safe.
 final class HeldCommands {
 
-    /// A command, and when it arrived at this node.
+    /// A command that has arrived at the leader.
     ///
-    /// @param sequence see [LockTable#sequence]
+    /// @param nanos the time of its arrival at this node
+    /// @param sequence the value of [LockTable#sequence] at its arrival
     record Arrived(Submit submit, long nanos, long sequence) {}
 
-    /// What a command waits for.
+    /// The reason why a command has to wait.
     sealed interface Obstacle {}
 
+    /// The command needs rows that are being read from disk.
     record OnDisk(WantedRows rows) implements Obstacle {}
 
-    /// @param untilNanos when the command stops waiting
+    /// The command needs a key that a transaction has locked.
+    ///
+    /// @param holder the transaction that holds the lock
+    /// @param caller the caller that sent the command
+    /// @param untilNanos the time at which the command stops waiting and fails
     record Locked(TransactionId holder, Caller caller, long untilNanos) implements Obstacle {}
 
+    /// Executes held commands.
     @FunctionalInterface
     interface Runner {
-        /// Runs a command, or returns what it has to wait for.
+        /// Tries to execute a command. Returns null if the command has been handled, and otherwise the reason why it
+        /// has to wait.
         ///
-        /// @param loads for how many different rows the command has waited
+        /// @param loads the number of different obstacles, usually rows on disk, for which the command has already
+        ///     waited
         @Nullable
         Obstacle run(Arrived command, int loads);
     }
 
-    /// The commands of one connection. The first one waits.
+    /// The held commands of one connection, in order. Only the first command has an obstacle.
     private static final class Line {
         private final ArrayDeque<Arrived> commands = new ArrayDeque<>();
-        /// Null if the first command has not run yet.
+        /// The obstacle of the first command, or null if that command has not been tried yet.
         private @Nullable Obstacle obstacle;
 
         private int loads;
     }
 
+    /// Identifies a command across its attempts.
     private record Place(Caller caller, long number) {}
 
+    /// The queues, in the order in which they get their next turn.
     private final ArrayDeque<Line> lines = new ArrayDeque<>();
     private final LookupTable<Place, Line> lineOf = new LookupTable<>();
 
@@ -56,7 +68,7 @@ final class HeldCommands {
         return lines.stream().anyMatch(line -> line.obstacle instanceof OnDisk(var rows) && rows.isPage());
     }
 
-    /// Holds a command that has to wait.
+    /// Holds a command that has to wait, as the first of a new queue.
     void add(Arrived command, Obstacle obstacle) {
         Line line = new Line();
         line.obstacle = obstacle;
@@ -65,7 +77,7 @@ final class HeldCommands {
         join(line, command);
     }
 
-    /// Holds a command if its predecessor is held.
+    /// Holds a command if the previous command of its connection is held, and returns whether it did so.
     boolean addIfBehind(Arrived command) {
         Submit submit = command.submit();
         Line line = lines.isEmpty() ? null : lineOf.get(new Place(submit.name().caller(), submit.after()));
@@ -85,8 +97,10 @@ final class HeldCommands {
         return new Place(name.caller(), name.number());
     }
 
-    /// Runs the commands whose obstacles are gone, while the step has room. The next call begins with the
-    /// connections that had no turn.
+    /// Executes the commands whose obstacles are gone, as long as the shard's batch has capacity. The next call
+    /// starts with the connections that did not get a turn.
+    ///
+    /// @param lasts tests whether an obstacle still exists
     void resume(GroupStep step, Predicate<Obstacle> lasts, Runner runner) {
         for (int left = lines.size(); left > 0 && step.hasRoom(); left--) {
             Line line = lines.remove();
@@ -113,7 +127,7 @@ final class HeldCommands {
         }
     }
 
-    /// Forgets all commands, and returns their names.
+    /// Removes all commands and returns their ids.
     List<Name> clear() {
         List<Name> names = lines.stream()
                 .flatMap(line -> line.commands.stream())

@@ -2,7 +2,9 @@ package io.murmur.consensus.group;
 
 import io.murmur.resp.Reply;
 
-/// A command has to wait for a transaction across groups. It has changed nothing, and runs again when that has ended.
+/// Signals that a command has to wait for a transaction across groups. The command has changed nothing, and the
+/// leader executes it again when the transaction has ended. This is control flow, so the exception has no stack
+/// trace.
 final class KeyLocked extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -18,10 +20,11 @@ final class KeyLocked extends RuntimeException {
         return holder;
     }
 
-    /// The reply to a command that has waited long enough.
+    /// Returns the error for a command that cannot wait any longer.
     Reply reply() {
         return new Reply.Failure(
                 "TRYAGAIN",
-                "a key is locked by transaction " + holder + "; not executed. If that lasts, see murmur transactions");
+                "a key is locked by transaction " + holder
+                        + "; not executed. If this persists, run murmur transactions");
     }
 }

@@ -6,22 +6,30 @@ import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Lists and counts the keys of a group for commands such as `SCAN`, which ask all groups.
+/// Lists and counts the keys of one group, page by page, in the order of their hashes. Commands such as `SCAN` send
+/// these requests to all groups and combine the replies.
 ///
-/// | request | answer |
+/// Each reply starts with the hash at which the next page begins, and a flag that is true for the last page. The rest
+/// depends on the request:
+///
+/// | request | rest of the reply |
 /// |---|---|
-/// | [GroupOperation.ListKeys] | the hash behind the page, whether it is the last one, keys |
-/// | [GroupOperation.CountKeys] | the same, then how many keys each database has from `hash` on |
+/// | [GroupOperation.ListKeys] | the keys of the page |
+/// | [GroupOperation.CountKeys] | for each database, the number of its keys in the page |
 public final class KeyPages {
 
-    /// How many rows one request looks at, so that it keeps others waiting for a few milliseconds only.
+    /// The most rows that one request examines, so that it delays other commands by only a few milliseconds.
     public static final int ROWS_MAX = 2_000;
 
-    /// A short list is looked for in pages of so many rows.
+    /// The fewest rows that are read at a time, even if the request asks for fewer keys.
     private static final int PAGE_ROWS_MIN = 250;
 
     private KeyPages() {}
 
+    /// Executes a request and returns its reply.
+    ///
+    /// @param rows the committed rows, which provide the keys
+    /// @param newest the workspace of the request, in which expired keys are deleted
     static Reply answer(GroupOperation.Walk walk, Rows rows, Workspace newest) {
         return switch (walk) {
             case GroupOperation.ListKeys(var from, var limit, var database) ->
@@ -44,7 +52,7 @@ public final class KeyPages {
                 return answer(0, true, isList, keys, counts);
             }
             for (KeyedRow one : page) {
-                // Looking up a key that has expired deletes it, so it stays away if the time goes back.
+                // Looking up an expired key deletes it, so it cannot reappear if the group's time goes back.
                 boolean isShown = !one.row().item().hasEndedAt(newest.wallMillis()) || newest.has(one.key());
                 if (isShown && isList) {
                     keys.add(Reply.bulk(one.key().bytes()));
@@ -60,9 +68,10 @@ public final class KeyPages {
         return answer(at.hash() + 1, false, isList, keys, counts);
     }
 
-    /// The answer to a request.
+    /// Builds the reply to a request.
     ///
-    /// @param next the hash behind the page
+    /// @param next the hash at which the next page begins
+    /// @param isList true to reply with `keys`, false to reply with `counts`
     public static Reply answer(long next, boolean isLast, boolean isList, List<Reply> keys, long[] counts) {
         List<Reply> parts = new ArrayList<>();
         parts.add(Reply.number(next));

@@ -13,11 +13,14 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
-/// Tells whether keys have changed, for `WATCH` and for transactions across groups. The version of a key is the log
-/// index of its last change. An absent key has the version `-1 - index`, for a committed index at which it was absent.
-/// Belongs to a leader for one term. Mutable.
+/// Detects whether keys have changed, for `WATCH` and for transactions across groups. Each [LeaderTerm] has one
+/// instance. Not thread-safe.
+///
+/// The *version* of an existing key is the log index of its last change. An absent key has the negative version `-1 -
+/// index`, where `index` is a committed log index at which the key was absent.
 final class KeyVersions {
 
+    /// The log index that stands for a key without a row.
     static final long NO_ROW = -1;
 
     private final RaftReplica raft;
@@ -25,7 +28,9 @@ final class KeyVersions {
     private final DeletedKeys deleted;
     private final Safeguards safeguards;
 
-    /// @param rowIndex the log index of a key's newest row, committed or not, or [#NO_ROW]
+    /// Creates the instance for a term that is just starting.
+    ///
+    /// @param rowIndex returns the log index of a key's newest row, committed or not, or [#NO_ROW]
     KeyVersions(RaftReplica raft, ToLongFunction<Key> rowIndex, Safeguards safeguards) {
         this.raft = raft;
         this.rowIndex = rowIndex;
@@ -37,19 +42,21 @@ final class KeyVersions {
         deleted.add(key, index);
     }
 
-    /// The lowest log index from which later changes should be looked for. It is usually committed already.
+    /// Returns the lowest log index from which this class should be asked about later changes. The index is usually
+    /// committed already.
     long baseIndex() {
         return Math.max(raft.commitIndex(), deleted.floor());
     }
 
-    /// Executes `WATCH`, and lists the versions of its keys.
+    /// Executes `WATCH`, and returns the versions of its keys.
     ///
-    /// @param committed gives an index that includes all lookups so far, and is committed before the reply is sent
+    /// @param committed returns a log index that includes all lookups so far, and that is committed before the reply
+    ///     is sent
     Reply watch(Request command, int database, Workspace keys, LongSupplier committed) {
         List<Key> watched = IntStream.range(1, command.size())
                 .mapToObj(at -> Key.in(database, command.at(at)))
                 .toList();
-        // This deletes the keys that have expired, which must not count as a change after the WATCH.
+        // The lookups delete expired keys now, so that their deletion does not count as a change after the WATCH.
         watched.forEach(keys::has);
         long index =
                 Math.max(committed.getAsLong(), safeguards.has(Safeguard.WATCH_COMMITTED_INDEX) ? 0 : raft.lastIndex());
@@ -63,22 +70,23 @@ final class KeyVersions {
         if (item == null) {
             return ifAbsent;
         } else if (keys.changes().containsKey(key) || keys.hasReached(item.dueAt())) {
-            // Fields have expired. No entry before the next one can remove them.
+            // Fields of the hash have expired. The earliest entry that can remove them is the next one.
             return raft.lastIndex() + 1;
         }
         return rowIndex.applyAsLong(key);
     }
 
+    /// Returns whether a watched key may have changed since its `WATCH`.
     boolean hasChanged(GroupMessage.Watched watched, Workspace keys) {
         Key key = watched.key();
         if (watched.version() >= 0) {
             return versionOf(key, keys, NO_ROW) != watched.version();
         }
-        // A row means that the key was created, even if the lookup finds it expired.
+        // The key was absent. If it has a row now, it was created, even if the lookup finds it expired.
         return keys.has(key) || !isUnchangedSince(-1 - watched.version(), key);
     }
 
-    /// Whether a key was certainly not written or deleted after a committed log index.
+    /// Returns true if the key was certainly not written or deleted after the committed entry at `index`.
     boolean isUnchangedSince(long index, Key key) {
         long written = rowIndex.applyAsLong(key);
         return written == NO_ROW ? deleted.isUntouchedSince(index, key) : written <= index;

@@ -19,25 +19,36 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An index of the [Participation] rows of a group in their newest state, committed or not. Belongs to a leader for one
-/// term. Mutable.
+/// The leader's in-memory index of the open transactions across groups, and of the keys that they have locked. Each
+/// [LeaderTerm] has one instance. Not thread-safe.
+///
+/// The locks themselves are stored in hidden rows, one [Participation] for each transaction. This table mirrors the
+/// newest state of those rows, committed or not: the leader passes every changed row to [#note]. The table decides
+/// whether a command has to wait, and it reports transactions that stay open for too long.
 final class LockTable {
 
     private static final int PAGE_ROWS = 1_000;
+    /// The interval at which [#report] checks the open transactions.
     private static final int LOOK_MILLIS = 100;
-    /// Transactions are reported after so many looks, and then again and again.
+    /// The number of checks after which an open transaction is reported to its coordinator, and between further
+    /// reports.
     private static final int REPORT_LOOKS = 5;
-    /// Coordinators collect the decisions that may be forgotten for a second.
+    /// The number of checks after which a remembered commit is reported. It is higher because coordinators collect
+    /// such commits for a second before they tell the group to forget them.
     private static final int FORGET_LOOKS = 30;
-    /// A coordinator that is reachable may still be stuck.
+    /// The number of checks after which a transaction is also reported to this node. Its coordinator may be stuck
+    /// although it is reachable.
     private static final int OVERDUE_LOOKS = 60;
 
+    /// A transaction that has a row in this group.
     private static final class Open {
+        /// The number of the transaction's hidden row. It is unrelated to the hash slots of keys.
         private final int slot;
         private final Participation part;
-        /// See [LockTable#sequence].
+        /// The value of [LockTable#sequence] after this row was written.
         private final long sequence;
 
+        /// The number of times that [LockTable#report] has checked this row.
         private int looks;
 
         private Open(int slot, Participation part, long sequence) {
@@ -47,7 +58,8 @@ final class LockTable {
         }
     }
 
-    /// A transaction that has changed the set of keys in an entry which is not applied yet.
+    /// A transaction that adds or removes keys, and that ended in the entry at `index`, which is not applied yet.
+    /// Listings read the committed rows, so they must still wait for it.
     private record Unlisted(Open open, long index) {}
 
     private final Safeguards safeguards;
@@ -55,15 +67,17 @@ final class LockTable {
     private final BitSet slots = new BitSet();
     private final LookupTable<TransactionId, Open> byId = new LookupTable<>();
     private final LookupTable<Key, Open> byKey = new LookupTable<>();
+    /// The highest refused transaction number of each coordinator process, by [TransactionId#refusalKey].
     private final LookupTable<Key, Long> refused = new LookupTable<>();
     private final ArrayDeque<Unlisted> unlisted = new ArrayDeque<>();
     private long sequence;
 
-    /// The steps up to this [#sequence] were taken by earlier leaders.
+    /// The value of [#sequence] at the start of this term. Earlier leaders executed the steps up to it.
     private long inherited;
 
     private long lastIndex;
     private long lookNanos;
+    /// Whether the commands that wait for a lock should be checked again.
     private boolean hasNews;
 
     LockTable(Safeguards safeguards, Now now) {
@@ -71,17 +85,17 @@ final class LockTable {
         this.lookNanos = now.nanos();
     }
 
-    /// Reads the committed rows.
+    /// Adds the transactions in the committed rows.
     void load(Rows rows) {
         forEachRow(rows, row -> note(row.key(), row.row().item(), 0));
     }
 
-    /// All that was noted so far comes from earlier leaders.
+    /// Marks all transactions in the table as inherited from earlier leaders.
     void beginTerm() {
         inherited = sequence;
     }
 
-    /// Whether committed rows have a transaction that a leader has to finish.
+    /// Returns whether the committed rows contain a transaction that a leader has to finish.
     static boolean hasOpen(Rows rows) {
         List<KeyedRow> all = new ArrayList<>();
         forEachRow(rows, all::add);
@@ -97,7 +111,10 @@ final class LockTable {
         }
     }
 
-    /// The entry `index` changes a row, which need not be one of a transaction.
+    /// Updates the table for a row that the entry at `index` changes. Ignores rows that do not belong to
+    /// transactions.
+    ///
+    /// @param item the new item, or null if the row is deleted
     void note(Key key, @Nullable Item item, long index) {
         if (!key.isIn(HiddenKeys.OF_TRANSACTIONS)) {
             return;
@@ -121,7 +138,8 @@ final class LockTable {
         }
     }
 
-    /// One entry may end a transaction and give its keys to another one, in any order of their rows.
+    /// Removes a transaction from the lookup tables, except where a newer row has replaced it. One entry can end a
+    /// transaction and lock its keys for another one, and the two rows can arrive in either order.
     private void remove(Open open, long index) {
         hasNews = true;
         if (open.equals(byId.get(open.part.id()))) {
@@ -137,7 +155,7 @@ final class LockTable {
         }
     }
 
-    /// The committed rows include the entries up to this one.
+    /// Records that the committed rows include all entries up to `index`.
     void applied(long index) {
         while (!unlisted.isEmpty() && unlisted.getFirst().index() <= index) {
             unlisted.removeFirst();
@@ -145,17 +163,18 @@ final class LockTable {
         }
     }
 
-    /// Whether no command has to wait.
+    /// Returns true if no transaction can make a command wait.
     boolean isIdle() {
         return byKey.size() == 0 && unlisted.isEmpty();
     }
 
-    /// Grows with each step of a transaction. It tells which transactions were prepared before a command arrived.
+    /// Returns a counter that grows whenever a transaction's row is written. Its value at a command's arrival shows
+    /// which transactions were prepared before that command.
     long sequence() {
         return sequence;
     }
 
-    /// The last entry that has changed this table.
+    /// Returns the index of the last entry that changed this table.
     long lastIndex() {
         return lastIndex;
     }
@@ -166,12 +185,13 @@ final class LockTable {
         return open == null ? null : open.part;
     }
 
-    /// The row that a transaction has, or else a free one.
+    /// Returns the key of the transaction's row, or an unused key if the transaction has no row yet.
     Key rowOf(TransactionId id) {
         Open open = byId.get(id);
         return HiddenKeys.transaction(open == null ? slots.nextClearBit(0) : open.slot);
     }
 
+    /// Returns whether the group has logged that it will never prepare this transaction.
     boolean refuses(TransactionId id) {
         Long last = refused.get(id.refusalKey());
         return last != null && id.number() <= last;
@@ -182,7 +202,7 @@ final class LockTable {
         return part != null && !part.keys().isEmpty();
     }
 
-    /// The transaction that has locked one of these keys; null if there is none.
+    /// Returns a transaction that has locked one of these keys, or null if none is locked.
     @Nullable
     TransactionId holderOf(Collection<Key> keys) {
         for (Key key : keys) {
@@ -194,9 +214,10 @@ final class LockTable {
         return null;
     }
 
-    /// Checks a command that is no part of a transaction across groups. It may read a key that is only locked.
+    /// Checks an ordinary command against the locks. The command must wait if it changes a locked key, or if it reads
+    /// a key that has a prepared change. It may read a key that is only locked.
     ///
-    /// @throws KeyLocked if it has to wait
+    /// @throws KeyLocked if the command has to wait
     void check(Collection<Key> read, Collection<Key> changed) {
         TransactionId holder = safeguards.has(Safeguard.WRITE_WAITS_FOR_LOCK) ? holderOf(changed) : null;
         if (holder != null) {
@@ -212,11 +233,11 @@ final class LockTable {
         }
     }
 
-    /// Checks a command that lists keys. It does not wait for transactions that came after it, or it might never
-    /// run.
+    /// Checks a command that lists keys. The command must wait for prepared transactions that add or remove keys. It
+    /// does not wait for transactions that were prepared after its arrival, because it might then never run.
     ///
-    /// @param arrived the [#sequence] when it arrived
-    /// @throws KeyLocked if it has to wait
+    /// @param arrived the value of [#sequence] when the command arrived
+    /// @throws KeyLocked if the command has to wait
     void checkListing(long arrived) {
         if (safeguards.has(Safeguard.LIST_WAITS_FOR_PREPARED)) {
             Stream.concat(bySlot.values().stream(), unlisted.stream().map(Unlisted::open))
@@ -229,10 +250,10 @@ final class LockTable {
         }
     }
 
-    /// Checks that no two-phase transaction is still prepared that was prepared when a command arrived.
+    /// Checks that the two-phase transactions that had prepared changes at a command's arrival have all ended.
     ///
-    /// @param arrived the [#sequence] when it arrived
-    /// @throws KeyLocked if it has to wait
+    /// @param arrived the value of [#sequence] when the command arrived
+    /// @throws KeyLocked if the command has to wait
     void checkPreparedTwoPhase(long arrived) {
         for (Open open : bySlot.values()) {
             if (open.sequence <= arrived
@@ -247,7 +268,7 @@ final class LockTable {
         return bySlot.values().stream().map(open -> open.part).toList();
     }
 
-    /// Whether waiting commands should look again. It is true once after each change.
+    /// Returns whether the commands that wait for a lock should be checked again, and clears that flag.
     boolean takeNews() {
         boolean had = hasNews;
         hasNews = false;
@@ -258,7 +279,8 @@ final class LockTable {
         return !bySlot.isEmpty() || hasNews;
     }
 
-    /// Reports transactions that have not ended in time, to their coordinators or else to this node.
+    /// Reports the transactions that have not ended in time, so that they are recovered. A report goes to the
+    /// transaction's coordinator, and to this node if the coordinator is unreachable or stuck.
     void report(NodeId self, GroupStep step) {
         if (bySlot.isEmpty() || !step.now().hasReached(lookNanos)) {
             return;
@@ -269,7 +291,8 @@ final class LockTable {
             int looks = open.looks++;
             NodeId coordinator = open.part.id().coordinator();
             boolean isReachable = step.isReachable(coordinator);
-            // An inherited decision may be old. If each leader waited anew, short terms would keep it for ever.
+            // Report an inherited commit early, because it may be old. If each leader waited the full time, a series
+            // of short terms would keep it forever.
             boolean isNewDecision = open.part.state() == Participation.State.COMMITTED && open.sequence > inherited;
             int first = isNewDecision ? FORGET_LOOKS : REPORT_LOOKS;
             GroupMessage.InDoubt doubt = new GroupMessage.InDoubt(open.part.header(), false);

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The reply to [TransactionStep.Lock] and [TransactionStep.Fetch]. Nobody changes the map.
+/// The reply to [TransactionStep.Lock] and [TransactionStep.Fetch]: the rows on which a coordinator executes a
+/// transaction. The map must not be modified.
 ///
-/// @param wallMillis the time of the group
-/// @param rows null for those that do not exist
+/// @param wallMillis the group's time when it executed the step
+/// @param rows the item of each key, or null for a key that does not exist
 public record LockedRows(long wallMillis, Map<Key, @Nullable Item> rows) {
 
     Reply asReply() {

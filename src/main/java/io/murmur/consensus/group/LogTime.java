@@ -2,22 +2,24 @@ package io.murmur.consensus.group;
 
 import io.murmur.engine.keyspace.Surroundings;
 
-/// The time at which the commands of a group run.
+/// Chooses the wall-clock time at which a group executes its commands. This time decides which keys have expired, and
+/// each log entry records it.
 ///
-/// It does not go back when the next leader's clock is a little behind. It does when the log is far ahead of the
-/// clocks, or no key would expire until they had caught up. No key comes back then: a key that a client was told is
-/// gone has been deleted by an entry of the log.
+/// The time does not go back if the next leader's clock is slightly behind. It does go back if the log is far ahead
+/// of the clocks, because otherwise no key would expire until the clocks had caught up. Going back cannot revive a
+/// key: before a client learns that a key has expired, a log entry deletes the key.
 final class LogTime {
 
-    /// Up to this difference the time stands still until the clocks have caught up.
+    /// The most by which the logged time may be ahead of the clocks. Up to this difference, the group's time pauses
+    /// until the clocks have caught up.
     static final long AHEAD_MILLIS_MAX = 2_000;
 
     private LogTime() {}
 
-    /// The time for the next batch.
+    /// Returns the time for the next batch.
     ///
     /// @param loggedMillis the time of the last batch
-    /// @param clockMillis the time of most clocks of the cluster
+    /// @param clockMillis the time on which most clocks of the cluster agree
     static long now(long loggedMillis, long clockMillis, Surroundings around) {
         boolean turnsBack = loggedMillis - clockMillis > AHEAD_MILLIS_MAX && around.mayTurnTimeBack();
         return turnsBack ? clockMillis : Math.max(loggedMillis, clockMillis);

@@ -5,13 +5,14 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.resp.Reply;
 import java.util.List;
 
-/// A point in the history of one group.
+/// A point in the history of one group, as a time and a log position. A transaction across groups gets one from each
+/// group in its first round, and later checks that keys have not changed since.
 ///
 /// @param wallMillis the time that decides which keys have expired
-/// @param index a committed log index. Every later change has a higher one
+/// @param index a committed log index. Every later change has a higher index
 public record Moment(long wallMillis, long index) {
 
-    /// The same log index with the time that the coordinator has chosen.
+    /// Returns a moment with the same log index, and with the time that the coordinator has chosen.
     public Moment at(long millis) {
         return new Moment(millis, index);
     }

@@ -5,20 +5,23 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What is noted about the commands for whose answers a caller may still wait, by their numbers. Mutable.
+/// A sorted map from command numbers to values, for the commands of one [Caller] that may still await a reply.
+/// Raising the [#floor] removes the commands below it. Not thread-safe.
 ///
-/// Each write changes such a table at every replica. Numbers come in order and leave from the front, so two sorted
-/// arrays cost less than a tree.
+/// Every write updates such a map on every replica, so it has to be cheap. Numbers usually arrive in ascending order
+/// and are removed from the front, which makes two sorted arrays faster than a tree.
 final class OpenCommands<V> {
 
     private static final int CAPACITY_MIN = 4;
 
     final NodeId node;
-    /// See [Caller#start].
+    /// The start number of the caller, see [Caller#start].
     final long start;
     private long floor;
     private long[] numbers = new long[CAPACITY_MIN];
     private @Nullable Object[] values = new Object[CAPACITY_MIN];
+    /// The array index of the first command. The commands occupy the indexes from `first` up to, but not including,
+    /// `end`.
     private int first;
     private int end;
 
@@ -27,11 +30,12 @@ final class OpenCommands<V> {
         this.start = caller.start();
     }
 
-    /// The caller waits for no answer below this number.
+    /// Returns the lowest command number for which the caller may still await a reply.
     long floor() {
         return floor;
     }
 
+    /// Raises the floor to at least `number`, and removes the commands below it.
     void raiseFloor(long number) {
         floor = Math.max(floor, number);
         while (first < end && numbers[first] < floor) {
@@ -43,7 +47,7 @@ final class OpenCommands<V> {
         return end - first;
     }
 
-    /// The number of a command, counted from the lowest one.
+    /// Returns the number of the command at a position. The command with the lowest number is at position 0.
     long numberAt(int place) {
         return numbers[first + place];
     }
@@ -74,10 +78,12 @@ final class OpenCommands<V> {
         values[at] = value;
     }
 
+    /// Searches like [Arrays#binarySearch], with a shortcut for a number above all others.
     private int search(long number) {
         return first == end || numbers[end - 1] < number ? -1 - end : Arrays.binarySearch(numbers, first, end, number);
     }
 
+    /// Copies the commands to the front of new arrays that have space for as many again.
     private void moveToFront() {
         int capacity = Math.max(CAPACITY_MIN, 2 * size());
         numbers = Arrays.copyOfRange(numbers, first, first + capacity);

@@ -19,41 +19,49 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Executes the steps of transactions across groups at a leader. Each step is an ordinary command of the group: it
-/// takes effect once, and its reply waits until all that it has seen is committed.
+/// The participant's side of two-phase and three-phase commit: executes each [TransactionStep] at the leader of a
+/// group. The coordinator's side is in `consensus.commit`. See `src/docs/design-transactions.md`.
+///
+/// Each step is an ordinary command of the group. It takes effect once, and its reply waits until everything that it
+/// has read is committed. This class keeps no state of its own. It stores the locks and prepared changes of a
+/// transaction in a hidden row ([Participation]), which [LockTable] indexes.
+///
+/// A step works with two workspaces. The changes in `logged` go into the next log entry. The transaction's commands
+/// run in a separate [Trial], whose changes are stored in the hidden row and applied only on commit.
 final class Participant {
 
-    /// A lock also returns the pages of a collection up to this size, which saves a round trip.
+    /// The size up to which the reply to a lock step includes the pages of a collection. This saves a round trip.
     private static final long SMALL_COLLECTION_BYTES = 32 << 10;
 
-    /// A workspace whose changes are not logged by themselves.
+    /// A workspace for a dry run, whose changes are not logged automatically.
     ///
-    /// @param read the rows that were read so far, and whether each existed
+    /// @param read the keys that have been read so far, and whether each existed
     record Trial(Workspace keys, Map<Key, Boolean> read) {}
 
-    /// What a step needs of the leader.
+    /// The services that a step needs from the [LeaderTerm].
     interface Leader {
 
-        /// Opens a workspace that cannot list keys.
+        /// Opens a workspace for a dry run at the given time. The workspace cannot list keys.
         Trial open(long wallMillis);
 
-        /// A log index that includes all that the step has seen, and that is committed before the reply is sent.
+        /// Returns a log index that includes everything that the step has read. The reply waits until this index is
+        /// committed.
         long committedIndex();
 
-        /// The log index before the entry that takes the changes of the step.
+        /// Returns the index of the last entry in the log. The changes of the step go into the entry after it.
         long lastIndex();
 
-        /// Whether a key was certainly not changed after a log index.
+        /// Returns true if the key was certainly not changed after the entry at `index`.
         boolean isUnchangedSince(long index, Key key);
 
-        /// The rows that the step has read outside of a [Trial]; null if it has listed keys.
+        /// Returns the keys that the step has read outside a [Trial], or null if it has listed keys.
         @Nullable
         Set<Key> readKeys();
 
-        /// Whether a flush keeps transactions from taking locks.
+        /// Returns whether a flush currently keeps transactions from taking locks.
         boolean isFlushing();
 
-        /// Returns the results of commands; nil if a watched key has changed.
+        /// Executes commands and returns the list of their results, or nil if a watched key has changed.
         Reply execute(GroupOperation.Transaction commands, Workspace keys);
     }
 
@@ -65,8 +73,11 @@ final class Participant {
         this.safeguards = safeguards;
     }
 
-    /// @param logged takes the changes. It has the time of the step, if that names one
-    /// @throws KeyLocked if the step has to wait
+    /// Executes a step and returns its reply.
+    ///
+    /// @param logged the workspace whose changes are logged. If the step specifies a time, the workspace has that
+    ///     time
+    /// @throws KeyLocked if the step has to wait for another transaction
     Reply answer(TransactionStep step, Workspace logged, Leader leader) {
         return switch (step) {
             case TransactionStep.Observe(var keys) -> {
@@ -91,10 +102,12 @@ final class Participant {
         };
     }
 
+    /// Executes this group's part of a read-only transaction. Replies with nil unless every key that it read is
+    /// unchanged since the transaction's first round.
     private Reply read(TransactionStep.Read step, Workspace logged, Leader leader) {
         Reply results = leader.execute(step.part(), logged);
         Set<Key> read = leader.readKeys();
-        // While a flush holds transactions, another group may already have dropped its old keys.
+        // While a flush blocks transactions, another group may already have dropped its old keys.
         boolean isCurrent = read != null
                 && !leader.isFlushing()
                 && read.stream()
@@ -103,6 +116,8 @@ final class Participant {
         return isCurrent ? results : Replies.NO_LISTING;
     }
 
+    /// Returns whether a key that was read has to be checked for changes. Always true, unless a test disables a
+    /// safeguard.
     private boolean isValidated(Key key, GroupOperation.Transaction part) {
         return safeguards.has(Safeguard.VALIDATE_READS)
                 && (safeguards.has(Safeguard.VALIDATE_UNDECLARED_READS)
@@ -111,6 +126,8 @@ final class Participant {
                                         .anyMatch(at -> Arrays.equals(command.at(at), key.name()))));
     }
 
+    /// Executes this group's commands as a dry run and locks their keys. Also votes to commit if the results are
+    /// valid at every time up to the deadline.
     private Reply prepare(TransactionStep.Prepare step, Workspace logged, Leader leader) {
         Trial trial = leader.open(logged.wallMillis());
         Reply results = leader.execute(step.part(), trial.keys());
@@ -125,7 +142,8 @@ final class Participant {
         }
         Moment now = new Moment(logged.wallMillis(), leader.lastIndex());
         long validUntil = trial.keys().validUntilMillis();
-        // An operator may commit by the votes alone. If all have voted here, the deadline is a time that suits all.
+        // An operator may commit on the votes alone. If all groups vote here, the deadline is a time at which all
+        // their results are valid.
         if (now.wallMillis() <= step.deadlineMillis() && step.deadlineMillis() < validUntil) {
             vote(step.header(), keys, changesOf(trial), logged);
             return new TimedVote(now, validUntil, results).asReply();
@@ -134,6 +152,7 @@ final class Participant {
         return new TimedVote(now, validUntil, Replies.NULL).asReply();
     }
 
+    /// Executes this group's commands again, at the time that the coordinator has chosen, and votes to commit.
     private Reply prepareAt(TransactionStep.PrepareAt step, Workspace logged, Leader leader) {
         Participation part = locks.find(step.id());
         if (part == null) {
@@ -142,7 +161,8 @@ final class Participant {
         Trial trial = leader.open(logged.wallMillis());
         Reply results = leader.execute(step.part(), trial.keys());
         List<Key> keys = keysToLock(trial);
-        // At another time the commands may use further keys. Those must be as if they had been locked too.
+        // At a different time the commands may use additional keys. These must be unlocked and unchanged, as if they
+        // had been locked from the start.
         Set<Key> further = new LinkedHashSet<>(keys);
         part.keys().forEach(further::remove);
         if (locks.holderOf(further) != null
@@ -160,6 +180,8 @@ final class Participant {
         return StagedChanges.of(trial.keys().changes(), trial.keys().notices(), trial.read()::get);
     }
 
+    /// Returns whether a row has to be locked. The pages of a collection and the rows that all keys share are never
+    /// locked.
     private static boolean needsLock(Key key) {
         return !HiddenKeys.isPage(key) && !HiddenKeys.isShared(key);
     }
@@ -173,6 +195,10 @@ final class Participant {
         return List.copyOf(keys);
     }
 
+    /// Returns true if the transaction cannot lock the keys, because the group refuses it or another transaction
+    /// holds one of them.
+    ///
+    /// @throws KeyLocked instead of returning true, if a key is locked and the step may wait
     private boolean conflicts(TransactionHeader header, List<Key> keys, boolean waits) {
         if (locks.refuses(header.id())) {
             return true;
@@ -184,7 +210,8 @@ final class Participant {
         return holder != null;
     }
 
-    /// Rows that all keys share are changed at once. Locking them would make all transactions of the group wait.
+    /// Votes to commit, by storing the changes in the transaction's row. Rows that all keys share are changed
+    /// immediately instead. Locking those would make all transactions of the group wait for each other.
     private void vote(TransactionHeader header, List<Key> keys, StagedChanges changes, Workspace logged) {
         Map<Key, @Nullable Item> staged = new LinkedHashMap<>();
         changes.rows().forEach((key, item) -> {
@@ -202,6 +229,7 @@ final class Participant {
         logged.write(locks.rowOf(part.id()), part.encoded());
     }
 
+    /// Locks keys for commands that the coordinator executes, and replies with their rows.
     private Reply lock(TransactionStep.Lock step, Workspace logged, Leader leader) {
         Trial trial = leader.open(logged.wallMillis());
         Workspace keys = trial.keys();
@@ -221,7 +249,7 @@ final class Participant {
         } else if (!(watched instanceof Reply.Listing)) {
             return watched;
         }
-        // Keys that were found expired are deleted now.
+        // Delete the keys that were found expired now, whether or not the transaction commits.
         logged.adopt(keys.changes(), keys.notices());
         if (step.writes()) {
             long last = new Pages(logged, HiddenKeys.LAST_PAGE).takeNumbers(TransactionStep.PAGE_NUMBERS);
@@ -261,6 +289,8 @@ final class Participant {
         return TransactionStep.PREPARED;
     }
 
+    /// Decides the transaction in its home group. A commit applies the changes, and keeps the row as a record of the
+    /// decision.
     private Reply decide(TransactionId id, boolean commits, Workspace logged) {
         Participation part = locks.find(id);
         if (part != null && part.state() == Participation.State.COMMITTED) {
@@ -275,7 +305,8 @@ final class Participant {
         return giveUp(id, logged);
     }
 
-    /// Drops what there is of a transaction, or else makes sure that nothing of it arrives later.
+    /// Aborts a transaction by deleting its row. If it has no row, logs that the group refuses it, in case its
+    /// prepare step is only late.
     private Reply giveUp(TransactionId id, Workspace logged) {
         if (locks.find(id) != null) {
             logged.write(locks.rowOf(id), null);
@@ -286,6 +317,7 @@ final class Participant {
         return TransactionStep.ABSENT;
     }
 
+    /// Applies or discards the prepared changes, and releases the locks.
     private Reply finish(TransactionId id, boolean commits, Workspace logged) {
         Participation part = locks.find(id);
         if (part != null && part.state() != Participation.State.COMMITTED) {
@@ -297,6 +329,7 @@ final class Participant {
         return Replies.OK;
     }
 
+    /// Replies with the state of a transaction. Aborts the transaction if the group has not voted yet.
     private Reply inquire(TransactionId id, Workspace logged) {
         Participation part = locks.find(id);
         return switch (part == null ? Participation.State.LOCKED : part.state()) {
@@ -306,6 +339,7 @@ final class Participant {
         };
     }
 
+    /// Deletes the records of commits that all participants have applied.
     private Reply forget(List<TransactionId> ids, Workspace logged) {
         for (TransactionId id : ids) {
             Participation part = locks.find(id);

@@ -6,19 +6,21 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import java.util.List;
 
-/// The part of one group in a transaction across groups. It is stored as a hidden row, so the log, snapshots and
-/// backups carry it like any other.
+/// The state of a transaction across groups in one participating group: its locks and its prepared changes. It is
+/// stored as a hidden row, so the log, snapshots and backups include it like any other row.
 ///
 /// @param keys the locked keys
+/// @param changes the changes to apply on commit. They are empty unless the state is [State#PREPARED]
 record Participation(TransactionHeader header, State state, List<Key> keys, StagedChanges changes) {
 
-    /// The order is part of the stored format.
+    /// The progress of the transaction in this group. The order of the constants is part of the stored format.
     enum State {
-        /// It has not voted, and may still give up.
+        /// The group has locked the keys but has not voted, so it may still abort.
         LOCKED,
-        /// It has voted to commit.
+        /// The group has voted to commit, and waits for the decision.
         PREPARED,
-        /// The home group has applied it and released its locks. Other participants may still ask for the outcome.
+        /// The home group has applied the changes and released its locks. It keeps the row because other participants
+        /// may still ask for the outcome.
         COMMITTED
     }
 

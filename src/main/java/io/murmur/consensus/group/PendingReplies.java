@@ -14,26 +14,37 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The replies that a leader gives when all that their commands have seen is committed. It also measures where their
-/// time goes. Belongs to a leader for one term. Mutable.
+/// Holds the replies of executed commands until the leader may send them, and measures where each command's time
+/// went. Each [LeaderTerm] has one instance. Not thread-safe.
+///
+/// | reply | is sent when |
+/// |---|---|
+/// | logged (a *write*) | the entry that contains the reply is committed |
+/// | not logged (a *read*) | all entries that it read are committed, and a majority has confirmed the leader |
+///
+/// Reads and writes have separate queues, so that a read does not wait for the sync of an unrelated write.
 final class PendingReplies {
 
     private static final long NANOS_PER_MICRO = 1_000;
 
-    /// The reply to a command that has run.
+    /// The reply to a command that has been executed, with the conditions for sending it.
     static final class Pending {
         private final Name name;
         private final Reply reply;
         private final long arrivedNanos;
         private final long ranNanos;
-        /// The last entry that the command has seen, or its own.
+        /// The log index that must be committed first: that of the command's own entry, or of the last entry that it
+        /// read.
         private long index;
-        /// The round that has to confirm that this replica still led when the command ran; 0 if none has to.
+        /// The round in which a majority must confirm that this replica still led when it executed the command, or 0
+        /// if no confirmation is needed.
         private long round;
-        /// When its batch was sent to the followers.
+        /// The time at which the command's batch was sent to the followers.
         private long sentNanos;
 
-        /// @param beganNanos when the command began to run. It has ended now
+        /// Creates the pending reply of a command that has just finished executing.
+        ///
+        /// @param beganNanos the time at which the execution started
         Pending(HeldCommands.Arrived command, Reply reply, long beganNanos, GroupStep step) {
             this.name = command.submit().name();
             this.reply = reply;
@@ -49,7 +60,7 @@ final class PendingReplies {
     private final ArrayDeque<Pending> writes = new ArrayDeque<>();
     private final ArrayDeque<Pending> reads = new ArrayDeque<>();
 
-    // Of the open batch. The writes are in `writes`, too.
+    // The replies of the open batch. Its writes are also in `writes`, but its reads are not in `reads` yet.
     private final List<Pending> newWrites = new ArrayList<>();
     private final List<Pending> newReads = new ArrayList<>();
 
@@ -59,20 +70,21 @@ final class PendingReplies {
         this.surroundings = settings.surroundings();
     }
 
-    /// Adds a reply that stands in the entry `index`.
+    /// Adds a reply that is stored in the entry at `index`.
     void addLogged(Pending one, long index) {
         one.index = index;
         writes.add(one);
         newWrites.add(one);
     }
 
-    /// Adds the reply of a command that has changed nothing, and has seen the entries up to `index`.
+    /// Adds the reply of a command that changed nothing, and that read changes of entries up to `index`.
     void addRead(Pending one, long index) {
         one.index = index;
         newReads.add(one);
     }
 
-    /// Begins the confirmation that the reads of this batch need.
+    /// Ends the open batch. If it has reads, starts one round in which the followers confirm the leader for all of
+    /// them.
     void endBatch(GroupStep step) {
         if (newWrites.isEmpty() && newReads.isEmpty()) {
             return;
@@ -91,9 +103,9 @@ final class PendingReplies {
         newReads.clear();
     }
 
-    /// Gives the replies that are due.
+    /// Sends the replies that are due.
     void answer(GroupStep step) {
-        // The leader's own sync is part of the majority for a write. A read only waits behind it.
+        // For a write, the leader's own sync counts as waiting for the majority. For a read, it counts as queueing.
         answer(writes, true, step.lastSyncNanos(), step);
         answer(reads, safeguards.has(Safeguard.ANSWER_WHAT_IS_COMMITTED), 0, step);
     }
@@ -102,7 +114,7 @@ final class PendingReplies {
         if (!isDue(queue.peek(), waits)) {
             return;
         }
-        // What this step handles has made them due. It may have waited for this thread.
+        // The input of this step made the replies due. The time that it waited for this thread counts as queueing.
         long dueNanos = step.arrivedNanos();
         long nanos = step.runningNanos();
         boolean isDetailed = surroundings.reportsQueueTime();
@@ -130,7 +142,8 @@ final class PendingReplies {
         return Math.max(0, nanos) / NANOS_PER_MICRO;
     }
 
-    /// Tells the callers that their commands may have run, and that another replica leads.
+    /// Declines all pending commands when the term ends. Each caller learns that its command may have run, and
+    /// resends it.
     void decline(GroupStep step) {
         for (Collection<Pending> some : List.of(writes, reads, newReads)) {
             some.forEach(one -> step.send(one.name.caller().node(), new Declined(one.name, true, raft.leader())));

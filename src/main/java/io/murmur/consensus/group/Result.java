@@ -5,11 +5,12 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.resp.Reply;
 import io.murmur.resp.ReplyFormat;
 
-/// The answer to a command that has changed something, as it stands in the log. Whoever leads next gives it again when
-/// the command is sent again.
+/// The reply to a command, as stored in a log entry. If the caller retries the command, any later leader returns this
+/// reply instead of executing the command again.
 ///
-/// @param number of the command among those of its caller
-/// @param floor the caller waits for no answer below this number
+/// @param number the caller's sequence number for the command
+/// @param floor the lowest command number for which the caller still awaited a reply. Replicas drop the replies below
+///     it
 record Result(Caller caller, long number, long floor, Reply reply) {
 
     void writeTo(BytesWriter out) {

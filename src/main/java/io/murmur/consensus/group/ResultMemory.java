@@ -10,14 +10,18 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The answers that callers may still ask for again. It is part of the state that the log replicates, and holds as many
-/// answers as nodes have commands under way. Mutable.
+/// The logged replies that callers may still request by retrying a command. With them, a retried command takes effect
+/// only once. Raft's literature calls this the table of client sessions. Not thread-safe.
+///
+/// The table is part of the replicated state: each replica builds it from the [Result]s in the log, and checkpoints
+/// and snapshots include it. It holds about as many replies as the nodes have commands in flight, because each result
+/// also carries a floor below which its caller needs no replies.
 public final class ResultMemory {
 
-    /// An answer, and the log entry that has it.
+    /// A reply, and the index of the log entry that contains it.
     record Known(Reply reply, long index) {}
 
-    /// The last process of each node, in the order of the nodes.
+    /// The replies for the latest process of each node, sorted by node.
     private final List<OpenCommands<Known>> processes = new ArrayList<>(3);
 
     private @Nullable OpenCommands<Known> processOf(NodeId node) {
@@ -29,6 +33,8 @@ public final class ResultMemory {
         return null;
     }
 
+    /// Adds a result of the entry at `index`. A result for a newer process of a node drops the replies of the older
+    /// process, and a result for an older process is ignored.
     void add(Result result, long index) {
         Caller caller = result.caller();
         OpenCommands<Known> process = processOf(caller.node());
@@ -44,20 +50,22 @@ public final class ResultMemory {
         }
     }
 
+    /// Returns the logged reply to a command, or null if there is none.
     @Nullable
     Known find(Caller caller, long number) {
         OpenCommands<Known> process = processOf(caller.node());
         return process == null || process.start != caller.start() ? null : process.get(number);
     }
 
-    /// Whether an answer may have been here and is no more. Then nobody waits for it.
+    /// Returns whether the reply to a command may have been dropped, because the command is below its caller's floor
+    /// or the caller has been replaced by a newer process.
     boolean mayHaveForgotten(Caller caller, long number) {
         OpenCommands<Known> process = processOf(caller.node());
         return process != null
                 && (process.start > caller.start() || (process.start == caller.start() && number < process.floor()));
     }
 
-    /// The greatest start number under which a node has logged a command; 0 if it has logged none.
+    /// Returns the highest start number with which a node has logged a command, or 0 if it has logged none.
     long startOf(NodeId node) {
         OpenCommands<Known> process = processOf(node);
         return process == null ? 0 : process.start;

@@ -2,5 +2,8 @@ package io.murmur.consensus.group;
 
 import io.murmur.engine.keyspace.Item;
 
-/// What a key holds, and the log entry that has put it there.
+/// The stored value of a key, with its version.
+///
+/// @param item the value and its expiry time
+/// @param index the index of the log entry that wrote the row
 public record Row(Item item, long index) {}

@@ -1,6 +1,8 @@
 package io.murmur.consensus.group;
 
-/// Rows have to be read from disk first. Who needs them has changed nothing, and tries again when they are there.
+/// Signals that rows are not in memory and have to be read from disk first. The interrupted operation has changed
+/// nothing, and starts again when the rows have been loaded. This is control flow, so the exception has no stack
+/// trace.
 public final class RowOnDisk extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -19,12 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Sums up the rows of a replica for who compares it with others.
+/// Builds a replica's replies to the requests that compare replicas: digests of whole pages of rows, and summaries of
+/// single keys.
 public final class RowSummaries {
 
+    /// The number of leading bytes of a string that its summary includes.
     private static final int START_BYTES = 64;
 
-    /// Finds the item of a key and its pages, given the row of that key.
+    /// Gives access to the item of a key and to its pages, given the row of that key.
     @FunctionalInterface
     public interface Contents {
         StoredKeys of(Key key, Row row);
@@ -32,9 +34,9 @@ public final class RowSummaries {
 
     private RowSummaries() {}
 
-    /// The digests of a page of rows.
+    /// Returns the digests of a page of rows. Ends the page early if the keys would make the reply too large.
     ///
-    /// @param upTo the last key that was looked at; null if there are no more
+    /// @param upTo the last key that the page covers, or null if there are no more keys
     public static Digests digests(long question, Standing standing, List<KeyedRow> rows, @Nullable Key upTo) {
         List<RowDigest> digests = new ArrayList<>(rows.size());
         long bytes = 0;
@@ -55,7 +57,7 @@ public final class RowSummaries {
         return XxHash64.hash(all, 0, all.length, 0);
     }
 
-    /// What keys hold.
+    /// Returns summaries of the requested keys. Stops early once the rows that it has read reach the size of a page.
     public static Held held(AskHeld ask, Standing standing, Rows rows, Contents contents) {
         List<HeldRow> held = new ArrayList<>(ask.keys().size());
         long bytes = 0;
@@ -70,7 +72,7 @@ public final class RowSummaries {
         return new Held(ask.question(), standing, held);
     }
 
-    /// For a group in which each key and each page is a row.
+    /// Returns the [Contents] of a group that stores each key and each page of a collection as a row of its own.
     public static Contents plain(Rows rows) {
         return (key, row) -> wanted -> {
             Row found = wanted.equals(key) ? row : rows.find(wanted);
@@ -89,18 +91,18 @@ public final class RowSummaries {
                 digestOf(row),
                 content.typeName(),
                 StoredString.lengthOf(content),
-                // The head of a collection tells people nothing.
+                // The first bytes of a collection would mean nothing to a user.
                 content.isString() ? startOf(key, stored) : Value.EMPTY,
                 item.endsAt());
     }
 
     private static Value startOf(Key key, StoredKeys stored) {
-        // At this time nothing has expired.
+        // No key has expired at the earliest possible time.
         StoredString string = new StoredString(new Workspace(stored, Long.MIN_VALUE), key, START_BYTES);
         try {
             return Value.ofOwned(string.read(0, Math.min(string.length(), START_BYTES)));
         } catch (IllegalArgumentException pageIsMissing) {
-            // A replica that differs from the others must still be able to report.
+            // A replica that differs from the others must still be able to reply.
             return Value.EMPTY;
         }
     }

@@ -4,46 +4,52 @@ import io.murmur.machine.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The committed rows of a group.
+/// The committed rows of a group: the storage to which a replica applies its log. The shard implements it with
+/// changes in memory on top of RocksDB.
+///
+/// The methods whose names end in `InMemory` are for commands, which must not block the shard's thread on a slow
+/// disk. The other reads may block.
 public interface Rows {
 
-    /// A page ends behind the row with which it has so many bytes.
+    /// The size of a page in bytes. A page ends after the row with which it reaches this size.
     int PAGE_BYTES = 1 << 20;
 
+    /// Returns the row of a key, or null if there is none.
     @Nullable
     Row find(Key key);
 
-    /// The same for a command, which must not keep others waiting for the disk.
+    /// Works like [#find], but does not wait for a slow disk.
     ///
-    /// @throws RowOnDisk when the row is not in memory, and the disk is slow
+    /// @throws RowOnDisk if the row is not in memory and the disk is slow
     @Nullable
     Row findInMemory(Key key);
 
-    /// False if the row of a key surely has no pages. It does not read the disk.
+    /// Returns false if the key's value certainly has no pages, that is, no further rows. Never reads the disk.
     boolean mayHavePages(Key key);
 
     void put(Key key, Row row);
 
-    /// The same for a row that will probably be read again, even if it is new.
+    /// Works like [#put], for a row that will probably be read again. The row is cached even if it is new.
     default void putAndCache(Key key, Row row) {
         put(key, row);
     }
 
     void remove(Key key);
 
-    /// Keys whose time is over.
+    /// Returns keys whose expiry time has been reached at `wallMillis`.
     ///
-    /// @param limit how many at the most
+    /// @param limit the most keys to return
     List<Key> endedBy(long wallMillis, int limit);
 
-    /// A page of rows in the order of their keys. Large rows make it shorter, and only the last page is empty.
+    /// Returns a page of rows in the order of their keys. Large rows make the page shorter than its limit. Only the
+    /// last page is empty.
     List<KeyedRow> after(WantedRows page);
 
-    /// The same for a command, which must not keep others waiting for the disk.
+    /// Works like [#after], but does not wait for the disk.
     ///
-    /// @throws RowOnDisk when the page has to be read first
+    /// @throws RowOnDisk if the page has to be loaded first
     List<KeyedRow> afterInMemory(WantedRows page);
 
-    /// The rows as they are now. The caller releases them.
+    /// Returns a point-in-time view of the current rows, which must be released after use.
     FrozenRows freeze();
 }

@@ -10,18 +10,27 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The commands that this process has received and whose callers may still wait. Mutable.
+/// Tracks the commands that this replica has received and whose callers may still await a reply. Unlike
+/// [ResultMemory], this state is neither replicated nor stored. Not thread-safe.
 ///
-/// So a message that comes twice is handled once. A command that changed nothing stands in no log, though; its
-/// answer is kept here for the case that a later command of the same connection does change something: then both
-/// answers go to the log, or the earlier command would be run after the later one when it is sent again.
+/// It has three purposes:
+///
+/// - It detects duplicate and outdated messages, so that each attempt is handled at most once.
+/// - It keeps the replies of commands that changed nothing, which are not in the log. If a later command of the same
+///   connection changes data, the leader logs these replies with it. Otherwise a retry of the earlier command could
+///   be executed after the later one.
+/// - It adds up the size of the replies that each caller has not confirmed yet, for flow control.
 public final class SeenCommands {
 
+    /// The state of one command.
     private static final class Seen {
+        /// The highest attempt that has arrived.
         private int attempt;
+        /// The number of the previous command of the same connection, or 0.
         private long after;
-        /// The term in which it ran here; 0 if it did not.
+        /// The term in which this replica executed the command, or 0 if it has not.
         private long term;
+        /// The reply if the command has been executed but not logged, and otherwise null.
         private @Nullable Reply unlogged;
         private long answerBytes;
 
@@ -31,11 +40,12 @@ public final class SeenCommands {
         }
     }
 
+    /// The commands of the latest process of one node.
     private static final class OfCaller {
         private final OpenCommands<Seen> commands;
-        /// How much the answers to `commands` take up.
+        /// The total size of the replies to `commands`.
         private long answerBytes;
-        /// The greatest start of the processes that this one has replaced; 0 if there was none.
+        /// The highest start number among the processes that this one has replaced, or 0 if there were none.
         private final long replaced;
 
         private OfCaller(Caller caller, long replaced) {
@@ -53,9 +63,10 @@ public final class SeenCommands {
 
     private final LookupTable<NodeId, OfCaller> processes = new LookupTable<>();
 
-    /// Notes a command.
+    /// Records the arrival of a command.
     ///
-    /// @return false if this or a later attempt was here before, or nobody waits for it any more
+    /// @return false if the command must not be handled: this attempt or a later one has arrived before, the command
+    ///     is below its caller's floor, or the caller's node has used a higher start number
     public boolean add(Submit submit) {
         Name name = submit.name();
         OfCaller process = processes.get(name.caller().node());
@@ -80,7 +91,8 @@ public final class SeenCommands {
         return true;
     }
 
-    /// The reply to a command if another process of its node has used a greater start number; else null.
+    /// Returns the refusal to send if another process of the caller's node has used a higher start number, and
+    /// otherwise null.
     public GroupMessage.@Nullable Outdated outdated(Name name) {
         OfCaller process = processes.get(name.caller().node());
         long start = name.caller().start();
@@ -89,7 +101,8 @@ public final class SeenCommands {
                 : new GroupMessage.Outdated(name, start <= process.replaced, process.commands.start);
     }
 
-    /// The reply of a command that ran here in `term` and is in no log; else null.
+    /// Returns the reply of a command that this replica executed in `term` without logging it, or null if there is
+    /// none.
     @Nullable
     Reply unloggedReply(Name name, long term) {
         Seen seen = find(name.caller(), name.number());
@@ -101,9 +114,9 @@ public final class SeenCommands {
         return process == null || process.commands.start != caller.start() ? null : process.commands.get(number);
     }
 
-    /// A command has run.
+    /// Records that a command has been executed.
     ///
-    /// @param isLogged whether its answer stands in a log entry
+    /// @param isLogged whether the reply is stored in a log entry
     public void ran(Name name, long term, Reply answer, boolean isLogged) {
         OfCaller process = processes.get(name.caller().node());
         Seen seen = find(name.caller(), name.number());
@@ -116,19 +129,20 @@ public final class SeenCommands {
         }
     }
 
-    /// How much the answers take up that the caller has not confirmed yet by a higher floor.
+    /// Returns the total size of the replies that the caller has not confirmed yet. A caller confirms replies by
+    /// sending a higher floor.
     public long unconfirmedBytes(Caller caller) {
         OfCaller process = processes.get(caller.node());
         return process == null || process.commands.start != caller.start() ? 0 : process.answerBytes;
     }
 
-    /// Whether a command ran here in `term`.
+    /// Returns whether this replica executed a command in `term`.
     boolean hasRun(Caller caller, long number, long term) {
         Seen seen = find(caller, number);
         return seen != null && seen.term == term;
     }
 
-    /// How large the answers are that [#takeUnlogged] would return.
+    /// Returns the total size of the replies that [#takeUnlogged] would return.
     long unloggedBytes(Caller caller, long after, long term) {
         long bytes = 0;
         Seen seen = find(caller, after);
@@ -139,7 +153,8 @@ public final class SeenCommands {
         return bytes;
     }
 
-    /// The answers that are in no log, of the commands before one on its connection. They are in one from now on.
+    /// Returns the unlogged replies of the command with the number `after` and of its predecessors on the same
+    /// connection. Marks them as logged, so the leader must add them to the log.
     List<Result> takeUnlogged(Caller caller, long floor, long after, long term) {
         List<Result> results = new ArrayList<>();
         long number = after;

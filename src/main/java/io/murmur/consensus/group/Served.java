@@ -4,13 +4,14 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
 import java.util.List;
 
-/// Which leader has answered a command, and where the time went.
+/// Tells which leader replied to a command, and where the command's time went. The client's node uses it for latency
+/// tracing.
 ///
-/// @param nanos how long the command was at the leader
-/// @param queuedNanos the part of that in which it waited for the leader's thread or disk
-/// @param ranNanos the part in which it ran
-/// @param linkNanos the time on the way to the leader and back
-/// @param rounds the named rounds within `nanos`, in order; none for a command of one Raft group
+/// @param nanos the total time that the command spent at the leader
+/// @param queuedNanos the part of `nanos` in which the command waited for the leader's thread or disk
+/// @param ranNanos the part of `nanos` in which the command was executed
+/// @param linkNanos the network time to the leader and back
+/// @param rounds the named protocol rounds within `nanos`, in order. Empty for a command of a single Raft group
 public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos, long linkNanos, List<Span> rounds) {
 
     private static final long NANOS_PER_MICRO = 1_000;
@@ -27,7 +28,7 @@ public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos,
         this(leader, nanos, 0, 0, 0);
     }
 
-    /// What a leader has reported.
+    /// Returns the times that a leader has reported in its reply.
     static Served of(NodeId leader, GroupMessage.Answered answered) {
         return new Served(
                 leader,
@@ -37,11 +38,11 @@ public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos,
                 0);
     }
 
-    /// Adds the link to a leader on another node. A busy leader only estimates how long a command lay in its socket,
-    /// so its times are limited to the round trip.
+    /// Returns a copy that includes the network time to a leader on another node. A busy leader can only estimate how
+    /// long a command waited in its socket, so the leader's times are capped at the measured round trip.
     ///
-    /// @param awayNanos from the departure of the command until now
-    /// @param arrivedNanos from its departure until the reply reached this node
+    /// @param awayNanos the time from sending the command until now
+    /// @param arrivedNanos the time from sending the command until its reply reached this node
     Served overLink(long awayNanos, long arrivedNanos) {
         long there = Math.min(nanos, awayNanos);
         long ran = Math.min(ranNanos, there);
@@ -49,7 +50,8 @@ public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos,
         return new Served(leader, there, queued, ran, Math.max(0, arrivedNanos - there));
     }
 
-    /// The time until a majority had on disk what the command changed, or had confirmed that the leader still led.
+    /// Returns the time spent waiting for a majority, either to persist the command's changes or to confirm the
+    /// leader. Returns 0 if the command has named rounds.
     public long majorityNanos() {
         return rounds.isEmpty() ? Math.max(0, nanos - queuedNanos - ranNanos) : 0;
     }

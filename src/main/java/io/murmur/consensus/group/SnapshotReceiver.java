@@ -13,12 +13,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Brings all rows to the state of the leader of one term, page by page.
+/// The follower's side of a snapshot transfer: requests pages from the leader of one term, and applies them directly
+/// to the replica's rows. [SnapshotSender] is the leader's side, and explains the protocol. Not thread-safe.
 final class SnapshotReceiver {
 
     private static final int RESEND_MILLIS = 300;
     private static final int RESEND_MILLIS_MAX = 5_000;
-    /// However low the rate is, it asks before its leader has forgotten it, see [SnapshotSender].
+    /// The longest pause between two requests, however low the rate limit is. After a longer silence, the
+    /// [SnapshotSender] could forget the transfer.
     private static final int REST_MILLIS_MAX = 5_000;
 
     private static final int SCAN_ROWS_MAX = 500;
@@ -27,19 +29,22 @@ final class SnapshotReceiver {
     private final long id;
     private final Rows rows;
     private final Safeguards safeguards;
-    /// The number of the last page that was taken.
+    /// The number of the last page that was applied, or 0 before the first page.
     private long taken;
     private int resendMillis = RESEND_MILLIS;
+    /// The time at which the next request is due.
     private long againNanos;
-    /// Until when it may wait before it asks for the next page.
+    /// The time until which the rate limit may delay the next request.
     private long restNanos;
 
-    /// Set when all rows are here.
+    /// The state that came with the last page, or null unless a complete snapshot waits to be stored.
     private GroupMessage.@Nullable End end;
-    /// Whether the rows are all of one state, and no further page was asked for.
+    /// Whether the rows form one consistent state, and no further page has been requested since.
     private boolean isWhole;
 
-    /// @param id random
+    /// Starts a transfer.
+    ///
+    /// @param id a random id for the transfer
     SnapshotReceiver(long term, long id, Rows rows, Safeguards safeguards, RaftStep step) {
         this.safeguards = safeguards;
         this.term = term;
@@ -49,24 +54,28 @@ final class SnapshotReceiver {
         this.restNanos = step.now().nanosAfterMillis(REST_MILLIS_MAX);
     }
 
-    /// Whether it can wait before it asks for the next page. Not while it lags behind the writes of clients.
+    /// Returns whether the rate limit may delay the next request. It may not while the transfer lags behind the
+    /// writes of clients, or after a long pause.
     boolean mayRest(RaftStep step) {
         return !step.now().hasReached(restNanos);
     }
 
-    /// Asks for the next page; ever later for one that does not come, which may be large.
+    /// Requests the next page if a request is due. Resends a request at growing intervals, because the page may be
+    /// large and slow to arrive.
     ///
     /// @param since see [AskRows]
     void tick(NodeId leader, boolean isMember, long since, RaftStep step) {
         if (end == null && step.now().hasReached(againNanos)) {
             againNanos = step.now().nanosAfterMillis(resendMillis);
             resendMillis = Math.min(2 * resendMillis, RESEND_MILLIS_MAX);
-            // The leader keeps its answer, which would be older than entries that are applied meanwhile.
+            // The leader keeps the requested page for resending. It would be older than any entries that are applied
+            // in the meantime.
             isWhole &= !safeguards.has(Safeguard.REFUSE_PAGE_BEHIND_LOG);
             step.send(leader, new AskRows(term, isMember, id, since, taken));
         }
     }
 
+    /// Applies a page to the rows. Ignores any page other than the expected next one.
     void take(Page page, RaftStep step) {
         if (page.fetch() != id || page.previous() != taken || end != null) {
             return;
@@ -96,6 +105,7 @@ final class SnapshotReceiver {
         range.rows().forEach(one -> rows.put(one.key(), one.row()));
     }
 
+    /// Deletes the local rows in a range whose keys the leader does not have.
     private void removeOthers(Range range, Set<Key> kept) {
         Key from = range.after();
         Key upTo = range.upTo();
@@ -115,18 +125,19 @@ final class SnapshotReceiver {
         }
     }
 
-    /// What belongs to the rows, when they are all here.
+    /// Returns the state that came with the last page, or null unless a complete snapshot waits to be stored.
     GroupMessage.@Nullable End end() {
         return end;
     }
 
-    /// The rows are on disk. If the leader has forgotten the log behind them again, the fetch goes on with what has
-    /// changed meanwhile.
+    /// Records that the snapshot is on disk. If the leader has again discarded the entries that follow it, the
+    /// transfer continues with the rows that have changed since.
     void stored() {
         end = null;
     }
 
-    /// Whether the fetch can go on later, when log entries have followed the rows.
+    /// Returns whether the rows form one consistent state. Only then can the transfer continue after log entries have
+    /// been applied to them.
     boolean isWhole() {
         return isWhole;
     }

@@ -19,44 +19,49 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Gives rows to replicas that were away for longer than the leader remembers its log. Belongs to a leader for one
-/// term.
+/// The leader's side of snapshot transfers: sends the rows, page by page, to replicas that lack log entries which the
+/// leader has discarded. [SnapshotReceiver] is the follower's side. Each [LeaderTerm] has one instance. Not
+/// thread-safe.
 ///
-/// Clients write meanwhile. So each page also brings what has changed in the earlier ones, and the last page is
-/// made when nothing of that is left: then the replica has the state of that moment, and the log goes on behind it.
+/// Clients keep writing during a transfer. So each page also carries the changes to the rows of earlier pages. The
+/// transfer ends when all rows have been sent and no such change remains. The replica then has the exact state of
+/// that moment, and continues with the log from there.
 ///
-/// If the disk of the replica may have forgotten for whom it voted, the leader first appends an entry, and waits
-/// until a majority has it without that replica. Whoever got a vote that is forgotten lacks the entry, and wins no
-/// election any more; then a second vote in the same term does no harm.
+/// A replica whose disk has lost data may have forgotten a vote, and could vote twice in one term. Before sending
+/// rows to such a replica, the leader appends an entry and waits until a majority *without that replica* has it. A
+/// candidate that received the forgotten vote lacks this entry, and can no longer win an election. A second vote in
+/// the same term is then harmless.
 final class SnapshotSender {
 
     private static final int PAGE_ROWS_MAX = 1_000;
-    /// How long changes are noted for a replica that asks no more. When it has all rows it stores them, and may ask
-    /// again.
+    /// How long the leader keeps tracking changes for a replica that sends no requests. A replica that has all rows
+    /// stores them first, and may then request more.
     private static final int SILENCE_MILLIS = 10_000;
-    /// With more changes than this the replica has to begin anew. They go before further rows, so there are that
-    /// many only if it does not ask.
+    /// The most changed keys that are tracked for one replica. Beyond this, the replica has to start again. Changes
+    /// are sent before further rows, so the limit is reached only if the replica stops requesting pages.
     private static final int CHANGED_MAX = 200_000;
 
-    /// A replica that fetches rows.
+    /// The state of the transfer to one replica.
     private static final class Receiver {
         private final long fetch;
-        /// The last page it had before the first one of this receiver.
+        /// The number of the last page that the replica had applied when this object was created.
         private final long before;
-        /// An entry that others have to hold first; 0 if none has to, or they have held it. In a later epoch there
-        /// may be no majority without the replica.
+        /// The index of the entry that a majority without the replica must have before any page is sent, or 0 if
+        /// there is no such condition. It is reset to 0 once the condition holds, because in a later epoch there may
+        /// be no majority without the replica.
         private long neededIndex;
-        /// What was not answered yet.
+        /// The request that has not been answered yet, or null.
         private @Nullable AskRows asked;
         /// Whether rows for the next page are being read from disk.
         private boolean isLoading;
+        /// The time at which the transfer is dropped unless another request arrives.
         private long silentNanos;
-        /// The last page. It is sent again until the replica has it.
+        /// The last page that was sent. It is resent until the replica has applied it.
         private @Nullable Page sent;
-        /// The last key that it was sent; null before the first one.
+        /// The last key that was sent, or null before the first key.
         private @Nullable Key upTo;
         private boolean hasAllKeys;
-        /// Keys up to there that have changed since.
+        /// The keys that have changed since their rows were sent.
         private final TreeSet<Key> changed = new TreeSet<>();
 
         private Receiver(AskRows ask, long neededIndex) {
@@ -65,6 +70,7 @@ final class SnapshotSender {
             this.neededIndex = neededIndex;
         }
 
+        /// Returns whether a request continues this transfer.
         private boolean isAskedBy(AskRows ask) {
             long taken = ask.taken();
             return fetch == ask.fetch()
@@ -90,6 +96,7 @@ final class SnapshotSender {
         this.rows = rows;
     }
 
+    /// Registers a replica's request for a page, which [#sendPages] answers. Starts a new transfer if necessary.
     void ask(NodeId from, AskRows ask, RaftStep step) {
         Receiver receiver = receivers.get(from);
         boolean mustWait = !ask.isMember() && safeguards.has(Safeguard.FILL_AFTER_MAJORITY);
@@ -106,19 +113,19 @@ final class SnapshotSender {
         raft.rest(from, step);
     }
 
-    /// A key has changed.
+    /// Records that a committed entry has changed a key.
     void note(Key key) {
         if (!receivers.isEmpty()) {
             receivers.values().forEach(receiver -> receiver.note(key));
         }
     }
 
-    /// Rows were read from disk.
+    /// Resumes the transfers that were waiting for rows from disk.
     void loaded() {
         receivers.values().forEach(receiver -> receiver.isLoading = false);
     }
 
-    /// Sends the pages that are asked for, as of the applied entry.
+    /// Sends the requested pages, with the rows as of the entry at `applied`.
     void sendPages(long applied, long wallMillis, ResultMemory results, GroupStep step) {
         if (receivers.isEmpty()) {
             return;
@@ -150,7 +157,7 @@ final class SnapshotSender {
     }
 
     private Page next(Receiver receiver, AskRows ask, long applied, long wallMillis, ResultMemory results) {
-        // First what may have to be read from disk: nothing is changed until it is there.
+        // Read the range first. If it throws RowOnDisk, the state of the transfer must still be unchanged.
         boolean hasRoom = receiver.changed.size() < PAGE_ROWS_MAX;
         Range range = hasRoom && !receiver.hasAllKeys ? nextRange(receiver, ask.since()) : null;
         SortedMap<Key, @Nullable Row> changes = changesFor(receiver);

@@ -14,20 +14,21 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What a participant applies if its transaction commits. Nobody changes the map.
+/// The changes that a participant has prepared, and applies if its transaction commits. The map must not be modified.
 ///
-/// @param rows null for deleted ones
-/// @param changesKeySet whether a listing of the keys may differ afterwards
+/// @param rows the new item of each key, or null for a deleted key
+/// @param notices the messages and keyspace events to publish on commit
+/// @param changesKeySet whether the changes may add or remove keys, which affects commands that list keys
 public record StagedChanges(Map<Key, @Nullable Item> rows, List<Notice> notices, boolean changesKeySet) {
 
-    /// The most that a transaction may change in one group, or read at its coordinator.
+    /// The most bytes that a transaction may change in one group, or read at its coordinator.
     public static final long BYTES_MAX = 8 << 20;
 
     static final StagedChanges NONE = new StagedChanges(Collections.emptyMap(), List.of(), false);
 
-    /// The changes of commands.
+    /// Creates the staged form of the changes that commands have made.
     ///
-    /// @param existed whether a key had a row before; null if that is not known
+    /// @param existed returns whether a key had a row before the commands, or null if that is unknown
     public static StagedChanges of(
             Map<Key, @Nullable Item> rows, List<Notice> notices, Function<Key, @Nullable Boolean> existed) {
         boolean changesKeySet = false;

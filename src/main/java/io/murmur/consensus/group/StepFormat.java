@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/// A [TransactionStep] as bytes.
+/// The wire format of [TransactionStep], with helpers for lists that the other formats share. [GroupFormat] embeds a
+/// step in a [GroupMessage.Submit].
 public final class StepFormat {
 
     private static final int PREPARE = 1;
@@ -101,7 +102,7 @@ public final class StepFormat {
             case FINISH -> new TransactionStep.Finish(TransactionId.readFrom(in), in.u8() != 0);
             case INQUIRE -> new TransactionStep.Inquire(TransactionId.readFrom(in));
             case FORGET -> new TransactionStep.Forget(readList(in, TransactionId::readFrom));
-            default -> throw new MalformedBytes("no step of a transaction has the number " + kind);
+            default -> throw new MalformedBytes("unknown type of transaction step: " + kind);
         };
     }
 
@@ -130,12 +131,13 @@ public final class StepFormat {
         return readList(in, one -> Key.ofOwned(one.bytes()));
     }
 
-    /// Writes a count and the elements.
+    /// Writes the number of elements, followed by each element.
     public static <T> void writeList(Collection<T> all, BiConsumer<T, BytesWriter> one, BytesWriter out) {
         out.varint(all.size());
         all.forEach(element -> one.accept(element, out));
     }
 
+    /// Reads a list that [#writeList] has written.
     public static <T> List<T> readList(BytesReader in, Function<BytesReader, T> one) {
         int count = in.count(in.remaining());
         List<T> all = new ArrayList<>(count);

@@ -5,9 +5,10 @@ import java.util.List;
 
 /// The reply of a participant that has locked its keys for a [TransactionStep.Prepare] with a deadline.
 ///
-/// @param locked when it took the locks
-/// @param validUntilMillis the results hold if the time of the transaction is before this
-/// @param results of the commands; nil if the participant needs a [TransactionStep.PrepareAt] to prepare
+/// @param locked the moment at which the participant took the locks
+/// @param validUntilMillis the results are valid only if the time of the transaction is before this time
+/// @param results the results of the commands, or nil if the participant has not prepared and needs a
+///     [TransactionStep.PrepareAt]
 public record TimedVote(Moment locked, long validUntilMillis, Reply results) {
 
     public boolean isPrepared() {

@@ -6,9 +6,10 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.namespace.CommitProtocol;
 import java.util.List;
 
-/// What any node needs to finish a transaction.
+/// Describes a transaction across groups. Each participant stores this header, so that any node can finish the
+/// transaction if its coordinator fails.
 ///
-/// @param groups the participants, in ascending order
+/// @param groups the participating groups, in ascending order
 public record TransactionHeader(TransactionId id, CommitProtocol protocol, List<GroupId> groups) {
 
     private static final int TWO_PHASES = 2;
@@ -18,7 +19,8 @@ public record TransactionHeader(TransactionId id, CommitProtocol protocol, List<
         groups = List.copyOf(groups);
     }
 
-    /// The participant that ends the transaction first, and tells the outcome to anyone who asks.
+    /// Returns the *home group*, the participant with the lowest number. It ends the transaction before the others
+    /// do, and any node can ask it for the outcome.
     public GroupId home() {
         return groups.getFirst();
     }
@@ -38,7 +40,8 @@ public record TransactionHeader(TransactionId id, CommitProtocol protocol, List<
         int phases = in.u8();
         List<GroupId> groups = StepFormat.readList(in, GroupId::readFrom);
         if ((phases != TWO_PHASES && phases != THREE_PHASES) || groups.isEmpty()) {
-            throw new MalformedBytes("a transaction has " + phases + " phases and " + groups.size() + " groups");
+            throw new MalformedBytes(
+                    "invalid transaction header with " + phases + " phases and " + groups.size() + " groups");
         }
         return new TransactionHeader(
                 id, phases == TWO_PHASES ? CommitProtocol.TWO_PHASE : CommitProtocol.THREE_PHASE, groups);

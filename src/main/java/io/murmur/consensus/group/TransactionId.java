@@ -6,15 +6,17 @@ import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 
-/// Names one attempt of a transaction across groups. No two attempts have the same.
+/// The unique id of one attempt of a transaction across groups. A retry gets a new id.
 ///
-/// @param coordinator the node of the client
-/// @param lineage random, and another one whenever the coordinator may have lost decisions
+/// @param coordinator the client's node, which coordinates the transaction
+/// @param lineage a random id of the coordinator's log of two-phase decisions. It changes whenever the coordinator
+///     may have lost decisions
 /// @param start the start number of the coordinator's process, see [Caller]
-/// @param number counts the attempts of that process
+/// @param number the sequence number of the attempt within that process
 public record TransactionId(NodeId coordinator, long lineage, long start, long number) {
 
-    /// The row with the last number of the same process that a group refuses.
+    /// Returns the key of the hidden row in which a group stores the highest transaction number that it refuses from
+    /// this coordinator process.
     Key refusalKey() {
         return HiddenKeys.refusedTransactions(
                 new BytesWriter(0).i64(coordinator.bits()).varint(start).toByteArray());

@@ -6,41 +6,57 @@ import io.murmur.resp.Reply;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a coordinator asks of one participant of a transaction across groups.
+/// A request from the coordinator of a transaction across groups to one participating group. [Participant] executes
+/// it at the group's leader.
 ///
-/// A step that takes locks can also get nil, because a watched key has changed, or [#CONFLICT], [#FLUSHING] or an
-/// error. In all these cases the participant never prepares this attempt.
+/// | kind of transaction | steps |
+/// |---|---|
+/// | read-only | [Observe], [Read] |
+/// | each command needs one group | [Prepare], [PrepareAt] if necessary, then [Decide] or [Finish] |
+/// | the coordinator runs the commands | [Lock], [Fetch] if necessary, [Stage], then [Decide] or [Finish] |
+///
+/// [Inquire] is for recovery, and [Forget] for cleaning up.
+///
+/// Besides its documented reply, a step that takes locks can get nil because a watched key has changed, or
+/// [#CONFLICT], [#FLUSHING] or an error. In all these cases the participant never prepares this attempt.
 public sealed interface TransactionStep extends GroupOperation {
 
-    /// A key is locked, or the attempt was given up for lost. Another attempt may succeed.
+    /// The reply if another transaction has locked a key, or if the participant has already aborted this attempt. A
+    /// new attempt may succeed.
     Reply CONFLICT = new Reply.Simple("CONFLICT");
 
-    /// A flush keeps new transactions from taking locks. [Observe] waits until that has ended.
+    /// The reply if a flush keeps new transactions from taking locks. An [Observe] waits until the flush allows them
+    /// again.
     Reply FLUSHING = new Reply.Simple("FLUSHING");
 
-    /// The participant has voted to commit, and does not know the outcome.
+    /// The reply if the participant has voted to commit, and does not know the outcome.
     Reply PREPARED = new Reply.Simple("PREPARED");
 
+    /// The reply if the home group has committed the transaction.
     Reply COMMITTED = new Reply.Simple("COMMITTED");
 
-    /// This step has dropped what the participant had of the transaction, so that has not committed.
+    /// The reply if this step has discarded the participant's locks and changes. The transaction has not committed.
     Reply ABORTED = new Reply.Simple("ABORTED");
 
-    /// The participant has nothing of the transaction, and never will. It may also have finished it.
+    /// The reply if the participant has no record of the transaction, and will never prepare it. The participant may
+    /// also have finished the transaction earlier.
     Reply ABSENT = new Reply.Simple("ABSENT");
 
-    /// How many page numbers a [Lock] takes. It is more than fit into [StagedChanges#BYTES_MAX].
+    /// The number of page numbers that a [Lock] reserves for the coordinator. It exceeds the number of pages that fit
+    /// into [StagedChanges#BYTES_MAX].
     long PAGE_NUMBERS = 1 << 18;
 
-    /// Replaces a time in the steps that release `520e5395` knows. Each leader then uses its own time.
+    /// Stands for a missing time, in the forms of the steps that release `520e5395` understands. Each leader then
+    /// uses its own time.
     long UNTIMED = 0;
 
-    /// The time that the coordinator has chosen for the transaction, if this step names it.
+    /// Returns the time that the coordinator has chosen for the transaction, or [#UNTIMED] if this step has none.
     default long wallMillis() {
         return UNTIMED;
     }
 
-    /// Whether the reply has no values. Such steps lead to the release of locks, so they must not be held back.
+    /// Returns whether the reply contains no values. Such steps lead to the release of locks, so flow control must
+    /// not delay them.
     default boolean hasShortReply() {
         return !(this instanceof Prepare
                 || this instanceof PrepareAt
@@ -49,14 +65,15 @@ public sealed interface TransactionStep extends GroupOperation {
                 || this instanceof Fetch);
     }
 
-    /// A step of a transaction that only reads. It takes no locks, and waits for locks as a single command does.
+    /// A step of a read-only transaction. It takes no locks, and waits for the locks of other transactions as a
+    /// single command does.
     sealed interface Unlocked extends TransactionStep {}
 
     /// Waits until these keys have no prepared changes. The reply is a [Moment].
     record Observe(List<Key> keys) implements Unlocked {}
 
-    /// Executes commands that only read. The reply lists their results. It is nil if they have read a key that has
-    /// changed since the moment.
+    /// Executes read-only commands. The reply lists their results. It is nil if they read a key that has changed
+    /// since `moment`.
     record Read(Moment moment, GroupOperation.Transaction part) implements Unlocked {
         @Override
         public long wallMillis() {
@@ -64,11 +81,13 @@ public sealed interface TransactionStep extends GroupOperation {
         }
     }
 
-    /// Executes commands and locks their keys. If the results hold for every time from now to the deadline, it also
-    /// stages the changes. The reply is a [TimedVote].
+    /// Executes commands and locks their keys. If the results are valid at every time from now to the deadline, the
+    /// step also stages the changes. The reply is a [TimedVote].
     ///
-    /// @param waits whether it may wait for a lock
-    /// @param deadlineMillis with [#UNTIMED], the step always stages the changes, and the reply lists the results
+    /// @param waits whether the step may wait for a lock instead of reporting a conflict
+    /// @param part the commands and watched keys of this group
+    /// @param deadlineMillis the deadline. If it is [#UNTIMED], the step always stages the changes, and the reply is
+    ///     the plain list of results
     record Prepare(TransactionHeader header, boolean waits, GroupOperation.Transaction part, long deadlineMillis)
             implements TransactionStep {}
 
@@ -81,36 +100,39 @@ public sealed interface TransactionStep extends GroupOperation {
         }
     }
 
-    /// Locks keys for commands that run at the coordinator. The reply is [LockedRows], with the pages of small
-    /// collections.
+    /// Locks keys for commands that the coordinator executes. The reply is [LockedRows], and includes the pages of
+    /// small collections.
     ///
-    /// @param writes whether the reply also has [HiddenKeys#LAST_PAGE] as it was before this step took numbers
+    /// @param writes whether the step reserves page numbers. The reply then also has the row [HiddenKeys#LAST_PAGE]
+    ///     as it was before the reservation
     record Lock(
             TransactionHeader header, boolean waits, List<GroupMessage.Watched> watched, List<Key> keys, boolean writes)
             implements TransactionStep {}
 
-    /// Reads a further row after a [Lock]. The reply is [LockedRows], or [#CONFLICT] if the lock is gone.
+    /// Reads another row after a [Lock]. The reply is [LockedRows], or [#CONFLICT] if the locks have been released.
     ///
-    /// @param collection a locked key whose pages are all wanted, if they are not too many; null if there is none
+    /// @param collection a locked key whose pages are all requested as well, unless they are too large, or null
     record Fetch(TransactionId id, Key row, @Nullable Key collection) implements TransactionStep {}
 
-    /// Adds changes after a [Lock]. The reply is [#PREPARED], or [#CONFLICT] if the lock is gone.
+    /// Stages the changes that the coordinator has computed after a [Lock]. The reply is [#PREPARED], or [#CONFLICT]
+    /// if the locks have been released.
     ///
     /// @param wallMillis the time of the transaction, or [#UNTIMED]
     record Stage(TransactionId id, StagedChanges changes, long wallMillis) implements TransactionStep {}
 
-    /// Ends the transaction in its home group, unless it has ended. The reply is [#COMMITTED], [#ABORTED] or
-    /// [#ABSENT].
+    /// Commits or aborts the transaction in its home group, unless it has already ended. The reply is [#COMMITTED],
+    /// [#ABORTED] or [#ABSENT].
     ///
-    /// @param forgotten see [Forget]
+    /// @param forgotten earlier transactions to drop in the same step, see [Forget]
     record Decide(TransactionId id, boolean commits, List<TransactionId> forgotten) implements TransactionStep {}
 
-    /// Applies or drops the staged changes, and releases the locks.
+    /// Applies or discards the staged changes, and releases the locks.
     record Finish(TransactionId id, boolean commits) implements TransactionStep {}
 
-    /// Asks for the vote. The reply is [#PREPARED], or as for [Decide].
+    /// Asks for the participant's vote, and aborts the transaction if it has not voted. The reply is [#PREPARED], or
+    /// one of the replies to [Decide].
     record Inquire(TransactionId id) implements TransactionStep {}
 
-    /// Lets a home group drop decisions that all participants have applied.
+    /// Tells a home group to drop its records of commits that all participants have applied.
     record Forget(List<TransactionId> ids) implements TransactionStep {}
 }

@@ -25,24 +25,36 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The blocked clients of each key, in the order of their arrival. A Raft leader has one instance for each term, and a
-/// Paxos proposer has one. Not thread-safe.
+/// The leader's side of blocking commands such as `BLPOP`: keeps a queue of waiting clients for each key, in the
+/// order of their arrival. A Raft leader has one instance for each term, and a Paxos proposer has one too. Not
+/// thread-safe.
 ///
-/// When a key changes, the commands in its line run on trial, and those that would be served are woken. So one
-/// element wakes one of a thousand clients. Only how soon somebody is served depends on this: see [BlockedCalls].
+/// When a key changes, this class executes the commands in its queue as a dry run, and wakes the clients whose
+/// commands would succeed. One new element therefore wakes one client, even if a thousand are waiting. The callers of
+/// the woken clients then resend their commands.
+///
+/// This class affects only how soon a client is served. If a wake-up is lost, [BlockedCalls] retries the command
+/// anyway.
 public final class WaitingLines {
-    /// Clients that are not back so long after they were woken may be gone. Then all others are woken.
+    /// The time within which a woken client is expected to retry. After that the client may be gone, and all other
+    /// clients of the key whose commands could succeed are woken.
     private static final int RETURN_MILLIS = 100;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
+    /// Identifies a waiting client across its attempts.
     private record Name(NodeId node, long id) {}
 
-    /// @param number tells those apart that have the same times
-    /// @param untilNanos by then it has ended or was tried again
+    /// A waiting client.
+    ///
+    /// @param number orders clients that have the same times
+    /// @param sinceNanos the time at which the client started to wait
+    /// @param untilNanos the time by which the command has either timed out or been retried, so that this record can
+    ///     be dropped
     private record Waiting(Name name, long number, long sinceNanos, long untilNanos, Blocked blocked, Client client) {}
 
-    /// Clients that were woken for a key and are not back. Until they are, nobody else is woken for it.
+    /// The clients that were woken for a key and have not retried yet. Until they have, or until `untilNanos`, no
+    /// other client is woken for that key.
     private record Offer(Key key, Set<Name> away, long untilNanos) {}
 
     private final Engine engine;
@@ -50,6 +62,7 @@ public final class WaitingLines {
     private final TreeSet<Waiting> byEnd =
             new TreeSet<>(Comparator.comparingLong(Waiting::untilNanos).thenComparingLong(Waiting::number));
     private final LookupTable<Key, TreeSet<Waiting>> lines = new LookupTable<>();
+    /// The keys with waiting clients that have changed since the last call of [#wake].
     private final TreeSet<Key> changed = new TreeSet<>();
 
     private final Map<Key, Offer> offered = new TreeMap<>();
@@ -61,7 +74,8 @@ public final class WaitingLines {
         this.engine = engine;
     }
 
-    /// For what a client waits who is in line, and would overtake those who are being woken; else null.
+    /// Returns the record of a queued client's wait if its retry would overtake clients that are being woken for one
+    /// of its keys. The client must then keep waiting. Otherwise returns null.
     @Nullable
     Blocked behindOthers(NodeId node, GroupMessage.Waiter waiter) {
         Waiting one = byName.get(new Name(node, waiter.id()));
@@ -72,9 +86,9 @@ public final class WaitingLines {
                 : null;
     }
 
-    /// An attempt has run.
+    /// Records the outcome of an attempt: queues the client if the command blocked, and removes it otherwise.
     ///
-    /// @param blocked null if it was served
+    /// @param blocked the keys and the timeout for which the command waits, or null if it did not block
     public void attempted(NodeId node, GroupMessage.Waiter waiter, @Nullable Blocked blocked, Client client, Now now) {
         Name name = new Name(node, waiter.id());
         Offer offer = woken.remove(name);
@@ -126,7 +140,7 @@ public final class WaitingLines {
         }
     }
 
-    /// A key has changed.
+    /// Records that a key has changed.
     public void note(Key key) {
         if (lines.contains(key) && !offered.containsKey(key)) {
             changed.add(key);
@@ -137,9 +151,9 @@ public final class WaitingLines {
         return !offered.isEmpty();
     }
 
-    /// Wakes who would be served now.
+    /// Wakes the clients whose commands would succeed now, and drops the clients whose time has passed.
     ///
-    /// @param trials opens a workspace for a key, whose changes are dropped
+    /// @param trials opens a workspace for dry runs on a key. Its changes are discarded
     public void wake(Function<Key, Workspace> trials, Now now, BiConsumer<NodeId, Message> sender) {
         while (!byEnd.isEmpty() && now.hasReached(byEnd.first().untilNanos())) {
             remove(byEnd.first());
@@ -180,9 +194,11 @@ public final class WaitingLines {
                 }
             }
         } catch (Aborted | CommandDefect _) {
-            // The last one finds out by itself, and the others are looked at again.
+            // Wake the client whose command failed, so that it gets the error. The clients after it are checked again
+            // later.
         }
-        // A coordinator takes nothing with its command, and may have been served by another group.
+        // Do not wait for a transaction's coordinator to retry. Its command consumes nothing, and another group may
+        // have served it.
         List<Name> takers = served.stream()
                 .filter(one -> !one.blocked().again().is(0, AwaitCommand.NAME))
                 .map(Waiting::name)
@@ -200,7 +216,7 @@ public final class WaitingLines {
         sender.accept(one.name().node(), new GroupMessage.Woken(one.name().id()));
     }
 
-    /// Sends everybody to the next leader.
+    /// Wakes all clients when the term ends, so that they retry at the next leader.
     void wakeAll(GroupStep step) {
         List.copyOf(byEnd).forEach(one -> wake(one, step::send));
     }

@@ -3,14 +3,14 @@ package io.murmur.consensus.group;
 import io.murmur.machine.Key;
 import org.jspecify.annotations.Nullable;
 
-/// The row of one key, or a page of rows.
+/// Describes rows to read: either the row of one key, or a page of rows.
 ///
-/// @param key of the row; for a page the key behind which it begins, null for the first one
-/// @param limit how many rows the page has at the most; 0 for the row of the key
-/// @param databases the set of databases whose rows the page has, see [Key#isIn]
+/// @param key the key of the single row. For a page, the key after which it starts, or null for the first page
+/// @param limit the most rows that the page may have, or 0 for a single row
+/// @param databases the set of databases whose rows the page includes, see [Key#isIn]
 public record WantedRows(@Nullable Key key, int limit, int databases) {
 
-    /// A page of all rows, those of hidden keys included.
+    /// Describes a page that includes all databases and the hidden rows.
     public WantedRows(@Nullable Key key, int limit) {
         this(key, limit, -1);
     }
@@ -23,7 +23,7 @@ public record WantedRows(@Nullable Key key, int limit, int databases) {
         return limit > 0;
     }
 
-    /// The same kind of page behind another key.
+    /// Returns a page with the same limit and databases that starts after `last`.
     public WantedRows behind(Key last) {
         return new WantedRows(last, limit, databases);
     }

@@ -7,15 +7,16 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Remembers which `NOLOOP` connection alone has changed a key in an entry of this leader. Not thread-safe.
+/// Remembers, for each uncommitted entry of a leader, the keys that only a single `NOLOOP` connection has changed.
+/// Such a connection uses client-side caching, and wants no invalidation for its own writes. Not thread-safe.
 final class Writers {
 
     private final LookupTable<Long, Map<Key, Long>> uncommitted = new LookupTable<>();
     private Map<Key, Long> open = new LinkedHashMap<>();
 
-    /// A command of the open batch has changed a key.
+    /// Records that a command of the open batch has changed a key.
     ///
-    /// @param writer see [Client#writer]
+    /// @param writer the id of the command's connection if it uses `NOLOOP`, and otherwise 0, see [Client#writer]
     /// @param isFirst whether no earlier command of the batch has changed the key
     void note(Key key, long writer, boolean isFirst) {
         if (isFirst && writer != 0) {
@@ -32,7 +33,7 @@ final class Writers {
         }
     }
 
-    /// The writers of an entry that is committed now.
+    /// Removes and returns the sole writer of each key in an entry that has just been committed.
     Map<Key, Long> take(long index) {
         Map<Key, Long> known = uncommitted.remove(index);
         return known == null ? Collections.emptyMap() : known;
