@@ -10,36 +10,43 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Leads a term: knows how far each follower is. Mutable.
+/// The state that a [RaftReplica] keeps while it is the leader: the progress of each follower, and the majorities
+/// that follow from it. Not thread-safe.
 final class Leader implements Role {
 
+    /// The most times that the resend interval is doubled.
     private static final int RESENT_MAX = 10;
 
-    /// What the leader knows of one follower.
+    /// The leader's view of one follower.
     static final class Progress {
 
         final NodeId node;
-        /// Up to which entry its log is on disk and equal.
+        /// The highest index that the follower has synced and that matches the leader's log. Raft calls it
+        /// `matchIndex`.
         long matched;
-        /// The same as far as it has said so in the current epoch. Only that counts towards a majority.
+        /// Like `matched`, but based only on acknowledgements in the current epoch. Only this index counts towards a
+        /// majority.
         long held;
 
-        /// The first entry it was not sent yet.
+        /// The index of the next entry to send to the follower. Raft calls it `nextIndex`.
         long next;
-        /// The last round it was asked to confirm, and the last one it has confirmed.
+        /// The last confirmation round that was sent to the follower.
         long asked;
+        /// The last confirmation round that the follower has acknowledged.
         long round;
-        /// The commit index that it has heard.
+        /// The highest commit index that the follower has reported back.
         long told;
+        /// The time at which unacknowledged messages are resent.
         long resendNanos;
-        /// The first entry that it was sent in this term.
+        /// The lowest index from which entries were sent to the follower in this term.
         private long sentFrom;
-        /// An entry that it has missed, and when that is sent again.
+        /// The index of the entry that the follower last reported as missing.
         private long missed;
+        /// The time from which that entry counts as lost, and is resent.
         private long missedNanos;
-        /// How often in a row it was sent the same again.
+        /// The number of consecutive resends without a reply.
         private int resent;
-        /// Whether it is sent nothing for some time.
+        /// Whether sending to the follower is paused until `restNanos`.
         boolean isResting;
         private long restNanos;
 
@@ -49,8 +56,8 @@ final class Leader implements Role {
             this.sentFrom = next;
         }
 
-        /// Whether an entry that it misses may only be slower than what was sent later. Then it need not be sent
-        /// again yet.
+        /// Returns whether an entry that the follower reports as missing may still be in flight, overtaken by a later
+        /// message. The leader need not resend such an entry yet.
         boolean isOnItsWay(long index, RaftSettings settings, RaftStep step) {
             if (index < sentFrom) {
                 sentFrom = index;
@@ -63,8 +70,8 @@ final class Leader implements Role {
             return !step.now().hasReached(missedNanos);
         }
 
-        /// It was sent something. What it leaves unanswered is sent again, ever later: it may be busy with it, and
-        /// more would make it slower still.
+        /// Restarts the resend timer. The interval doubles with each unanswered resend, because the follower may be
+        /// busy with the earlier messages, and more would slow it down further.
         void await(RaftSettings settings, RaftStep step) {
             int millis = Math.min(settings.resendMillis() << resent, settings.patienceMillis());
             resendNanos = step.now().nanosAfterMillis(millis);
@@ -84,29 +91,31 @@ final class Leader implements Role {
             restNanos = untilNanos;
         }
 
-        /// Whether it can be sent something.
+        /// Returns whether the leader may send to the follower: it is reachable, and sending is not paused.
         boolean isAwake(RaftStep step) {
             isResting &= !step.now().hasReached(restNanos);
             return !isResting && step.isReachable(node);
         }
     }
 
-    /// The first entry of this term. When it is committed, so is all that earlier leaders have committed.
+    /// The index of the first entry of this term. Once it is committed, the leader's commit index covers everything
+    /// that earlier leaders have committed.
     final long firstIndex;
     Progress[] followers = {};
 
-    /// The first entry that this leader has appended in the current epoch.
+    /// The index of the first entry that this leader has appended in the current epoch.
     long epochIndex;
 
     private final NodeId self;
     private Replicas replicas;
-    /// Followers that wait for a sign of life, which they get after the next sync.
+    /// The followers whose probes the leader answers after its next sync.
     final TreeSet<NodeId> probes = new TreeSet<>();
-    /// The last round that somebody waits for.
+    /// The last confirmation round that has been started, see [RaftReplica#confirm].
     long round;
-    /// When the preferred leader may be asked to take over.
+    /// The earliest time at which the preferred leader may be asked to take over.
     long handOverNanos;
-    /// Until when it appends no commands because it has asked another replica to take over; null if it never has.
+    /// The time until which this leader accepts no commands, because it has asked another replica to take over. Null
+    /// if it has never asked.
     @Nullable
     Long pausedUntilNanos;
 
@@ -118,15 +127,16 @@ final class Leader implements Role {
         begin(replicas, firstIndex);
     }
 
-    /// Begins an epoch, in which no earlier answer counts.
+    /// Starts a new epoch, in which earlier acknowledgements no longer count.
     ///
-    /// @param index of the next entry
+    /// @param index the index of the next entry that the leader appends
     void begin(Replicas next, long index) {
         List<Progress> all = new ArrayList<>();
         for (NodeId node : next.all()) {
             if (!node.equals(self)) {
                 Progress one = Objects.requireNonNullElseGet(follower(node), () -> new Progress(node, index));
-                // A follower that was in this epoch first has dropped what was on its way.
+                // Resend unacknowledged entries. A follower that entered this epoch first has dropped those in
+                // flight.
                 one.next = one.matched == 0 ? one.next : one.matched + 1;
                 one.held = 0;
                 one.round = 0;
@@ -148,15 +158,15 @@ final class Leader implements Role {
         return null;
     }
 
-    /// The last entry that a majority has on disk.
+    /// Returns the highest index that a majority has on disk.
     ///
-    /// @param own up to which entry this node has
-    /// @param without a node that does not count; null if all do
+    /// @param own the highest index that the leader itself has on disk
+    /// @param without a follower that does not count, or null if all count
     long heldByMajority(long own, @Nullable NodeId without) {
         return reachedByMajority(own, follower -> follower.node.equals(without) ? 0 : follower.held);
     }
 
-    /// The last entry that all followers have on disk.
+    /// Returns the highest index that all followers have on disk.
     long heldByAll() {
         long held = Long.MAX_VALUE;
         for (Progress follower : followers) {
@@ -169,12 +179,13 @@ final class Leader implements Role {
         return ++round;
     }
 
-    /// The last round that a majority has confirmed.
+    /// Returns the last confirmation round that a majority has acknowledged.
     long confirmedRound() {
         return reachedByMajority(round, follower -> follower.round);
     }
 
-    /// The greatest number that a majority has reached. With so few replicas counting costs less than sorting.
+    /// Returns the highest number that a majority of the replicas has reached. With so few replicas, counting is
+    /// cheaper than sorting.
     private long reachedByMajority(long own, ToLongFunction<Progress> reached) {
         long greatest = 0;
         for (int i = 0; i <= followers.length; i++) {
@@ -200,7 +211,8 @@ final class Leader implements Role {
         return count >= Quorums.majorityOf(followers.length + 1);
     }
 
-    /// Whether a follower has not answered, or not heard what is committed.
+    /// Returns whether a follower has yet to acknowledge the last entry, the last confirmation round or the commit
+    /// index.
     boolean isBehind(Progress follower, long lastIndex, long commitIndex) {
         return follower.held < lastIndex || follower.round < round || follower.told < commitIndex;
     }

@@ -5,8 +5,9 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import org.jspecify.annotations.Nullable;
 
-/// What a replica keeps on disk: its term and vote, and its entries. It changes by records alone, so that a replay
-/// gives the same state. Mutable.
+/// The persistent state of a Raft replica: its term, its vote, its membership and its log entries. The state changes
+/// only by applying a [RaftRecord], so replaying the records after a restart restores the same state. Not
+/// thread-safe.
 public final class LogState {
 
     private final RecentEntries entries = new RecentEntries();
@@ -15,7 +16,8 @@ public final class LogState {
     private @Nullable NodeId vote;
     private Membership membership;
 
-    /// Whether the last entry of a replay was left out. Then so are those that follow it.
+    /// Whether the last replayed entry came from a deposed leader and was skipped. The entries that continue from it
+    /// are then skipped too.
     private boolean isReplaced;
 
     private boolean hasGap;
@@ -25,10 +27,11 @@ public final class LogState {
         this.membership = membership;
     }
 
-    /// The log of a replica whose rows have everything up to an entry. What was written later is replayed.
+    /// Creates the state of a replica from its checkpoint. The records in the node's log are then replayed with
+    /// [#apply].
     ///
-    /// @param index of the entry; 0 if there is none yet
-    /// @param indexTerm its term
+    /// @param index the index of the last entry that the checkpoint includes, or 0 if there is none
+    /// @param indexTerm the term of that entry
     public static LogState behindCheckpoint(
             RaftRecord.Ballot ballot, long index, long indexTerm, Membership membership, Safeguards safeguards) {
         LogState state = new LogState(membership, safeguards);
@@ -40,7 +43,7 @@ public final class LogState {
     public void apply(RaftRecord record) {
         switch (record) {
             case RaftRecord.Ballot(var newTerm, var newVote) -> {
-                // A replay may begin before the checkpoint.
+                // A replay can start before the checkpoint, so ignore an older term.
                 if (newTerm >= term) {
                     term = newTerm;
                     vote = newVote;
@@ -52,7 +55,7 @@ public final class LogState {
                 if (suspensions < membership.suspensions()) {
                     return;
                 }
-                // A replica that was suspended may have had more than the leader knew to be committed.
+                // A suspended replica may have had more entries than the leader knew to be committed.
                 if (!membership.isMember() || index >= entries.baseIndex()) {
                     entries.restart(index, indexTerm);
                 }
@@ -74,8 +77,11 @@ public final class LogState {
         }
     }
 
-    /// A replay may bring entries of a deposed leader that the checkpoint has replaced. None of them may stay
-    /// behind the rows: with an older last term this replica would vote for who lacks committed entries.
+    /// Adds an entry, and removes any entries from its index on.
+    ///
+    /// A replay can contain entries of a deposed leader that the checkpoint has replaced. None of them may remain
+    /// after the checkpoint. The log would then end with an older term, and this replica could vote for a candidate
+    /// that lacks committed entries.
     private void put(LogEntry entry) {
         long from = Math.max(entry.index(), entries.baseIndex() + 1);
         if (from <= entries.lastIndex()) {
@@ -89,8 +95,9 @@ public final class LogState {
         }
     }
 
-    /// Whether a replay has skipped entries because those before them were missing, and no later record has repeated
-    /// them. A log whose entries were moved to its end may begin with such a gap, but must not end with one.
+    /// Returns whether a replay has skipped entries because their predecessors were missing, and no later record has
+    /// supplied them. If entries were copied to the end of the node's log, a replay may start with such a gap, but it
+    /// must not end with one.
     public boolean hasGap() {
         return hasGap;
     }
@@ -108,12 +115,12 @@ public final class LogState {
         return vote;
     }
 
-    /// Whether this replica votes, acknowledges and may lead.
+    /// Returns whether this replica may vote, acknowledge entries and lead.
     boolean isMember() {
         return membership.isMember();
     }
 
-    /// Whether it takes part, and how often it was suspended.
+    /// Returns whether this replica is a member, and how often it has been suspended.
     public Membership membership() {
         return membership;
     }

@@ -1,18 +1,21 @@
 package io.murmur.consensus.raft;
 
-/// Whether a replica votes, acknowledges and may lead. It does not while its disk may have forgotten a vote or an
-/// entry, and takes part again when it has fetched all rows.
+/// Whether a replica is a full member of its group or only a learner. A replica is *suspended*, and becomes a
+/// learner, when its disk may have lost a vote or an entry. It becomes a member again when it has installed a
+/// snapshot.
 ///
-/// @param suspensions how often its disk was found to lack something
-/// @param earlyTerm the last term in which it asked for rows during a recovery, see [RaftRecord.EarlySnapshot]; else 0
+/// @param isMember whether the replica may vote, acknowledge entries and lead
+/// @param suspensions the number of times that the replica's disk was found to have lost data
+/// @param earlyTerm the last term in which the replica requested a snapshot during a recovery, or 0. See
+///     [RaftRecord.EarlySnapshot]
 public record Membership(boolean isMember, long suspensions, long earlyTerm) {
 
-    /// Of a replica that was never suspended.
+    /// Returns the membership of a replica that has never been suspended.
     public static Membership first(boolean isMember) {
         return new Membership(isMember, 0, 0);
     }
 
-    /// The same for a replica that takes part.
+    /// Returns a copy in which the replica is a member.
     public Membership regained() {
         return new Membership(true, suspensions, earlyTerm);
     }

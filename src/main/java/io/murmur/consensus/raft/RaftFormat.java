@@ -7,9 +7,11 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import java.util.List;
 
-/// Messages and records of a log as bytes.
+/// Encodes and decodes each [RaftMessage] for the network, and each [RaftRecord] for the node's log. Other releases
+/// read these bytes, so existing encodings must not change.
 public final class RaftFormat {
 
+    // Message types: the first byte of each message.
     private static final int ASK_VOTE = 1;
     private static final int VOTE = 2;
     private static final int APPEND = 3;
@@ -22,6 +24,7 @@ public final class RaftFormat {
     private static final int IN_EPOCH = 10;
     private static final int ACKNOWLEDGED = 11;
 
+    // Record types: the first byte of each record.
     private static final int BALLOT = 1;
     private static final int OPEN_BALLOT = 2;
     private static final int ENTRIES = 3;
@@ -94,7 +97,7 @@ public final class RaftFormat {
             case CAUGHT_UP -> new RaftMessage.CaughtUp(term);
             case PROBE -> new RaftMessage.Probe(term);
             case TAKE_OVER -> new RaftMessage.TakeOver(term);
-            default -> throw new MalformedBytes("no message of a log has the number " + kind);
+            default -> throw new MalformedBytes("unknown type of Raft message: " + kind);
         };
     }
 
@@ -128,11 +131,11 @@ public final class RaftFormat {
             case SUSPENDED -> new RaftRecord.Suspended(in.varint());
             case EARLY_SNAPSHOT -> new RaftRecord.EarlySnapshot(in.varint());
             case REINSTATED -> new RaftRecord.Reinstated(in.varint());
-            default -> throw new MalformedBytes("no record of a log has the number " + kind);
+            default -> throw new MalformedBytes("unknown type of Raft log record: " + kind);
         };
     }
 
-    /// Entries follow one another, so their indexes are not written.
+    /// Writes entries without their indexes, which are consecutive.
     private static void writeEntries(List<LogEntry> entries, BytesWriter out) {
         out.varint(entries.size());
         for (LogEntry entry : entries) {

@@ -3,23 +3,24 @@ package io.murmur.consensus.raft;
 import io.murmur.machine.Message;
 import java.util.List;
 
-/// What the replicas of a log send each other. Any message may be lost, come late, twice, or in another order.
+/// The messages between the replicas of a Raft group. Any message may be lost, delayed, duplicated or reordered.
 public sealed interface RaftMessage extends Message {
 
-    /// The term of the sender; in a pre-vote the term that the sender would begin.
+    /// Returns the sender's term. In a pre-vote, it is the term that the sender would start.
     long term();
 
-    /// Whether the term has not begun, so that nobody who hears of it leaves its own.
+    /// Returns true if the receiver must keep its own term even if this message has a higher one. The term of a
+    /// pre-vote, for example, has not started yet.
     default boolean keepsTerms() {
         return false;
     }
 
-    /// Asks for a vote.
+    /// Asks for a vote. Raft calls this message `RequestVote`.
     ///
-    /// @param lastIndex of the last entry of the candidate
-    /// @param lastTerm of the same entry
-    /// @param isPreVote whether the candidate asks if it would be elected, before it begins a term (Ongaro's
-    ///     thesis, 9.6). So a replica that was cut off does not depose a leader when it is back
+    /// @param lastIndex the index of the candidate's last entry
+    /// @param lastTerm the term of that entry
+    /// @param isPreVote whether the candidate only asks if it would be elected, before it starts a term (section 9.6
+    ///     of Ongaro's dissertation). This keeps a replica that was cut off from deposing the leader when it returns
     record AskVote(long term, long lastIndex, long lastTerm, boolean isPreVote) implements RaftMessage {
 
         @Override
@@ -28,13 +29,13 @@ public sealed interface RaftMessage extends Message {
         }
     }
 
-    /// Answers [AskVote].
+    /// The reply to [AskVote].
     ///
-    /// @param isProvisional whether a recovery is filling the voter, so that its log proves nothing about the
-    ///     candidate's
+    /// @param isProvisional whether a recovery is still filling the voter's log. The vote then does not prove that
+    ///     the candidate's log is up to date
     record Vote(long term, boolean isGranted, boolean isPreVote, boolean isProvisional) implements RaftMessage {
 
-        /// The answer of a replica that remembers its log.
+        /// Creates the vote of a replica whose log is intact.
         public Vote(long term, boolean isGranted, boolean isPreVote) {
             this(term, isGranted, isPreVote, false);
         }
@@ -45,13 +46,16 @@ public sealed interface RaftMessage extends Message {
         }
     }
 
-    /// Entries from the leader.
+    /// Replicates entries from the leader to a follower. Raft calls this message `AppendEntries`.
     ///
-    /// @param previousIndex of the entry before them
-    /// @param previousTerm of the same entry
-    /// @param commitIndex up to which entries are committed
-    /// @param heldByAll up to which entry all followers have acknowledged, so that nobody keeps entries for them
-    /// @param round asks to confirm at once that the sender leads; 0 if nobody waits for that
+    /// @param previousIndex the index of the entry before the new ones
+    /// @param previousTerm the term of that entry
+    /// @param entries the new entries, which may be none
+    /// @param commitIndex the leader's commit index
+    /// @param heldByAll the highest index that all followers have acknowledged. No replica needs to keep the entries
+    ///     up to it for another replica
+    /// @param round a confirmation round, or 0 if none is pending. The follower acknowledges a round immediately,
+    ///     which confirms that the sender is still the leader
     record Append(
             long term,
             long previousIndex,
@@ -67,13 +71,13 @@ public sealed interface RaftMessage extends Message {
         }
     }
 
-    /// Answers [Append].
+    /// The reply to [Append].
     ///
-    /// @param isMatch whether the follower had the entry before
-    /// @param index up to which the log of the follower is on disk and equal to that of the leader; if the entry
-    ///     before was missing, up to which it may be equal
-    /// @param round of the leader that this confirms
-    /// @param commitIndex up to which the follower knows entries to be committed
+    /// @param isMatch whether the follower had the entry before the new ones
+    /// @param index if `isMatch`, the highest index that the follower has synced and that matches the leader's log.
+    ///     Otherwise the highest index that may match
+    /// @param round the confirmation round that this reply acknowledges
+    /// @param commitIndex the follower's commit index
     record Appended(long term, boolean isMatch, long index, long round, long commitIndex) implements RaftMessage {
 
         static Appended mismatch(long term, long index) {
@@ -81,22 +85,26 @@ public sealed interface RaftMessage extends Message {
         }
     }
 
-    /// Tells a follower that the leader has forgotten the entries it needs: it has to fetch rows.
+    /// Tells a follower that the leader has discarded the entries that the follower needs, so it has to fetch a
+    /// snapshot.
     ///
-    /// @param baseIndex of the last entry that is forgotten
-    /// @param baseTerm of the same entry
+    /// @param baseIndex the index of the last discarded entry
+    /// @param baseTerm the term of that entry
     record Compacted(long term, long baseIndex, long baseTerm) implements RaftMessage {}
 
-    /// Tells a follower what it has acknowledged in this term, after it has reported a shorter log. Either that report
-    /// was late, or the follower's disk was rolled back. Earlier versions drop the frame with this message.
+    /// Tells a follower which index it has acknowledged in this term, after it has reported a shorter log. Either
+    /// that report was delayed, or the follower's disk was rolled back. Earlier releases drop a frame that contains
+    /// this message.
     ///
-    /// @param indexTerm the term of that entry; 0 if the leader has forgotten it
+    /// @param indexTerm the term of the entry at `index`, or 0 if the leader has discarded that entry
     record Acknowledged(long term, long index, long indexTerm) implements RaftMessage {}
 
-    /// Asks the leader for a sign of life that takes a sync, since a hung disk does not keep a node from sending.
+    /// Asks the leader to prove that it works. The leader syncs its log before it replies, because a node whose disk
+    /// hangs can still send messages.
     record Probe(long term) implements RaftMessage {}
 
-    /// Asks whether a move may go to its next stage. Who does not lead sees to it that somebody does.
+    /// Asks the leader whether a move of the group may proceed to its next stage. A receiver that is not the leader
+    /// starts an election if the group needs one.
     record AskCaughtUp(long term) implements RaftMessage {
 
         @Override
@@ -105,10 +113,12 @@ public sealed interface RaftMessage extends Message {
         }
     }
 
-    /// Answers [AskCaughtUp]: the asker has an entry that was appended and committed in this epoch.
+    /// The reply to [AskCaughtUp]. It confirms that the requester has an entry that was appended and committed in the
+    /// current epoch.
     record CaughtUp(long term) implements RaftMessage {}
 
-    /// A message of a later epoch of the group than the first one. A replica in another epoch drops it.
+    /// Wraps a message with the group's epoch. Messages of the first epoch are sent without it. A replica handles
+    /// only messages of its own epoch.
     record InEpoch(long epoch, RaftMessage message) implements RaftMessage {
 
         @Override
@@ -117,6 +127,7 @@ public sealed interface RaftMessage extends Message {
         }
     }
 
-    /// The leader wants this replica to take over.
+    /// Tells the receiver to take over from the leader, by starting an election immediately. Raft calls this message
+    /// `TimeoutNow`.
     record TakeOver(long term) implements RaftMessage {}
 }

@@ -4,13 +4,15 @@ import io.murmur.machine.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a replica writes to the node's log. Replayed in order, the records give its state back.
+/// A record that a replica writes to the node's log. Replaying the records in order restores the replica's
+/// [LogState].
 public sealed interface RaftRecord {
 
-    /// The term, and who has the vote of this replica in it; null if nobody has.
+    /// The replica's current term, and the candidate for which it has voted in that term, or null if it has not
+    /// voted.
     record Ballot(long term, @Nullable NodeId vote) implements RaftRecord {}
 
-    /// New entries. They replace all that the log has from the first one on.
+    /// New entries. They replace all existing entries from the index of the first new entry on.
     record Entries(List<LogEntry> entries) implements RaftRecord {
 
         public Entries {
@@ -18,23 +20,27 @@ public sealed interface RaftRecord {
         }
     }
 
-    /// All rows up to this entry were fetched and are on disk.
+    /// Records that a snapshot up to the entry at `index` has been fetched and is on disk.
     ///
-    /// @param suspensions how often the replica was suspended before. A replay may begin earlier than the last time
+    /// @param term the term of that entry
+    /// @param suspensions the number of times that the replica had been suspended. A replay can start before the
+    ///     latest suspension, which an older snapshot must not end
     record SnapshotInstalled(long index, long term, long suspensions) implements RaftRecord {}
 
-    /// The disk may have forgotten votes or entries: it was lost, or put back to an older state. The replica takes
-    /// no part until it has fetched all rows.
+    /// Records that the disk may have lost votes or entries, because it was replaced or rolled back. The replica is a
+    /// learner until it has installed a snapshot.
     ///
-    /// @param count how often that has happened, so that a replay does not suspend a replica again
+    /// @param count the number of suspensions including this one. It keeps a replay from suspending the replica again
     record Suspended(long count) implements RaftRecord {}
 
-    /// A suspended replica leads, since an operator has said that nobody holds more, see [RaftReplica#recover].
+    /// Records that a suspended replica has become the leader, and is a member again. This is possible only after an
+    /// operator has declared that no other replica has more data, see [RaftReplica#recover].
     ///
-    /// @param suspensions as for [SnapshotInstalled]
+    /// @param suspensions the number of times that the replica had been suspended, as in [SnapshotInstalled]
     record Reinstated(long suspensions) implements RaftRecord {}
 
-    /// During a recovery a replica takes the rows of this term's leader before that has committed anything. They may
-    /// lack the end of the leader's log until an entry of the term follows them.
+    /// Records that the replica requests a snapshot during a recovery, possibly before the leader of `term` has
+    /// committed anything. Such a snapshot may lack the end of the leader's log. The replica's vote is provisional
+    /// until it has an entry of this term.
     record EarlySnapshot(long term) implements RaftRecord {}
 }

@@ -14,29 +14,43 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// One replica of a Raft group. Not thread-safe.
+/// One replica of a Raft group: elects leaders and replicates the log. The replica's *owner*, `GroupReplica`, passes
+/// in all inputs and applies the committed entries. This class does no I/O. It hands its records and messages to the
+/// [RaftStep] of each call. Not thread-safe.
 ///
-/// | change of role | when |
+/// ## Roles
+///
+/// | transition | happens when |
 /// |---|---|
-/// | [#becomeCandidate], for a pre-vote | a leader is needed and none answers ([#want]) |
+/// | [#becomeCandidate], for a pre-vote | a leader is needed ([#want]) and none responds |
 /// | [#becomeCandidate], in a new term | a majority has granted the pre-vote, or the leader hands over |
-/// | [#becomeLeader] | a majority has voted for it |
-/// | [#becomeFollower] | it hears of a leader or a later term, its election times out, or the replicas change |
+/// | [#becomeLeader] | a majority has voted for this replica |
+/// | [#becomeFollower] | it learns of a leader or a higher term, its election times out, or the replicas change |
 ///
-/// Each change is reported to [RaftStep#roleChanged]. A replica always starts as a follower: a leader may have sent
-/// entries that its own disk has lost, and must not send others in their place. A replica that is no
-/// [member][#isMember] is a learner. It neither votes nor acknowledges entries until it has installed a snapshot.
+/// Each transition is reported to [RaftStep#roleChanged]. A replica always restarts as a follower. As the leader it
+/// may have sent entries that never reached its own disk, and it must not send different entries with the same index
+/// and term.
 ///
-/// A leader sends entries while its disk syncs. Its own disk counts when [#synced] is told, as that of a follower
-/// counts when it says so.
+/// ## Differences from the Raft paper
 ///
-/// Who the replicas are, the partition map says ([#follow]). Only replicas in the same epoch hear each other.
+/// - An idle leader sends no heartbeats, and followers have no election timer. An election starts only when the owner
+///   needs a leader.
+/// - The leader sends entries while its own disk syncs. Its own copy counts towards a majority only after [#synced],
+///   as a follower's copy counts only after its acknowledgement.
+/// - The partition map defines the replicas ([#follow]), not the log. A replica handles only messages of its own
+///   epoch, that is, of the same version of the group's replica list.
+/// - A replica whose disk may have lost data is not a [member][#isMember] but a learner. It neither votes nor
+///   acknowledges entries until it has installed a snapshot.
+///
+/// `src/docs/design-consensus.md` gives the reasons.
 public final class RaftReplica {
 
-    /// How many full messages a follower is sent before it has acknowledged the first of them.
+    /// The most full-sized messages that may be in flight to a follower. It also limits the number of buffered
+    /// messages from later epochs.
     private static final long UNANSWERED_MESSAGES = 16;
 
-    /// A follower keeps this part of the log that a leader keeps for others: it may be the next leader.
+    /// The divisor for the amount of log that a follower keeps for lagging replicas, relative to a leader. A follower
+    /// keeps some because it may become the next leader.
     private static final int FOLLOWER_PART = 8;
 
     private final NodeId self;
@@ -46,8 +60,8 @@ public final class RaftReplica {
     private final LogState state;
     private final RecentEntries entries;
     private final SyncMarks disk;
-    /// Messages of epochs that this replica does not know yet. Nodes adopt an epoch within milliseconds of each other,
-    /// and what is dropped meanwhile would be sent again much later.
+    /// Buffered messages from epochs that this replica has not reached yet. Nodes adopt an epoch within milliseconds
+    /// of each other, and a message that was dropped in that time would be resent much later.
     private final List<Early> early = new ArrayList<>();
 
     private record Early(NodeId from, RaftMessage message) {}
@@ -57,18 +71,21 @@ public final class RaftReplica {
     private long commitIndex;
     private boolean hasLostEntries;
 
-    /// The last epoch in which a leader has said that this replica has caught up.
+    /// The last epoch in which a leader has confirmed that this replica has caught up.
     private long caughtUpEpoch;
 
-    /// The nodes whose disks were all that was left at the last recovery; empty if there was none.
+    /// The nodes whose disks survived according to the last recovery, or empty if there has been no recovery.
     private Set<NodeId> named = Collections.emptySet();
 
-    /// Whether that recovery lets this replica vote and lead although it is suspended. It ends with the suspension.
+    /// Whether that recovery allows this replica to vote and lead although it is suspended. It is reset when the
+    /// suspension ends.
     private boolean isRecovering;
 
-    /// @param replicas of the log, this one among them
-    /// @param state as it is on disk
-    /// @param random decides which of several candidates is first
+    /// Creates a replica from its stored state.
+    ///
+    /// @param replicas the replicas of the group, including this one
+    /// @param state the persistent state, as read from disk
+    /// @param random randomizes election timeouts, so that one of several candidates retries first
     public RaftReplica(NodeId self, Replicas replicas, LogState state, RaftSettings settings, RandomGenerator random) {
         this.self = self;
         this.replicas = counting(replicas, settings);
@@ -83,19 +100,22 @@ public final class RaftReplica {
         }
     }
 
+    /// Returns the replicas whose majorities count. These are the given ones, unless a test disables the joint stage
+    /// of a move.
     private static Replicas counting(Replicas replicas, RaftSettings settings) {
         return settings.safeguards().has(Safeguard.ASK_BOTH_LISTS)
                 ? replicas
                 : new Replicas(replicas.epoch(), replicas.voters(), replicas.joining(), null, false);
     }
 
-    // What its owner asks.
+    // Queries from the owner.
 
     public boolean isLeader() {
         return role instanceof Leader;
     }
 
-    /// Whether it leads and knows all that was committed before.
+    /// Returns whether this replica is the leader and has committed an entry of its term. Only then does its commit
+    /// index cover everything that earlier leaders have committed.
     public boolean isReady() {
         return role instanceof Leader leading && commitIndex >= leading.firstIndex;
     }
@@ -104,12 +124,12 @@ public final class RaftReplica {
         return state.term();
     }
 
-    /// The term, and who has the vote of this replica in it.
+    /// Returns the current term, and this replica's vote in it.
     public RaftRecord.Ballot ballot() {
         return new RaftRecord.Ballot(state.term(), state.vote());
     }
 
-    /// The leader as far as this replica knows; null if it knows none.
+    /// Returns the leader as far as this replica knows, or null if it knows none.
     public @Nullable NodeId leader() {
         return switch (role) {
             case Leader _ -> self;
@@ -118,23 +138,25 @@ public final class RaftReplica {
         };
     }
 
-    /// Whether it is being copied to this node, while the log does not depend on it yet.
+    /// Returns whether this replica is still being copied to this node, and does not count towards any majority yet.
     public boolean isCopied() {
         return self.equals(replicas.joining()) && !replicas.isJoint();
     }
 
-    /// Whether it votes, acknowledges and may lead.
+    /// Returns whether this replica may vote, acknowledge entries and lead.
     public boolean isMember() {
         return state.isMember();
     }
 
-    /// Whether it has recovered from any loss of data, so that it needs no more than a majority to be elected.
+    /// Returns whether this replica has fully recovered from any loss of data, so that an ordinary majority can elect
+    /// it.
     public boolean isVoter() {
         long synced = Math.max(entries.baseIndex(), Math.min(disk.index(), entries.lastIndex()));
         return state.isMember() && entries.termAt(synced) >= membership().earlyTerm();
     }
 
-    /// Whether it holds everything that was committed when it first heard from its leader.
+    /// Returns whether this replica has everything that was committed when it first received a message from its
+    /// leader.
     public boolean isUpToDate() {
         return switch (role) {
             case Leader _ -> isReady();
@@ -146,30 +168,31 @@ public final class RaftReplica {
         };
     }
 
-    /// Whether its leader has shown that its disk was rolled back. It may have forgotten votes as well, so its owner
-    /// must stop it.
+    /// Returns whether the leader has proved that this replica's disk was rolled back. The disk may have lost votes
+    /// as well, so the owner must stop the replica.
     public boolean hasLostEntries() {
         return hasLostEntries;
     }
 
-    /// Whether it lacks entries that its leader has forgotten, so that it has to fetch rows.
+    /// Returns whether this replica has to fetch a snapshot from its leader, because it is a learner or lacks entries
+    /// that the leader has discarded.
     public boolean needsSnapshot() {
         return role instanceof Role.Follower following
                 && following.leader != null
                 && (following.isLeftBehind || !state.isMember());
     }
 
-    /// See [#isMember], and how often it was suspended.
+    /// Returns whether this replica is a member, and how often it has been suspended.
     public Membership membership() {
         return state.membership();
     }
 
-    /// The last entry that is forgotten, since it is in the rows.
+    /// Returns the index of the last entry that has been discarded because a checkpoint includes it.
     public long baseIndex() {
         return entries.baseIndex();
     }
 
-    /// All entries up to this one are committed.
+    /// Returns the highest index that this replica knows to be committed.
     public long commitIndex() {
         return commitIndex;
     }
@@ -178,33 +201,34 @@ public final class RaftReplica {
         return entries.lastIndex();
     }
 
-    /// The term of the last compacted entry, or of a later one.
+    /// Returns the term of the entry at `index`, which must be [#baseIndex] or higher.
     public long termAt(long index) {
         return entries.termAt(index);
     }
 
-    /// An entry that is not compacted yet.
+    /// Returns the entry at `index`, which must be higher than [#baseIndex].
     public LogEntry entry(long index) {
         return entries.at(index);
     }
 
-    /// The last round that a majority has confirmed; 0 for who does not lead.
+    /// Returns the last round of [#confirm] that a majority has acknowledged, or 0 if this replica is not the leader.
     public long confirmedRound() {
         return role instanceof Leader leading ? leading.confirmedRound() : 0;
     }
 
-    /// The last entry that a majority has on disk without `node`; 0 for who does not lead.
+    /// Returns the highest index that a majority has on disk without counting `node`, or 0 if this replica is not the
+    /// leader.
     public long heldWithout(NodeId node) {
         return role instanceof Leader leading ? leading.heldByMajority(disk.index(), node) : 0;
     }
 
-    /// Whether it is asking for votes or pre-votes.
+    /// Returns whether this replica is asking for votes or pre-votes.
     public boolean isCampaigning() {
         return role instanceof Role.Candidate;
     }
 
-    /// For metrics, the last entry that a follower has acknowledged to this leader. Before its first acknowledgement,
-    /// the last entry of earlier terms. 0 unless this replica leads.
+    /// Returns, for metrics, the highest index that a follower has acknowledged to this leader. Before the follower's
+    /// first acknowledgement, returns the last index of earlier terms. Returns 0 if this replica is not the leader.
     public long heldAtMostBy(NodeId node) {
         if (!(role instanceof Leader leading)) {
             return 0;
@@ -213,31 +237,33 @@ public final class RaftReplica {
         return follower == null || follower.matched == 0 ? leading.firstIndex - 1 : follower.matched;
     }
 
-    /// How many records it has written, for [#synced].
+    /// Returns the number of records that this replica has written, for [#synced].
     public long written() {
         return disk.written();
     }
 
-    // What its owner tells.
+    // Inputs from the owner.
 
-    /// Adds an entry, which [#flush] sends. For the leader only.
+    /// Appends an entry to the log. The next [#flush] sends it. May be called only on the leader.
     ///
-    /// @return its index
+    /// @return the index of the entry
     public long append(Value payload, RaftStep step) {
-        Invariant.check(isLeader(), "only the leader appends");
+        Invariant.check(isLeader(), "only the leader may append entries");
         LogEntry entry = new LogEntry(entries.lastIndex() + 1, state.term(), payload);
         write(new RaftRecord.Entries(List.of(entry)), step);
         return entry.index();
     }
 
-    /// Asks the followers to confirm that this replica still leads, with the next [#flush]. For the leader only.
+    /// Starts a *confirmation round*: the next [#flush] asks the followers to confirm that this replica is still the
+    /// leader. Reads need this to be linearizable. May be called only on the leader.
     ///
-    /// @return the number that [#confirmedRound] has to reach
+    /// @return the number of the round. The leader is confirmed when [#confirmedRound] reaches it
     public long confirm() {
         return ((Leader) role).askRound();
     }
 
-    /// Sends what followers have not been sent yet. Call it once when all that arrived together was handled.
+    /// Sends the followers all new entries and any new confirmation round. The owner calls it once at the end of each
+    /// batch.
     public void flush(RaftStep step) {
         if (role instanceof Leader leading) {
             for (Leader.Progress follower : leading.followers) {
@@ -248,8 +274,8 @@ public final class RaftReplica {
         }
     }
 
-    /// Whether there are entries to send. A slow follower gets what it can take, or what is on its way would fill
-    /// the memory.
+    /// Returns whether there are entries for a follower, and the limits on entries in flight allow sending them.
+    /// Without these limits, the messages to a slow follower would fill the memory.
     private boolean mayGetMore(Leader.Progress follower) {
         return follower.next <= entries.lastIndex()
                 && follower.next - follower.matched <= settings.unansweredMax()
@@ -257,31 +283,33 @@ public final class RaftReplica {
                         <= UNANSWERED_MESSAGES * settings.appendBytesMax();
     }
 
-    /// An operator has declared all disks lost but those of some replicas, because too few remember everything to
-    /// elect a leader. Where this one is suspended, it helps to elect that one of them which holds most.
+    /// Starts a recovery from the loss of a majority. Too few replicas have intact disks to elect a leader, so an
+    /// operator has declared all disks lost except those of `remaining`. If this replica is suspended, it may now
+    /// help to elect the remaining replica that has the newest log.
     ///
-    /// A leader needs the votes of all that are left, so nobody holds more than it. Votes that a lost disk had
-    /// given are worth nothing any more: whoever counted on them is not there, and does not come back with its old
-    /// disk.
+    /// The new leader needs the votes of all remaining replicas, so none of them has a newer log. Votes that were
+    /// stored on a lost disk no longer matter: a candidate that relied on them is gone, and does not return with its
+    /// old disk.
     public void recover(Set<NodeId> remaining) {
         named = new TreeSet<>(remaining);
         isRecovering = !state.isMember();
     }
 
-    /// The same after the recovery has filled this node. Other replicas may still be filled, and their votes count only
-    /// together with those of `remaining`.
+    /// Records a recovery that has already filled this node. Other replicas may still be filling, and their votes
+    /// count only together with the votes of all of `remaining`.
     public void recovered(Set<NodeId> remaining) {
         named = new TreeSet<>(remaining);
         isRecovering = false;
     }
 
-    /// The replicas that the last recovery has left. If it has left none, the empty ones begin the log anew.
+    /// Returns the voters whose disks survived the last recovery. If none survived, returns all voters, which then
+    /// start with an empty log.
     private List<NodeId> left() {
         List<NodeId> left = replicas.voters().stream().filter(named::contains).toList();
         return left.isEmpty() ? replicas.voters() : left;
     }
 
-    /// The partition map has changed. This replica is still among the replicas.
+    /// Adopts the replicas from a new partition map. This replica must still be one of them.
     public void follow(Replicas next, RaftStep step) {
         boolean isNewEpoch = next.epoch() != replicas.epoch();
         replicas = counting(next, settings);
@@ -304,7 +332,8 @@ public final class RaftReplica {
         kept.forEach(one -> receive(one.from(), one.message(), step));
     }
 
-    /// Whether a move may go to its next stage, as far as this replica is concerned. If that is not known yet, it asks.
+    /// Returns whether this replica has caught up in the current epoch, so that a move of the group may proceed to
+    /// its next stage. If that is not known yet, asks the leader.
     public boolean hasCaughtUp(RaftStep step) {
         if (role instanceof Leader leading && commitIndex >= leading.epochIndex) {
             caughtUpEpoch = replicas.epoch();
@@ -330,6 +359,7 @@ public final class RaftReplica {
         }
     }
 
+    /// Sends a message, marked with the current epoch unless that is the first.
     private void tell(RaftStep step, NodeId to, RaftMessage message) {
         step.send(to, replicas.epoch() == 1 ? message : new RaftMessage.InEpoch(replicas.epoch(), message));
     }
@@ -346,11 +376,12 @@ public final class RaftReplica {
         return (state.isMember() || (isRecovering && left().contains(self))) && !self.equals(replicas.joining());
     }
 
-    /// Somebody needs a leader.
+    /// Makes sure that the group gets a working leader. Starts a pre-vote if this replica may lead and knows no
+    /// responsive leader.
     ///
-    /// @param isUnanswered whether the leader that this replica knows has left requests unanswered
+    /// @param isUnanswered whether the known leader has left requests unanswered. This replica then probes the leader
     public void want(boolean isUnanswered, RaftStep step) {
-        // Who was given a vote that is not on disk yet would never hear of it from a candidate.
+        // Do not campaign while a vote waits for its sync. A candidate would never send that vote.
         if (role instanceof Role.Follower following && mayLead() && following.candidate == null) {
             if (!answers(following, step)) {
                 becomeCandidate(true, step);
@@ -360,9 +391,10 @@ public final class RaftReplica {
         }
     }
 
-    /// Asks the leader what this replica has missed. A pre-vote does that: a leader answers it with its entries.
+    /// Asks the leader for the entries that this replica has missed. It does so with a pre-vote, to which a leader
+    /// replies with its entries.
     ///
-    /// @param mayStand whether it stands for election if there is no leader
+    /// @param mayStand whether this replica may campaign if there is no leader
     public void seekLeader(boolean mayStand, RaftStep step) {
         if (role instanceof Role.Follower following && following.candidate == null && !needsSnapshot()) {
             if (mayStand && mayLead() && !answers(following, step)) {
@@ -373,13 +405,14 @@ public final class RaftReplica {
         }
     }
 
-    /// Makes the other replicas elect a leader if they have none, since this one cannot win.
+    /// Asks the other replicas to elect a leader if they have none. A replica does this when it cannot win itself.
     public void urgeElection(RaftStep step) {
-        // A replica that does not lead answers this question by standing for election.
+        // A replica that has no working leader reacts to this request by starting an election.
         sendToAll(new RaftMessage.AskCaughtUp(state.term()), step);
     }
 
-    /// The first `mark` records are on disk, see [#written].
+    /// Continues after the first `mark` records have reached the disk, see [#written]. Sends the votes and
+    /// acknowledgements that waited for the sync, and advances a leader's commit index.
     public void synced(long mark, RaftStep step) {
         disk.synced(mark);
         switch (role) {
@@ -398,10 +431,10 @@ public final class RaftReplica {
         }
     }
 
-    /// The entries up to `index` are in the rows for good. They are forgotten, except for the last ones that others
-    /// may lack.
+    /// Discards the entries up to `index`, which a checkpoint has made durable. Keeps a limited tail of them if other
+    /// replicas may still need it.
     public void compact(long index) {
-        Invariant.check(index <= commitIndex, "only committed entries are compacted");
+        Invariant.check(index <= commitIndex, "only committed entries may be compacted");
         if (role instanceof Leader leading) {
             entries.compact(index, leading.heldByAll(), settings.lagBytesMax());
         } else {
@@ -410,9 +443,11 @@ public final class RaftReplica {
         }
     }
 
-    /// It is about to ask its leader for rows.
+    /// Prepares a request for a snapshot. During a recovery, records that the snapshot may be incomplete
+    /// ([RaftRecord.EarlySnapshot]).
     ///
-    /// @return whether it may get them at once, though its disk may have forgotten for whom it voted
+    /// @return whether the leader may send the snapshot immediately. If false, the leader must first make sure that a
+    ///     vote which this replica may have forgotten is harmless
     public boolean asksForSnapshot(RaftStep step) {
 
         if (isRecovering && membership().earlyTerm() < state.term()) {
@@ -421,7 +456,9 @@ public final class RaftReplica {
         return isRecovering || state.isMember();
     }
 
-    /// All rows as of a committed entry were fetched from the leader, and are on disk.
+    /// Continues the log after a snapshot that was fetched from the leader and is on disk.
+    ///
+    /// @param index the index of the last entry that the snapshot includes. That entry is committed
     public void installSnapshot(long index, long indexTerm, RaftStep step) {
         boolean hasMore = state.isMember() && entries.has(index) && entries.termAt(index) == indexTerm;
         boolean replacesLog = !hasMore && (index > entries.baseIndex() || !state.isMember());
@@ -435,13 +472,13 @@ public final class RaftReplica {
         commitIndex = Math.max(commitIndex, index);
         if (role instanceof Role.Follower following) {
             following.isLeftBehind = false;
-            // During a recovery a snapshot may end before the checkpoint that this replica had.
+            // During a recovery, a snapshot can end before this replica's previous checkpoint.
             following.matched = replacesLog ? index : Math.max(following.matched, index);
             following.owesAnswer = true;
         }
     }
 
-    /// A follower fetches rows, and needs no entries meanwhile.
+    /// Pauses sending entries to a follower, which needs none while it fetches a snapshot.
     public void rest(NodeId follower, RaftStep step) {
         if (role instanceof Leader leading) {
             Leader.Progress one = leading.follower(follower);
@@ -451,7 +488,7 @@ public final class RaftReplica {
         }
     }
 
-    /// Whether it wants to be told that time passes.
+    /// Returns whether [#tick] has to be called. An idle replica needs no ticks.
     public boolean needsTicks(RaftStep step) {
         return switch (role) {
             case Role.Follower following -> !state.isMember() && following.leader == null;
@@ -469,7 +506,8 @@ public final class RaftReplica {
         return false;
     }
 
-    /// Sends again what was not answered. A replica that has to fetch rows looks for the leader.
+    /// Handles timeouts. A leader resends unacknowledged messages, a candidate ends an election that has timed out,
+    /// and a learner looks for a leader.
     public void tick(RaftStep step) {
         switch (role) {
             case Role.Follower following -> {
@@ -488,7 +526,7 @@ public final class RaftReplica {
                 if (step.now().hasReached(campaign.untilNanos)) {
                     becomeFollower(null, step);
                     if (!campaign.isPreVote) {
-                        // Its term has deposed the leader. An idle group would now stay without one.
+                        // This candidate's term has deposed the leader. An idle group would now stay without one.
                         urgeElection(step);
                     }
                 }
@@ -508,8 +546,8 @@ public final class RaftReplica {
         }
     }
 
-    /// The replica that others prefer takes over when it has everything. It never takes over by an election: two
-    /// nodes that are cut from each other would depose one another for ever.
+    /// Asks the preferred leader to take over, once it has all entries. The preferred leader never forces an election
+    /// itself: two nodes that cannot reach each other would depose one another forever.
     private void handOver(Leader leading, RaftStep step) {
         Leader.Progress first = leading.follower(replicas.voters().getFirst());
         if (first != null
@@ -523,14 +561,16 @@ public final class RaftReplica {
         }
     }
 
-    /// Whether this leader has just asked another replica to take over. With a further entry in the other logs, that
-    /// replica would lose its election (section 3.10 of Ongaro's dissertation).
+    /// Returns whether this leader has just asked another replica to take over. The leader should append nothing
+    /// during that time, because the other replica would lose its election if it lacked an entry (section 3.10 of
+    /// Ongaro's dissertation).
     public boolean isHandingOver(RaftStep step) {
         return role instanceof Leader leading
                 && leading.pausedUntilNanos != null
                 && !step.now().hasReached(leading.pausedUntilNanos);
     }
 
+    /// Handles a message from another replica.
     public void receive(NodeId from, RaftMessage sent, RaftStep step) {
         long epoch = sent instanceof RaftMessage.InEpoch later ? later.epoch() : 1;
         RaftMessage message = sent instanceof RaftMessage.InEpoch later ? later.message() : sent;
@@ -569,6 +609,8 @@ public final class RaftReplica {
         }
     }
 
+    /// Applies a record to the state in memory, and adds it to the node's log. The record is durable only after
+    /// [#synced].
     private void write(RaftRecord record, RaftStep step) {
         state.apply(record);
         isRecovering &= !state.isMember();
@@ -578,14 +620,16 @@ public final class RaftReplica {
                 disk.wroteEntries(added.getFirst().index(), added.getLast().index());
             case RaftRecord.SnapshotInstalled(var index, _, _) -> disk.wroteSnapshot(index);
             case RaftRecord.Reinstated _, RaftRecord.EarlySnapshot _ -> disk.wroteBallot();
-            case RaftRecord.Suspended _ -> throw new InvariantViolation("only a start suspends a replica");
+            case RaftRecord.Suspended _ -> throw new InvariantViolation("a replica is suspended only at startup");
         }
         step.write(record);
     }
 
     // Changes of role.
 
-    /// @param leader null if none is known
+    /// Makes this replica a follower.
+    ///
+    /// @param leader the leader, or null if none is known
     private Role.Follower becomeFollower(@Nullable NodeId leader, RaftStep step) {
         Role.Follower next = new Role.Follower();
         if (leader != null) {
@@ -598,7 +642,7 @@ public final class RaftReplica {
     }
 
     private void becomeCandidate(boolean isPreVote, RaftStep step) {
-        // Others may lose the leader a moment later, so a failed pre-vote is soon retried. It is harmless.
+        // A failed pre-vote is harmless, so retry it soon. The others may notice the leader's failure a moment later.
         long patience = isPreVote ? settings.resendNanos() : settings.patienceNanos();
         Role.Candidate campaign =
                 new Role.Candidate(isPreVote, step.now().nanos() + patience + random.nextLong(patience));
@@ -624,7 +668,8 @@ public final class RaftReplica {
 
     // Elections.
 
-    /// Whether the leader is reachable, and has not left a probe unanswered without being busy.
+    /// Returns whether a follower's leader is responsive: it is reachable, and it has not let a probe time out,
+    /// unless it is known to be busy.
     private boolean answers(Role.Follower following, RaftStep step) {
         return following.leader != null
                 && step.isReachable(following.leader)
@@ -640,7 +685,8 @@ public final class RaftReplica {
         }
     }
 
-    /// If there is a leader, a pre-vote also makes it announce itself.
+    /// Sends a request for a vote or pre-vote to all other replicas. If there is a leader, it replies to a pre-vote
+    /// by announcing itself.
     private void askForVotes(boolean isPreVote, RaftStep step) {
         long term = isPreVote ? state.term() + 1 : state.term();
         sendToAll(new RaftMessage.AskVote(term, entries.lastIndex(), entries.lastTerm(), isPreVote), step);
@@ -674,13 +720,14 @@ public final class RaftReplica {
                 answerCandidate(following, step);
             }
         } else if (role instanceof Role.Candidate own && !own.isPreVote && !(hasAll && goesFirst(from, ask))) {
-            // Both have voted for themselves. One begins anew at once, or both would wait for their time to end.
+            // Split vote: both have voted for themselves. One restarts immediately, so that they need not wait for a
+            // timeout.
             becomeCandidate(true, step);
         }
     }
 
-    /// A joining replica leaves it to the others to lead. But where it holds more than they do and its vote counts,
-    /// none of them may be able to win.
+    /// Starts a pre-vote if this replica is joining the group and its vote already counts. A joining replica normally
+    /// leaves leading to the others. But if its log is newer than theirs, none of them may be able to win.
     private void standInJointStage(RaftStep step) {
         if (replicas.isJoint()
                 && self.equals(replicas.joining())
@@ -691,14 +738,16 @@ public final class RaftReplica {
         }
     }
 
-    /// Whether a rival that has all entries of this replica should win against it.
+    /// Returns whether a rival candidate should win against this replica, given that the rival's log is at least as
+    /// new. A newer log wins. With equal logs, the replica that comes first in the list of voters wins.
     private boolean goesFirst(NodeId rival, RaftMessage.AskVote ask) {
         return ask.lastTerm() != entries.lastTerm()
                 || ask.lastIndex() != entries.lastIndex()
                 || replicas.voters().indexOf(rival) < replicas.voters().indexOf(self);
     }
 
-    /// Whether a candidate must not depose the leader. Who wants to hears of the leader instead.
+    /// Returns whether there is a working leader, which a candidate must not depose. If this replica is that leader,
+    /// it announces itself to the candidate.
     private boolean hasLeader(NodeId candidate, RaftStep step) {
         return switch (role) {
             case Leader leading -> {
@@ -707,12 +756,13 @@ public final class RaftReplica {
             }
             case Role.Follower following -> {
                 if (candidate.equals(following.leader)) {
-                    // It does not lead any more, or it would not ask.
+                    // The known leader has stepped down, or it would not ask for a vote.
                     following.leader = null;
                 }
                 boolean answers = answers(following, step);
                 if (answers) {
-                    // The candidate may know better. If the leader is silent, the next pre-vote succeeds.
+                    // The candidate may be right about the leader. If the probe times out, the next pre-vote
+                    // succeeds.
                     probe(following, step);
                 }
                 yield answers;
@@ -721,6 +771,7 @@ public final class RaftReplica {
         };
     }
 
+    /// Sends a granted vote to its candidate, once the vote is on disk.
     private void answerCandidate(Role.Follower following, RaftStep step) {
         if (following.candidate != null
                 && (disk.isBallotSynced() || !settings.safeguards().has(Safeguard.VOTE_IS_SYNCED))) {
@@ -742,6 +793,8 @@ public final class RaftReplica {
         }
     }
 
+    /// Counts a candidate's votes. With enough of them, a pre-vote leads to an election, and an election to
+    /// leadership.
     private void count(Role.Candidate campaign, RaftStep step) {
         boolean hasOwn = campaign.isPreVote || disk.isBallotSynced();
         if (!replicas.isMajority(node -> node.equals(self) ? hasOwn : campaign.votes.contains(node))
@@ -755,8 +808,9 @@ public final class RaftReplica {
         }
     }
 
-    /// Whether a candidate has to wait for others that may hold more, see [RaftRecord.EarlySnapshot]. After a start it
-    /// may not know yet who they are.
+    /// Returns whether a candidate with a majority still needs more votes, because a recovery may have left another
+    /// replica with a newer log ([RaftRecord.EarlySnapshot]). It then needs the votes of all surviving replicas.
+    /// After a restart it may not know yet which those are, and has to wait.
     private boolean lacksVotes(Role.Candidate campaign) {
         boolean isProven = state.isMember()
                 && !isProvisional()
@@ -767,7 +821,7 @@ public final class RaftReplica {
                         || left().stream().anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node)));
     }
 
-    /// Whether a recovery has not brought this replica the whole log yet.
+    /// Returns whether a recovery has not yet given this replica the whole log, so that its vote is provisional.
     private boolean isProvisional() {
         return isRecovering
                 || (entries.lastTerm() < membership().earlyTerm()
@@ -776,6 +830,8 @@ public final class RaftReplica {
 
     // The leader's side.
 
+    /// Sends a follower its next entries, the commit index and any pending confirmation round. If those entries have
+    /// been discarded, tells the follower to fetch a snapshot.
     private void send(Leader leading, Leader.Progress follower, RaftStep step) {
         follower.await(settings, step);
         long previous = follower.next - 1;
@@ -803,7 +859,7 @@ public final class RaftReplica {
         follower.asked = leading.round;
     }
 
-    /// Tells a node who leads.
+    /// Tells a replica that this one is the leader, by sending it its next message.
     private void remind(Leader leading, NodeId node, RaftStep step) {
         Leader.Progress follower = leading.follower(node);
         if (follower != null) {
@@ -828,7 +884,8 @@ public final class RaftReplica {
             follower.next = Math.max(follower.next, follower.matched + 1);
             follower.told = Math.max(follower.told, answer.commitIndex());
             commit(leading);
-            // Who lacks forgotten entries is told so by the next tick, or both would answer each other for ever.
+            // If the follower needs discarded entries, let the next tick tell it. Otherwise the two would reply to
+            // each other forever.
             if (follower.next > entries.baseIndex() && mayGetMore(follower)) {
                 send(leading, follower, step);
             }
@@ -839,19 +896,21 @@ public final class RaftReplica {
             follower.next = answer.index() + 1;
             send(leading, follower, step);
         } else if (answer.index() < follower.matched) {
-            // An old answer, or a follower that lost what it had acknowledged: sending at once might go on for ever.
+            // This is an old reply, or the follower has lost acknowledged entries. Resending at once could loop
+            // forever.
             follower.next = follower.matched + 1;
             follower.rest(step.now().nanosAfterMillis(settings.resendMillis()));
             if (settings.safeguards().has(Safeguard.NOTICE_SHRUNK_LOG)) {
-                // Only the follower can tell which of the two it is.
+                // Only the follower can tell which of the two has happened.
                 long term = entries.has(follower.matched) ? entries.termAt(follower.matched) : 0;
                 tell(step, from, new RaftMessage.Acknowledged(state.term(), follower.matched, term));
             }
         }
     }
 
-    /// Entries of earlier terms are committed with the first one of this term: a majority may hold one of them and
-    /// a later leader still replace it (the paper, 5.4.2).
+    /// Advances the commit index to the highest index that a majority has on disk. Entries of earlier terms are
+    /// committed only together with the first entry of this term. A later leader can still replace such an entry even
+    /// if a majority has it (section 5.4.2 of the Raft paper).
     private void commit(Leader leading) {
         long held = leading.heldByMajority(disk.index(), null);
         boolean isOwn = held >= leading.firstIndex || !settings.safeguards().has(Safeguard.COMMIT_OWN_TERM);
@@ -862,8 +921,9 @@ public final class RaftReplica {
 
     // The follower's side.
 
+    /// Returns this replica's state as a follower of `leader`, and takes that role first if necessary.
     private Role.Follower following(NodeId leader, RaftStep step) {
-        Invariant.check(!(role instanceof Leader), () -> leader + " leads the term of " + self);
+        Invariant.check(!(role instanceof Leader), () -> leader + " and " + self + " both lead the same term");
         return role instanceof Role.Follower following && leader.equals(following.leader)
                 ? following
                 : becomeFollower(leader, step);
@@ -883,7 +943,7 @@ public final class RaftReplica {
         following.firstCommitIndex = Math.min(following.firstCommitIndex, append.commitIndex());
         long previous = append.previousIndex();
         if (previous > entries.lastIndex()) {
-            // Large messages are slower than small ones, which then come first.
+            // A small message can overtake a large one. Keep it until the entries before it arrive.
             if (following.early.size() < settings.unansweredMax()) {
                 following.early.put(previous, append);
             }
@@ -903,7 +963,7 @@ public final class RaftReplica {
         }
     }
 
-    /// Whether the entry before the new ones differs here.
+    /// Returns whether this log has an entry of a different term at the position before the new entries.
     private boolean isOther(RaftMessage.Append append) {
         long previous = append.previousIndex();
         return previous > entries.baseIndex() && entries.termAt(previous) != append.previousTerm();
@@ -918,12 +978,14 @@ public final class RaftReplica {
         commitIndex = Math.max(commitIndex, Math.min(append.commitIndex(), following.matched));
     }
 
-    /// A leader that hears of a later term follows. Else it would go on with a majority, and this replica would
-    /// never be led again.
+    /// Tells a leader of an earlier term about the current term, so that it steps down. Otherwise it could continue
+    /// with a majority that excludes this replica, which would never have a leader again.
     private void answerOldLeader(NodeId from, RaftStep step) {
         tell(step, from, RaftMessage.Appended.mismatch(state.term(), 0));
     }
 
+    /// Handles the leader's message that it has discarded entries. This replica needs a snapshot unless it has the
+    /// last discarded entry.
     private void compareBase(NodeId from, RaftMessage.Compacted compacted, RaftStep step) {
         if (compacted.term() < state.term()) {
             answerOldLeader(from, step);
@@ -943,7 +1005,8 @@ public final class RaftReplica {
         }
     }
 
-    /// Within one term a follower never removes an entry that it has acknowledged, however late this message is.
+    /// Checks that this replica still has an entry that it has acknowledged. A follower never removes such an entry
+    /// within the same term. So if it is missing, the disk was rolled back, however late this message is.
     private void compareAcknowledged(RaftMessage.Acknowledged acknowledged) {
         long index = acknowledged.index();
         if (acknowledged.term() == state.term() && state.isMember() && index > entries.baseIndex()) {
@@ -952,7 +1015,8 @@ public final class RaftReplica {
         }
     }
 
-    /// The last entry before those of the term of an entry that differs. What is committed never differs.
+    /// Returns the last index before the entries that have the same term as the conflicting entry at `index`. The
+    /// search stops at the commit index, because committed entries never conflict.
     private long beforeTermOf(long index) {
         long wrong = entries.termAt(index);
         long last = index - 1;
@@ -962,8 +1026,8 @@ public final class RaftReplica {
         return last;
     }
 
-    /// Adds what the log lacks. What it has is skipped, and it is cut only where a term differs: a late message
-    /// with fewer entries must not remove acknowledged ones.
+    /// Appends the entries that the log lacks, and skips those that it has. The log is truncated only where a term
+    /// differs, because a delayed message with fewer entries must not remove acknowledged entries.
     private void take(List<LogEntry> sent, RaftStep step) {
         for (int i = 0; i < sent.size(); i++) {
             LogEntry entry = sent.get(i);
@@ -971,13 +1035,15 @@ public final class RaftReplica {
                     || (entry.index() <= entries.lastIndex() && entries.termAt(entry.index()) == entry.term());
             if (!isHeld
                     || (entry.index() > commitIndex && !settings.safeguards().has(Safeguard.CUT_WHERE_TERMS_DIFFER))) {
-                Invariant.check(entry.index() > commitIndex, () -> entry + " replaces a committed one");
+                Invariant.check(entry.index() > commitIndex, () -> entry + " would replace a committed entry");
                 write(new RaftRecord.Entries(sent.subList(i, sent.size())), step);
                 return;
             }
         }
     }
 
+    /// Acknowledges the leader's entries once all of them are on disk. A confirmation round is acknowledged without
+    /// waiting for them.
     private void answerLeader(Role.Follower following, RaftStep step) {
         boolean waits = settings.safeguards().has(Safeguard.APPEND_IS_SYNCED);
         if (following.leader == null || (waits && !disk.isBallotSynced())) {

@@ -1,9 +1,9 @@
 package io.murmur.consensus.raft;
 
-/// The role of a replica, for logs and transcripts.
+/// The role of a replica, as reported in log lines and test transcripts.
 public enum RaftRole {
     FOLLOWER,
-    /// Asks for pre-votes, and has not begun a term yet.
+    /// A replica that asks for pre-votes, and has not started a new term yet.
     PRE_CANDIDATE,
     CANDIDATE,
     LEADER

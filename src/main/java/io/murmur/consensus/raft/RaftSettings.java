@@ -2,15 +2,16 @@ package io.murmur.consensus.raft;
 
 import io.murmur.machine.Safeguards;
 
-/// Limits and times of a replica.
+/// The timeouts and limits of a [RaftReplica].
 ///
-/// @param resendMillis after which an unanswered message is sent again
-/// @param patienceMillis how long a leader may leave a probe unanswered, and a candidate waits for votes, for pre-votes
-///     only `resendMillis`
-/// @param appendBytesMax for the entries in one message
-/// @param unansweredMax how many entries are sent to a follower before it has acknowledged the first of them
-/// @param lagBytesMax so much of the log is kept for followers that lack it, after a checkpoint
-/// @param safeguards all of them, except in tests
+/// @param resendMillis the time after which an unanswered message is resent. It is also the base timeout of a
+///     pre-vote
+/// @param patienceMillis the election timeout: how long a leader may leave a probe unanswered, and the base time for
+///     which a candidate waits for votes
+/// @param appendBytesMax the most bytes of entries in one message, unless a single entry is larger
+/// @param unansweredMax the most entries that may be in flight to a follower
+/// @param lagBytesMax the most bytes of checkpointed entries that a leader keeps for followers that lack them
+/// @param safeguards the enabled safety rules. Only tests disable any
 public record RaftSettings(
         int resendMillis,
         int patienceMillis,

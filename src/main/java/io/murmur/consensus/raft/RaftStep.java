@@ -4,25 +4,28 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 
-/// What a replica sees and does in one step. Valid for that step only.
+/// The environment of a [RaftReplica] during one step, that is, while it handles one input. It provides the time and
+/// the reachability of nodes, and accepts the replica's records and messages. An instance is valid only for that
+/// step.
 public interface RaftStep {
 
     Now now();
 
-    /// Whether a node was heard from lately. It decides when to elect, never what is safe.
+    /// Returns whether this node has recently received a message from `node`. The result affects when elections
+    /// start, but safety never depends on it.
     boolean isReachable(NodeId node);
 
-    /// Whether replies of a node are late because it, or this node, is busy with a long command.
+    /// Returns whether replies from `node` are late because that node or this one is busy with a long command.
     default boolean isBusy(NodeId node) {
         return false;
     }
 
-    /// Adds a record to the node's log. It is on disk when [RaftReplica#synced] is told.
+    /// Adds a record to the node's log. The record is durable only after [RaftReplica#synced] has been called for it.
     void write(RaftRecord record);
 
-    /// Sends at once, also while the disk syncs.
+    /// Sends a message without waiting for the log to be synced.
     void send(NodeId to, Message message);
 
-    /// The replica has taken a role. It cannot log that itself.
+    /// Reports that the replica has taken a new role. The replica does no I/O, so it cannot write a log line itself.
     default void roleChanged(RaftRole role, long term) {}
 }

@@ -6,16 +6,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The newest entries of a log. Those up to the *base* are in a checkpoint, and dropped here. Mutable.
+/// The entries of a Raft log that are still in memory. The entries up to the *base* have been discarded, because a
+/// checkpoint includes them. Only the index and the term of the base are kept. Not thread-safe.
 final class RecentEntries {
 
-    /// In the place of an entry that is forgotten, but not removed yet.
+    /// The placeholder for an entry that has been discarded, but not yet removed from the list.
     private static final LogEntry FORGOTTEN = new LogEntry(0, 0, Value.EMPTY);
 
     private long baseIndex;
     private long baseTerm;
     private final List<LogEntry> entries = new ArrayList<>();
-    /// How many of the first ones are [#FORGOTTEN].
+    /// The number of placeholders at the front of the list.
     private int forgotten;
 
     long baseIndex() {
@@ -30,7 +31,7 @@ final class RecentEntries {
         return termAt(lastIndex());
     }
 
-    /// The term of an entry that is not forgotten, or of the base.
+    /// Returns the term of the base or of an entry after it.
     long termAt(long index) {
         return index == baseIndex ? baseTerm : at(index).term();
     }
@@ -44,6 +45,7 @@ final class RecentEntries {
         return (int) (index - baseIndex - 1) + forgotten;
     }
 
+    /// Returns whether [#termAt] knows this index.
     boolean has(long index) {
         return index >= baseIndex && index <= lastIndex();
     }
@@ -53,13 +55,14 @@ final class RecentEntries {
         entries.add(entry);
     }
 
-    /// Removes all entries from `index` on.
+    /// Removes the entry at `index` and all later entries.
     void cutFrom(long index) {
-        Invariant.check(index > baseIndex, () -> "cuts settled entries from " + index + " on: " + this);
+        Invariant.check(index > baseIndex, () -> "cannot truncate at checkpointed entry " + index + ": " + this);
         entries.subList(place(index), entries.size()).clear();
     }
 
-    /// The entries from `index` on, at least one, and more while they have at most `bytesMax` bytes together.
+    /// Returns the entries from `index` on, as many as fit into `bytesMax`. The first entry is returned even if it is
+    /// larger.
     List<LogEntry> from(long index, int bytesMax) {
         List<LogEntry> some = new ArrayList<>();
         long bytes = 0;
@@ -74,7 +77,8 @@ final class RecentEntries {
         return some;
     }
 
-    /// How long the entries between two others are together; forgotten ones do not count.
+    /// Returns the total payload size of the entries between two indexes, both exclusive. Discarded entries do not
+    /// count.
     long bytesBetween(long before, long behind) {
         long bytes = 0;
         for (long index = Math.max(before, baseIndex) + 1; index < behind; index++) {
@@ -83,8 +87,8 @@ final class RecentEntries {
         return bytes;
     }
 
-    /// Forgets the entries up to `index`, except for the last ones behind `held` that are not longer than
-    /// `bytesMax` together.
+    /// Discards the entries up to `index`, except for a tail that other replicas may need. The tail contains only
+    /// entries after `held`, and at most `bytesMax` bytes.
     void compact(long index, long held, long bytesMax) {
         long last = index;
         long bytes = 0;
@@ -104,14 +108,14 @@ final class RecentEntries {
         Collections.fill(entries.subList(forgotten, settled), FORGOTTEN);
         forgotten = settled;
         baseIndex = index;
-        // Removing from the front costs as much as what is left, so it waits until that is less.
+        // Removing from the front copies the rest of the list, so wait until the rest is the smaller part.
         if (forgotten > entries.size() / 2) {
             entries.subList(0, forgotten).clear();
             forgotten = 0;
         }
     }
 
-    /// Begins anew behind the last entry of a checkpoint.
+    /// Removes all entries, and makes the last entry of a checkpoint or snapshot the new base.
     void restart(long index, long term) {
         entries.clear();
         forgotten = 0;

@@ -5,50 +5,54 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// What a replica is in its term. Each role has its own data; [RaftReplica] decides when one follows another.
+/// The role of a replica in its current term, with the state that only this role needs. [RaftReplica] changes roles
+/// by replacing this object, so no state carries over. The third role is [Leader].
 sealed interface Role permits Role.Follower, Role.Candidate, Leader {
 
-    /// Follows a leader, or knows of none.
+    /// The state of a replica that follows a leader, or that knows of no leader.
     final class Follower implements Role {
 
-        /// What came before the entries that it follows, by the index of the last of those.
+        /// Messages that arrived before the entries that precede them, by their `previousIndex`.
         final TreeMap<Long, RaftMessage.Append> early = new TreeMap<>();
 
+        /// The value of a time field whose event has not happened.
         static final long NEVER = Long.MIN_VALUE;
 
         @Nullable
         NodeId leader;
 
-        /// When the leader was asked for a sign of life that it has not given yet.
+        /// The time of the probe that the leader has not answered yet, or [#NEVER].
         long probedNanos = NEVER;
-        /// When a replica that has to fetch rows has looked for a leader.
+        /// The time at which this replica, as a learner, last looked for a leader, or [#NEVER].
         long askedNanos = NEVER;
-        /// Up to which entry the log is known to equal that of the leader.
+        /// The highest index up to which this log is known to match the leader's log.
         long matched;
-        /// The commit index of the first entries that came from the leader.
+        /// The commit index in the first entries that arrived from this leader.
         long firstCommitIndex = Long.MAX_VALUE;
-        /// Up to which entry all followers have acknowledged, as the leader says.
+        /// The highest index that all followers have acknowledged, according to the leader.
         long heldByAll;
-        /// The last round that the leader asks to confirm, and the last one that was confirmed.
+        /// The last confirmation round that the leader has sent.
         long round;
+        /// The last confirmation round that this follower has acknowledged.
         long confirmed;
-        /// Whether the leader waits to hear what is on disk.
+        /// Whether the leader is waiting for an acknowledgement of its entries.
         boolean owesAnswer;
-        /// Whether the leader has forgotten entries that this log lacks.
+        /// Whether the leader has discarded entries that this log lacks.
         boolean isLeftBehind;
-        /// Who was given the vote, and has not been told yet.
+        /// The candidate for which this replica has voted, while that vote has not been sent yet. Otherwise null.
         @Nullable
         NodeId candidate;
     }
 
-    /// Asks for pre-votes, and then for votes.
+    /// The state of a replica that asks for pre-votes or for votes.
     final class Candidate implements Role {
 
         final boolean isPreVote;
+        /// The time at which this election times out.
         final long untilNanos;
         final TreeSet<NodeId> votes = new TreeSet<>();
 
-        /// Those of the votes that are [provisional][RaftMessage.Vote].
+        /// The subset of `votes` that is [provisional][RaftMessage.Vote].
         final TreeSet<NodeId> provisional = new TreeSet<>();
 
         Candidate(boolean isPreVote, long untilNanos) {

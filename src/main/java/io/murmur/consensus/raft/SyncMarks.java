@@ -3,20 +3,28 @@ package io.murmur.consensus.raft;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Which of the written records are on disk. Mutable.
+/// Tracks which of a replica's log records have been synced to disk, and derives from that which entries and which
+/// vote are durable. Records are numbered from 1 as they are written, and the number of a record is its *mark*. Not
+/// thread-safe.
 final class SyncMarks {
 
-    /// @param mark number of the record
-    /// @param lastIndex last entry of the log after it
+    /// A record with entries or a snapshot that has not been synced yet.
+    ///
+    /// @param mark the number of the record
+    /// @param lastIndex the index up to which the log is durable once the record has been synced
     private record Written(long mark, long lastIndex) {}
 
     private final List<Written> open = new ArrayList<>();
     private long written;
     private long synced;
+    /// The mark of the last record that has to be synced before the replica votes or acknowledges, such as a new
+    /// term.
     private long ballotMark;
     private long index;
 
-    /// @param index last entry on disk
+    /// Creates an instance without unsynced records.
+    ///
+    /// @param index the index of the last entry on disk
     SyncMarks(long index) {
         this.index = index;
     }
@@ -25,26 +33,27 @@ final class SyncMarks {
         ballotMark = ++written;
     }
 
-    /// @param first index of the first new entry, which replaces all behind it
+    /// Records a write of the entries from `first` to `last`. They replace all entries from `first` on, so older
+    /// copies of those no longer count as durable.
     void wroteEntries(long first, long last) {
         index = Math.min(index, first - 1);
         open.replaceAll(one -> one.lastIndex() < first ? one : new Written(one.mark(), first - 1));
         open.add(new Written(++written, last));
     }
 
-    /// The log begins anew behind `base`.
+    /// Records the installation of a snapshot, after which the log restarts at `base`.
     void wroteSnapshot(long base) {
         index = 0;
         open.clear();
         open.add(new Written(++written, base));
     }
 
-    /// Number of records written so far.
+    /// Returns the number of records written so far.
     long written() {
         return written;
     }
 
-    /// The first `mark` records are on disk.
+    /// Records that the first `mark` records are on disk.
     void synced(long mark) {
         synced = Math.max(synced, mark);
         while (!open.isEmpty() && open.getFirst().mark() <= mark) {
@@ -52,11 +61,12 @@ final class SyncMarks {
         }
     }
 
-    /// The last entry up to which the log is on disk.
+    /// Returns the highest index up to which the log is on disk.
     long index() {
         return index;
     }
 
+    /// Returns whether the current term and vote are on disk.
     boolean isBallotSynced() {
         return synced >= ballotMark;
     }

@@ -1,12 +1,17 @@
-/// A replicated log (Ongaro and Ousterhout, Raft, 2014): one leader decides the order of entries, and an entry is
-/// committed when a majority of the replicas has it on disk.
+/// The Raft replicated log (Ongaro and Ousterhout, 2014). One leader decides the order of the entries, and an entry
+/// is committed when a majority of the replicas has it on disk. This package does not interpret the entries.
 ///
-/// Entry class: [RaftReplica], one replica of one log. It decides and never acts: what it wants written and sent goes
-/// to its [RaftStep]. A node has many logs, so an idle one costs nothing: nobody sends heartbeats for a log, and a
-/// leader is elected only when somebody needs one.
+/// The entry class is [RaftReplica], one replica of one log. It does no I/O: it hands the records to write and the
+/// messages to send to a [RaftStep].
 ///
-/// Invariants: there is one leader in a term; an entry that was committed is in the log of each later leader; nothing
-/// is acknowledged, and no vote is told, before it is on disk.
+/// A node has many logs, so an idle log must cost nothing. Leaders send no heartbeats, and a leader is elected only
+/// when one is needed.
+///
+/// Invariants:
+///
+/// - Each term has at most one leader.
+/// - A committed entry is in the log of every later leader.
+/// - A replica sends an acknowledgement or a vote only after the entry or the vote is on disk.
 @NullMarked
 package io.murmur.consensus.raft;
 
